@@ -82,8 +82,8 @@ final class EngineMaintenance implements Maintenance {
   }
 
   /**
-   * Returns a background task for each batch. If a payment closer is set, expiry gets a second task
-   * that calls the provider.
+   * Wraps each maintenance task in a periodic background task. If a payment closer is set, order
+   * expiry gets an additional task that closes open payments at the provider.
    */
   private List<PeriodicTask> periodic(Map<MaintenanceTask, TaskRun.Batch> tasks) {
     List<PeriodicTask> periodic = new ArrayList<>();
@@ -116,14 +116,17 @@ final class EngineMaintenance implements Maintenance {
     return work.outsideTransaction(() -> run(tasks));
   }
 
-  /** Returns a batch that expires orders without open payments before it calls the provider. */
+  /**
+   * Returns a batch that first expires the orders without open payments, and then closes open
+   * payments at the provider.
+   */
   private TaskRun.Batch withClosing(TaskRun.Batch expiry, PaymentCloser closer) {
     return run -> expiry.handle(run) || closing(closer).handle(run);
   }
 
   /**
-   * Returns a batch that closes open payments and then expires orders. Closing comes first even if
-   * the grace period is over, because maintenance may have been down during that period.
+   * Returns a batch that closes open payments and then expires orders. Payments are closed first
+   * even if their grace period is over, because maintenance may not have run during that period.
    */
   private TaskRun.Batch closing(PaymentCloser closer) {
     return run -> work.closePayments(closer, run) || (!run.isStopped() && work.expireOrders(run));

@@ -13,10 +13,12 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
- * The {@code turns} command, which interleaves the JMH forks of the implementations listed in the
- * {@code arm} parameter. Plain JMH runs all forks of one implementation before the next, so a
- * machine that slows down penalizes the last implementation. Here, each round runs one fork per
- * implementation, and the order rotates between rounds.
+ * Runs JMH benchmarks for the {@code turns} command, alternating between implementations. The JMH
+ * parameter {@code arm} lists the implementations.
+ *
+ * <p>Plain JMH runs all forks of one implementation before the next, so a machine that slows down
+ * penalizes the last implementation. Here, each round runs one fork per implementation, and the
+ * order rotates between rounds.
  *
  * @param options the JMH options; the fork count sets the number of rounds
  */

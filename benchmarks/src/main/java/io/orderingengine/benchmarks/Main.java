@@ -9,9 +9,9 @@ import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 /**
- * The entry point of the benchmark jar. The first argument {@code report} runs {@link
- * PerformanceReport}, and {@code turns} runs {@link InterleavedJmhRunner}. Any other command line
- * is passed to JMH.
+ * The entry point of the benchmark jar. Runs {@link PerformanceReport} if the first argument is
+ * {@code report}, or {@link InterleavedJmhRunner} if it is {@code turns}. Any other command line is
+ * passed to JMH.
  */
 public final class Main {
   private Main() {}

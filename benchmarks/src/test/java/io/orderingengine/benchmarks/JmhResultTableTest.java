@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class JmhResultTableTest {
   @Test
-  void computesRatiosToFirstImplementationPerRound() {
+  void throughputRatiosAreComputedPerRound() {
     var table = new JmhResultTable();
     table.add("orders a second", "ours", 4_000);
     table.add("orders a second", "jdbc", 1_000);

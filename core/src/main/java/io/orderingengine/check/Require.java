@@ -131,7 +131,8 @@ public final class Require {
   }
 
   /**
-   * Requires a time that is still storable after the longest allowed duration, 100 years, is added.
+   * Requires a time at least 100 years before the latest storable time, so that any allowed
+   * duration can be added to it.
    */
   public static Instant now(String field, Instant value) {
     return time(field, value, LAST_NOW);

@@ -59,7 +59,10 @@ public final class ThrottledLogger {
     }
   }
 
-  /** Returns true, and starts a new interval, unless {@code key} was logged in the last minute. */
+  /**
+   * Returns whether a warning for {@code key} may be logged now. If so, blocks further warnings for
+   * that key for one minute.
+   */
   private boolean tryAcquire(Object key) {
     long now = System.nanoTime();
     Long last = lastWarnings.putIfAbsent(key, now);

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * Reads a balance's history with a running balance. Thread-safe.
  *
  * <p>History entries do not store the running balance, because commands on the same balance would
- * then conflict. The store computes it from the current balance and the newer entries. For older
- * entries, the request for the next page carries the running balance instead. That is safe only for
- * entries so old that no transaction can still commit an entry among them.
+ * then conflict. The store normally computes the running balance from the current balance and all
+ * newer entries. If a page ends with an old entry, the running balance is instead passed along in
+ * the request for the next page. That entry must be so old that no open transaction can still
+ * commit an earlier entry.
  */
 record BalanceStatementReader(CommandGateway gateway) {
   /** An upper bound on the time that a command or the application's transaction takes to commit. */

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the best-selling products. A result that required reading many rows is cached for one
- * minute. After 30 seconds, one caller refreshes the result while other callers still get the
- * cached value. Thread-safe.
+ * Computes the best-selling products. A result is cached for one minute if its query read many
+ * rows. After 30 seconds, one caller refreshes the result while other callers still get the cached
+ * result. Thread-safe.
  */
 public final class BestSellerService {
   /**
@@ -66,8 +66,8 @@ public final class BestSellerService {
   private record CachedResult(
       Instant time, List<BestSeller> products, AtomicBoolean refreshClaimed) {
     /**
-     * Returns whether the caller may use this cached result. In the second half of the result's
-     * lifetime, returns false to the first caller, who then refreshes it.
+     * Returns whether the caller may use this cached result. Once half of the result's lifetime has
+     * passed, one caller gets false and must refresh the result.
      */
     boolean isUsable(Instant now) {
       Duration age = Duration.between(time, now);

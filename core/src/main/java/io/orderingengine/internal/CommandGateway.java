@@ -192,9 +192,9 @@ public final class CommandGateway {
   }
 
   /**
-   * Runs a query that must also find rows committed after the snapshot of the application's
-   * transaction was taken. The command must already have updated the parent row of those rows. On a
-   * store that cannot read past the snapshot, that update fails if newer rows exist.
+   * Runs a query that also sees rows committed after the application's transaction took its
+   * snapshot. The command must first update the parent of the queried rows. If a store cannot read
+   * past its snapshot, that update fails when newer rows exist, so no row is silently missed.
    */
   <R> R readLatest(Function<StoreQueries, R> query, Deadline deadline) {
     return lifecycle.track(() -> execution().readLatest(query, deadline));

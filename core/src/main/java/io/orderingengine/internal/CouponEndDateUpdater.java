@@ -16,20 +16,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes the end date of a coupon and of its issued coupons. Thread-safe.
  *
- * <p>An order uses the earlier of the coupon's end and the issued coupon's end. A new end is stored
- * on the coupon first, where it takes effect immediately and applies to coupons that are issued
- * later. The existing issued coupons are then updated in chunks. Until an issued coupon is updated,
- * only a process that has cached the old coupon may still accept an order with it.
+ * <p>Each issued coupon has a copy of the end date, so that a checkout guards only its own issued
+ * coupon and does not lock the shared coupon row. A checkout applies the earlier of the two dates.
  *
- * <p>Until all chunks are done, the coupon stores the earliest end that an issued coupon may still
- * have. If the process dies or the end is changed concurrently, the next change or a repeated call
- * therefore finds all remaining issued coupons.
+ * <p>The new date is first stored on the coupon. It takes effect immediately, also for coupons that
+ * are issued later. The existing issued coupons are then updated in chunks. In the meantime, only a
+ * process that has cached the old coupon row may still apply the old date.
+ *
+ * <p>Until the last chunk is done, the coupon also stores the earliest date that an issued coupon
+ * may still have. If a crash or a concurrent change interrupts the update, the next call uses that
+ * date to find the remaining issued coupons.
  *
  * <p>In the application's transaction, all steps commit together. The first step locks the coupon,
  * so the coupon cannot be issued until the commit.
- *
- * <p>The end is copied to the issued coupons so that a checkout needs to guard only its own issued
- * coupon, and does not lock the coupon's row.
  */
 final class CouponEndDateUpdater {
   /** The number of issued coupons that one command updates. */

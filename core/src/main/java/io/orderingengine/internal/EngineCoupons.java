@@ -208,9 +208,9 @@ public final class EngineCoupons implements Coupons {
   }
 
   /**
-   * Returns the exception for an issued coupon whose parent coupon was not found. In the
-   * application's transaction this is a conflict, because H2 takes a separate snapshot of each
-   * table when the table is first read.
+   * Returns the exception for an issued coupon whose parent coupon was not found. Inside the
+   * application's transaction, a missing coupon is treated as a conflict. The coupon may just be
+   * invisible there, because H2 takes a separate snapshot of each table on its first read.
    */
   private RuntimeException missing(IssuedCouponRow row) {
     String message =

@@ -108,8 +108,8 @@ public final class EngineEvents implements Events {
   }
 
   /**
-   * A delay row and its first blocked event. The event is null if it has been delivered in the
-   * meantime.
+   * An {@code event_delay} row, and the first event that the row holds back. The event is null if
+   * it has been delivered in the meantime.
    */
   private record Delayed(EventDelayRow row, @Nullable EventRow event) {
     static List<Delayed> of(List<EventDelayRow> rows, StoreQueries queries) {
@@ -138,8 +138,8 @@ public final class EngineEvents implements Events {
   }
 
   /**
-   * Retries the delayed events in chunks. Stops at the first partial chunk instead of an empty one,
-   * because new failures may keep adding rows.
+   * Retries the delayed events in chunks. Stops after the first chunk that is not full. Waiting for
+   * an empty chunk might never end, because new failures keep adding rows.
    */
   @Override
   public int retryAll() {

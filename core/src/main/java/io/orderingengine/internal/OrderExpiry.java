@@ -24,7 +24,8 @@ public final class OrderExpiry {
   private static final int MAX_ITEMS = 1_000;
 
   /**
-   * The maximum number of searches if other processes keep expiring all the orders that were found.
+   * The maximum number of searches for overdue orders per batch. A search is repeated if other
+   * processes expired all of its results first.
    */
   private static final int MAX_SEARCHES = 100;
 

@@ -61,7 +61,7 @@ public record OrderGateway(
   }
 
   /**
-   * Runs an operation on the order that owns another row, such as a refund.
+   * Runs an operation on the order that another row, such as a refund, belongs to.
    *
    * @param owner looks up the order's id; if the result is empty, the call is rejected with {@code
    *     notFound}

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Combines concurrent order lookups into one query, as group commit does for writes. Thread-safe.
  *
  * <p>If no query is running, a caller becomes the leader and reads the orders of all waiting
- * callers. The query starts after all of their calls began, so it sees every commit that preceded
- * those calls. If the leader fails or takes longer than {@link #MAX_WAIT_NANOS}, each caller reads
- * its own order.
+ * callers. The query starts after those callers arrived, so each caller sees every commit that
+ * preceded its call. If the leader fails or takes longer than {@link #MAX_WAIT_NANOS}, each caller
+ * reads its own order.
  */
 final class OrderLookupBatcher {
   private static final long MAX_WAIT_NANOS = Duration.ofMillis(100).toNanos();

@@ -101,8 +101,8 @@ record OrderSearch(OrderQuery query, boolean isAmountDue) {
   }
 
   /**
-   * Returns whether the order could be in a requested state, with or without an amount due. This
-   * check avoids reading the ledger of orders that cannot match.
+   * Returns whether the order may be in one of the requested states. This pre-check needs no
+   * ledger, so it tests the order's state both with and without an amount due.
    */
   private boolean mayHaveState(OrderRows rows) {
     var order = new OrderFacts(rows);
@@ -111,8 +111,7 @@ record OrderSearch(OrderQuery query, boolean isAmountDue) {
   }
 
   /**
-   * Returns the coupon id for each issued coupon id. Covers only the orders that do not store the
-   * coupon id themselves.
+   * Returns a map from issued coupon id to coupon id, for the orders whose row has no coupon id.
    */
   private static Map<Long, Long> coupons(List<OrderRows> orders, StoreQueries queries) {
     List<Long> issued =

@@ -129,8 +129,8 @@ final class RefundSender {
   }
 
   /**
-   * Fetches the provider's events for the leased payments and records them. Returns the ids of the
-   * payments for which the provider returned a list.
+   * Fetches and records the provider's events for each payment in the lease. Returns the ids of the
+   * payments whose events the provider was able to list.
    */
   private Set<String> recordEvents(OrderId order, Lease lease) throws Exception {
     Set<String> listed = new HashSet<>();

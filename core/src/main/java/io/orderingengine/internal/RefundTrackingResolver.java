@@ -55,7 +55,8 @@ public final class RefundTrackingResolver {
     if (mode != RefundTrackingMode.AS_STORED || isStored) {
       return mode != RefundTrackingMode.OFF;
     }
-    // Read the setting after the payments, because the first payment is committed with the setting.
+    // Read the payments before the setting. The first payment and the setting are committed
+    // together, so the opposite order could find the payment but miss the setting.
     boolean hasPayments =
         !gateway.read(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
     return isStored() || !hasPayments;

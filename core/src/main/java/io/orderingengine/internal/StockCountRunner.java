@@ -24,13 +24,13 @@ record StockCountRunner(CommandGateway gateway, @Nullable String reason) {
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   /**
-   * Records a stock count.
+   * Records a physical stock count.
    *
    * <p>A concurrent cancellation may restock units just before the count stores a shortage. No
-   * guard detects that race, which leaves the option with both available units and a shortage. In
-   * that case, this method runs a second, backdated count, whose only effect is to cover the
-   * shortage with those units. Later cancellations cannot race, because they guard the stored
-   * shortage.
+   * optimistic check detects that race, so the option ends up with both available units and a
+   * shortage. This method then records a second, backdated count, which only offsets the available
+   * units against the shortage. Later cancellations are safe, because their optimistic check covers
+   * the stored shortage.
    */
   Outcome<StockLevel> count(ProductOptionId id, long units, @Nullable Instant countedAt) {
     Require.present("id", id);

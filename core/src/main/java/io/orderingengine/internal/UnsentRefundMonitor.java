@@ -16,8 +16,8 @@ public final class UnsentRefundMonitor {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(100);
 
   /**
-   * The age at which a refund counts as unsent. A process with a refund handler starts an attempt
-   * sooner.
+   * The age at which a pending refund triggers the warning. Any process with a refund handler would
+   * have tried to send the refund by then.
    */
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
 

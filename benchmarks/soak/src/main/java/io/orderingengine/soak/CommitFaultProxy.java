@@ -16,10 +16,13 @@ final class CommitFaultProxy implements AutoCloseable {
   private static final long FROZEN = TimeUnit.SECONDS.toNanos(2);
   private static final int BUFFER = 1 << 16;
 
-  /** The name of a column that every commit writes, which identifies commit requests. */
+  /** A column name that identifies commit requests, because every commit writes this column. */
   private static final String COMMIT = "transaction_number";
 
-  /** An SQL fragment that identifies the query for a commit's outcome. That query gets no fault. */
+  /**
+   * An SQL fragment that identifies the query for a commit's outcome. No fault is injected into
+   * that query.
+   */
   private static final String OUTCOME = COMMIT + " <";
 
   /** The fault to inject into a commit. */

@@ -25,14 +25,15 @@ import java.util.Optional;
  */
 final class FaultyCardProvider implements RefundHandler {
   /**
-   * The refund lease. It must outlast a commit during a database restart plus one provider request.
+   * The duration of a refund lease. It must cover one provider request, plus one commit that is
+   * delayed by a database restart.
    */
   static final Duration LEASE = Duration.ofMinutes(1);
 
-  /** One in this many refunds fails, and one in this many orders gets a dashboard refund. */
+  /** Selects every tenth refund to fail, and every tenth order for a dashboard refund. */
   private static final int SAMPLE_INTERVAL = 10;
 
-  /** In each cycle of this many refund requests, one request and one response are dropped. */
+  /** The number of refund requests in a cycle. Each cycle drops one request and one response. */
   private static final int LOSS_CYCLE = 5;
 
   /** The provider limitations to simulate. */
@@ -101,8 +102,8 @@ final class FaultyCardProvider implements RefundHandler {
   }
 
   /**
-   * Makes a refund and returns its id. An unexpired idempotency key returns the earlier refund's
-   * id.
+   * Makes a refund and returns its id. If {@code key} was used before and has not expired, returns
+   * the id of the earlier refund instead.
    *
    * @throws IOException if the request or the response is dropped
    */
@@ -172,8 +173,8 @@ final class FaultyCardProvider implements RefundHandler {
   }
 
   /**
-   * Simulates a manual dashboard refund of amount 1 on every tenth order, unless its first payment
-   * is fully refunded.
+   * Simulates manual refunds in the provider's dashboard. Refunds an amount of 1 from the first
+   * payment of every tenth order, unless that payment is fully refunded.
    */
   synchronized void refundSomeInDashboard() {
     List<OrderId> all = orders();

@@ -211,7 +211,10 @@ final class IsolationAnomalyCheck {
     }
   }
 
-  /** Returns whether the store accepts two price increases that are based on the same read. */
+  /**
+   * Returns whether the store allows a lost update: two commits raise a price, based on the same
+   * read.
+   */
   private boolean guardedLostUpdate() {
     ProductOptionRow seen = option(0);
     return areBothAccepted(
@@ -220,8 +223,8 @@ final class IsolationAnomalyCheck {
   }
 
   /**
-   * Returns whether the store accepts two commits that both read two prices and each raise a
-   * different price.
+   * Returns whether the store allows write skew: two commits read the same rows, and each commit
+   * updates a different row.
    */
   private boolean guardedWriteSkew() {
     ProductOptionRow red = option(0);

@@ -122,7 +122,7 @@ final class LostResponseSoak {
     }
   }
 
-  /** Runs {@code call} on {@code calls} threads concurrently, and waits until all have finished. */
+  /** Runs {@code call} concurrently on the given number of threads, and waits for all threads. */
   private static void runConcurrently(int calls, IntConsumer call) {
     ExecutorService threads = Executors.newFixedThreadPool(calls);
     try {

@@ -9,8 +9,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Kills a database server and a worker process while the worker refunds and cancels card orders and
- * sends the refunds. Checks that each refund is made exactly once, with each kind of provider.
+ * Checks that each refund is made exactly once despite crashes, with each kind of provider. A
+ * worker process refunds and cancels card orders, while the database server and the worker are
+ * killed repeatedly.
  */
 final class RefundCrashSoak {
   /** Held in a field, because a logger that is garbage collected loses its level. */
@@ -26,7 +27,10 @@ final class RefundCrashSoak {
     MAINTENANCE_LOG.setLevel(Level.SEVERE);
   }
 
-  /** Runs once for each of the two provider kinds, with half of the kills each, rounded up. */
+  /**
+   * Runs the soak test against both kinds of provider. Each run performs half of {@code kills},
+   * rounded up.
+   */
   static SoakResult run(ScriptedDatabaseServer server, int kills) throws Exception {
     hideFailedAttempts();
     int each = (kills + 1) / 2;

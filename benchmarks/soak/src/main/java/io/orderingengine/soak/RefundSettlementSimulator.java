@@ -44,8 +44,8 @@ final class RefundSettlementSimulator {
   }
 
   /**
-   * Runs the simulation. Refunds are sent before any webhook is delivered, because the webhooks
-   * would otherwise resolve the attempts whose response was lost.
+   * Runs the simulation. Refunds are sent before any webhook is delivered, so that the engine must
+   * recover from lost responses without the help of webhooks.
    */
   void run(OrderingEngine engine, FaultyCardProvider provider) {
     MaintenanceSettings.of(engine.maintenance()).refundHandler(provider);
@@ -73,8 +73,8 @@ final class RefundSettlementSimulator {
   }
 
   /**
-   * Sends refunds until none is pending. The clock advances twice as far in each round, to keep up
-   * with the engine's backoff.
+   * Sends refunds until none is pending. The clock step doubles in each round, to keep up with the
+   * engine's exponential backoff.
    */
   private void sendAll(OrderingEngine engine, FaultyCardProvider provider, Duration firstPause) {
     Payments payments = engine.payments();

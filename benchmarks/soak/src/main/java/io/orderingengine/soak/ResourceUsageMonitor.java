@@ -29,7 +29,10 @@ final class ResourceUsageMonitor {
   private final ThreadCountMonitor threads;
   private final List<Map<Metric, Long>> samples = new ArrayList<>();
 
-  /** A sampled metric. Its late value may be at most {@code factor * early value + slack}. */
+  /**
+   * A sampled metric. Its value late in the run may be at most {@code factor * early + slack},
+   * where {@code early} is its value early in the run.
+   */
   private enum Metric {
     HEAP("MB of heap", 1.2, 10),
     CONNECTIONS("connections", 1, 2),
@@ -65,9 +68,9 @@ final class ResourceUsageMonitor {
   }
 
   /**
-   * Returns the maximum sizes of the engine's thread pools. Commit threads use at most half of the
-   * connections. The connection reserve has a timer thread, and one thread for each connection that
-   * it waits for. The event relay has two dispatcher threads in addition to its handler threads.
+   * Returns the maximum size of each of the engine's thread pools. There is at most one commit
+   * thread per two connections. The connection reserve has a timer thread, plus one thread per
+   * requested connection. The event relay has two dispatcher threads, plus its handler threads.
    */
   private static Map<String, Integer> threadBounds(int connections) {
     return Map.of(

@@ -72,8 +72,8 @@ final class SoakFixture {
     config.setMinimumIdle(1);
     config.setConnectionTimeout(Duration.ofSeconds(5).toMillis());
     config.setInitializationFailTimeout(-1);
-    // Otherwise the pool reads the default isolation level from its first connection, and becomes
-    // unusable if that connection breaks.
+    // Without an explicit isolation level, the pool reads the default level from its first
+    // connection. The pool becomes unusable if that connection breaks.
     config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
     return new HikariDataSource(config);
   }

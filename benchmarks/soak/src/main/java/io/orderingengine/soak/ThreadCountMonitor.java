@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
  * grow up to its maximum size at any time. The number of all other threads must not grow.
  */
 final class ThreadCountMonitor {
-  /** The allowance for threads that the JVM and the JDBC driver start on demand. */
+  /**
+   * The number of extra threads to tolerate, because the JVM and the JDBC driver start threads on
+   * demand.
+   */
   private static final int SLACK = 2;
 
   private final Map<String, Integer> bounds;

@@ -44,7 +44,7 @@ class ResourceUsageMonitorTest {
   }
 
   @Test
-  void constantUsagePasses() throws SQLException {
+  void passesWhenUsageIsConstant() throws SQLException {
     assertThat(monitor(0).passed()).isTrue();
   }
 
@@ -65,21 +65,21 @@ class ResourceUsageMonitorTest {
   }
 
   @Test
-  void threadPoolMayGrowUpToItsBound() throws SQLException {
+  void passesWhenThreadPoolGrowsWithinLimit() throws SQLException {
     SoakResult found = monitor(() -> start("ordering-engine-events", 1));
     assertThat(found.summary()).contains("4 → 8 of at most 10 ordering-engine-events,");
     assertThat(found.passed()).isTrue();
   }
 
   @Test
-  void reportsThreadPoolAboveItsBound() throws SQLException {
+  void failsWhenThreadPoolExceedsLimit() throws SQLException {
     SoakResult found = monitor(() -> start("ordering-engine-events", 2));
     assertThat(found.summary()).contains("8 → 16 of at most 10 ordering-engine-events (TOO MUCH)");
     assertThat(found.passed()).isFalse();
   }
 
   @Test
-  void reportsLeakedThreadsOutsideKnownPools() throws SQLException {
+  void failsWhenThreadsLeakOutsideKnownPools() throws SQLException {
     SoakResult found = monitor(() -> start("leak-" + threads.size(), 1));
     assertThat(found.summary()).contains("4 → 8 leak-N").endsWith("(TOO MUCH)");
     assertThat(found.passed()).isFalse();

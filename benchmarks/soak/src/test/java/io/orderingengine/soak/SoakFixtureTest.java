@@ -11,7 +11,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the soak fixture detects lost, duplicated and wrongly denied orders. */
+/**
+ * Tests that the soak fixture detects lost orders, duplicate orders, and orders that were stored
+ * although the checkout failed.
+ */
 @Tag("everything")
 class SoakFixtureTest {
   private final HikariDataSource pool = SoakFixture.pool("jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1");
@@ -42,7 +45,7 @@ class SoakFixtureTest {
   }
 
   @Test
-  void detectsAcknowledgedOrderMissingFromStore() {
+  void failsWhenAcknowledgedOrderIsNotStored() {
     shop.acknowledge("one", buy("one"));
     shop.acknowledge("two", 99);
     assertFound("1 lost, 0 doubled");
@@ -58,7 +61,7 @@ class SoakFixtureTest {
   }
 
   @Test
-  void detectsOrderStoredDespiteReportedFailure() {
+  void failsWhenOrderOfFailedCheckoutIsStored() {
     buy("one");
     shop.deny("one");
     assertFound("1 of 1 denied were written");

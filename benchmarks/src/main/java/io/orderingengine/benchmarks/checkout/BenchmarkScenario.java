@@ -104,7 +104,10 @@ record BenchmarkScenario(
     return new BenchmarkScenario(name, title, store, workload, callers, path, holdTime, false);
   }
 
-  /** Returns a scenario that runs the same code at a higher rate, to warm up the JIT compiler. */
+  /**
+   * Returns a variant of this scenario for warming up the JIT compiler. The variant avoids lock
+   * contention, so it runs the same code more often.
+   */
   BenchmarkScenario withoutContention() {
     return hasServer() ? of(name, title, store, UNIFORM, 32, path) : this;
   }

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.sql.SQLException;
 
 /**
- * A store that contains the seed data, and on which implementations run. It stays open until the
- * JVM exits.
+ * A store with seed data, against which the checkout implementations are measured. The store stays
+ * open until the JVM exits.
  */
 interface BenchmarkStore {
   static BenchmarkStore open(StoreKind kind, SeedData rows, BenchmarkSettings settings)

@@ -40,8 +40,8 @@ final class BenchmarkTrial {
   }
 
   /**
-   * Selects the operation that {@link #run} performs, and inserts enough coupons for {@code calls}
-   * calls.
+   * Selects the operation that {@link #run} performs, and inserts enough coupons for the given
+   * number of calls.
    */
   void prepare(BenchmarkOperation next, Workload workload, int calls) {
     path = next;
@@ -125,7 +125,7 @@ final class BenchmarkTrial {
    * @throws IllegalStateException if the rows do not match the calls that were made
    */
   void check() throws SQLException {
-    if (path != BenchmarkOperation.CHECKOUT) { // the verifier replays the last checkouts
+    if (path != BenchmarkOperation.CHECKOUT) { // add checkouts for the verifier to replay
       prepare(BenchmarkOperation.CHECKOUT, carts.workload(), StoredRowVerifier.REPEATED);
       for (int i = 0; i < StoredRowVerifier.REPEATED; i++) {
         run();

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** The engine's tables in a database. Each implementation opens its own connection pool. */
 final class DatabaseBenchmarkStore implements BenchmarkStore {
   static {
-    // Otherwise the pool would still be opening connections during the measurement.
+    // Fill each pool at startup, so that no connections are opened during the measurement.
     System.setProperty("com.zaxxer.hikari.blockUntilFilled", "true");
   }
 

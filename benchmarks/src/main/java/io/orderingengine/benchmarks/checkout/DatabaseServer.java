@@ -39,8 +39,8 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
   private static final AtomicInteger MYSQL_DATABASES = new AtomicInteger();
 
   /**
-   * Starts a new database, or returns the existing database from the settings for {@link
-   * StoreKind#URL}.
+   * Starts a new database. For {@link StoreKind#URL}, returns the existing database at the
+   * configured URL instead.
    */
   static synchronized DatabaseServer start(StoreKind kind, BenchmarkSettings settings)
       throws IOException {
@@ -58,7 +58,7 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
     return settings.network() == 0 ? server : LatencyProxy.inFrontOf(server, settings.network());
   }
 
-  /** Returns the directory that contains the benchmark jar or the classes directory. */
+  /** Returns the parent directory of the benchmark jar or of the classes directory. */
   static Path target() {
     var code = DatabaseServer.class.getProtectionDomain().getCodeSource().getLocation();
     return Path.of(URI.create(code.toString())).resolveSibling("");
@@ -136,9 +136,8 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
   }
 
   /**
-   * Starts MySQL from Debian's packages, with the binary log enabled as in their default
-   * configuration. All callers share one server, whose buffer pool is sized for three databases.
-   * Each caller gets its own database.
+   * Starts MySQL from Debian's packages, with the binary log enabled as it is by default. Each call
+   * creates a database on one shared server. The server's buffer pool is sized for three databases.
    */
   private static DatabaseServer mySql(Path directory) throws IOException {
     String script = target().resolve("../../.ci/mysql").normalize().toString();

@@ -39,8 +39,9 @@ record EngineShopOperations(
   private static final Delivery DELIVERY = Delivery.to(event -> {});
 
   /**
-   * Builds an engine on {@code own}. For {@link Implementation#RELAYED}, also starts relays on a
-   * second store from {@code stores}, which must share the same rows.
+   * Builds an engine on the store {@code own}. For {@link Implementation#RELAYED}, also starts
+   * event relays on a second store, which {@code stores} supplies. Both stores must access the same
+   * data.
    */
   static EngineShopOperations of(
       Implementation kind,

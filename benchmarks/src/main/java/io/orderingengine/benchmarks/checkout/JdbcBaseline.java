@@ -85,7 +85,7 @@ abstract class JdbcBaseline extends RetryingBaseline {
     return transaction.current() != null;
   }
 
-  /** Runs only one query, because the idempotency key is not checked. */
+  /** Checks the stock with a single query, without looking up the idempotency key. */
   @Override
   public final boolean isSoldOut(Cart cart) throws SQLException {
     try {

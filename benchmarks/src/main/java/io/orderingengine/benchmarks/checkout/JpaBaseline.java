@@ -28,8 +28,8 @@ import org.hibernate.jpa.HibernatePersistenceConfiguration;
  * pessimistic locks and modified as objects; inserts and updates are ordered and batched.
  *
  * <p>The lock on a user's balance also protects the user's coupons. SKUs are first read without a
- * lock. They are locked late and in id order, after all rows except those that reference the SKUs
- * have been written.
+ * lock, and are locked as late as possible, in id order. Only the rows that reference the SKUs are
+ * written after that.
  */
 final class JpaBaseline extends RetryingBaseline {
   private static final String COUPON =
@@ -49,7 +49,7 @@ final class JpaBaseline extends RetryingBaseline {
       "FROM ordering_order_item i WHERE i.orderId = :id ORDER BY i.productDetailId";
 
   static {
-    // Otherwise Hibernate logs to the terminal.
+    // Route Hibernate's log through SLF4J, to keep it off the terminal.
     System.setProperty("org.jboss.logging.provider", "slf4j");
   }
 
@@ -148,7 +148,9 @@ final class JpaBaseline extends RetryingBaseline {
     return id;
   }
 
-  /** Runs only one query, because no locks are taken and the idempotency key is not checked. */
+  /**
+   * Checks the stock with a single query, without taking locks or looking up the idempotency key.
+   */
   @Override
   public boolean isSoldOut(Cart cart) {
     try {

@@ -26,8 +26,8 @@ final class LatencyProxy {
   private static final int MAX_CONNECTIONS = 1_000;
 
   /**
-   * The time by which a parked thread may oversleep. The last part of each delay is therefore spent
-   * spinning.
+   * The final part of each delay that is spent spinning, because a parked thread may wake up this
+   * late.
    */
   private static final long SPIN_NANOS = TimeUnit.MICROSECONDS.toNanos(60);
 

@@ -57,7 +57,8 @@ final class PostgreSqlJdbcBaseline extends JdbcBaseline {
 
   /**
    * The SQL template that writes the items and the stock. Its format argument is an expression that
-   * counts the other written rows, which forces those writes to run first.
+   * counts the order's other inserted and updated rows. Counting those rows forces PostgreSQL to
+   * write them before the stock.
    */
   private static final String ITEMS =
       """

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The base class of the JDBC and JPA baselines. It retries a checkout after a conflict, with as
- * many attempts as the engine but a shorter backoff. The idempotency key is looked up only on a
- * retry.
+ * The base class of the JDBC and JPA baselines, which retries a checkout after a conflict. It makes
+ * as many attempts as the engine does, but with a shorter backoff. The idempotency key is looked up
+ * only on a retry.
  */
 abstract class RetryingBaseline implements ShopOperations {
   private static final int ATTEMPTS = 10;
@@ -20,8 +20,8 @@ abstract class RetryingBaseline implements ShopOperations {
   private final AtomicLong nextId = new AtomicLong(1L << 48);
 
   /**
-   * Runs a checkout with retries. A rejection is also retried once, because an earlier call with
-   * the same idempotency key may have caused it.
+   * Runs a checkout with retries. A rejected checkout is also retried once, because only a retry
+   * looks up the idempotency key, and the order may already exist.
    */
   @Override
   public final long checkout(Cart cart) throws SQLException {

@@ -66,8 +66,8 @@ record ScenarioComparison(BenchmarkScenario scenario, List<String> turns) {
   }
 
   /**
-   * Returns statistics over the per-round ratios of the engine's throughput to the baseline's
-   * throughput.
+   * Returns statistics of the engine's throughput divided by the baseline's throughput, with one
+   * ratio per round.
    */
   Statistics ratios(Implementation baseline) {
     double[] ours = rates(Implementation.OURS);
@@ -109,8 +109,8 @@ record ScenarioComparison(BenchmarkScenario scenario, List<String> turns) {
   }
 
   /**
-   * Returns a label that marks the plain-maps baseline, because that baseline appears in the JDBC
-   * column.
+   * Returns " (plain maps)" for the map baseline, and an empty string otherwise. The label is
+   * needed because the report shows the map baseline in the JDBC column.
    */
   static String note(Implementation baseline) {
     return baseline == Implementation.MAPS ? " (plain maps)" : "";

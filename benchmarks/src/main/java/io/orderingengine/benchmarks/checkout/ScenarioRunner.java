@@ -35,8 +35,8 @@ public final class ScenarioRunner {
   private final int rounds = Integer.getInteger("rounds", 7);
 
   /**
-   * An implementation and an operation. Warm-up is tracked per pair, because JIT-compiled code
-   * carries over between scenarios.
+   * An implementation and an operation. Warm-up is tracked for each such pair, because code that
+   * the JIT compiled for one scenario stays compiled for the next.
    */
   private record CodePath(Implementation implementation, BenchmarkOperation path) {}
 
@@ -120,8 +120,8 @@ public final class ScenarioRunner {
   }
 
   /**
-   * Warms up the implementations in turn until their throughput is stable. Each implementation runs
-   * an uncontended workload until it has made enough calls, and always finishes with the real
+   * Warms up the implementations in turn until their throughput is stable. Each implementation
+   * first runs an uncontended workload to reach the minimum number of calls, and then runs the real
    * scenario.
    */
   private void warmUp(BenchmarkScenario scenario) throws Exception {

@@ -53,7 +53,10 @@ record SeedData(int users, int skus, int issued, int orders) {
   private static final int PRODUCTS_PER_SALES_ROW = 20;
   private static final int ROWS_PER_COMMIT = 2_000;
 
-  /** A prime multiplier that assigns consecutive coupons to users whose ids are far apart. */
+  /**
+   * A prime multiplier for coupon numbers, so that consecutive coupons belong to users whose ids
+   * are far apart.
+   */
   private static final long STRIDE = 7_919;
 
   private static final Instant TIME = Instant.parse("2025-01-01T00:00:00Z");
@@ -73,7 +76,8 @@ record SeedData(int users, int skus, int issued, int orders) {
   }
 
   /**
-   * Returns the id of the user who owns the issued coupon, or the existing order, with this number.
+   * Returns the id of the user who owns the issued coupon with this number. The same user owns the
+   * seeded order with this number.
    */
   long owner(int issuedCoupon) {
     return id((int) (issuedCoupon * STRIDE % users));
@@ -113,8 +117,9 @@ record SeedData(int users, int skus, int issued, int orders) {
   }
 
   /**
-   * Inserts a coupon and issues it to every user. The checkouts numbered from {@code first} use
-   * these issued coupons.
+   * Inserts a coupon and issues it to every user.
+   *
+   * @param first the number of the first checkout that uses one of these issued coupons
    */
   void insertIssuedCoupons(OrderingStore store, int first) {
     insert(store, 1, (changes, n) -> addCoupon(changes, id(first / users), 0));
@@ -122,8 +127,8 @@ record SeedData(int users, int skus, int issued, int orders) {
   }
 
   /**
-   * Returns the id of the first-come coupon for this claim number. Each such coupon has one unit
-   * per user.
+   * Returns the id of the first-come-first-served coupon that the claim with this number requests.
+   * Each such coupon can be issued as many times as there are users.
    */
   long firstComeCoupon(int claim) {
     return id(MAX_ISSUED / 2 + claim / users);

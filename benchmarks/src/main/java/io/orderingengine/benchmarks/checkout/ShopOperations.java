@@ -26,8 +26,7 @@ interface ShopOperations extends AutoCloseable {
   }
 
   /**
-   * Runs {@link #checkout} in an application transaction that stays open for another {@code
-   * hostWork} before it commits.
+   * Runs {@link #checkout} in an application transaction, waits for {@code holdTime}, and commits.
    */
   default long checkoutInTransaction(Cart cart, Duration holdTime) throws SQLException {
     throw unsupported();

@@ -32,7 +32,7 @@ record StoredRowVerifier(OrderingStore store, CartGenerator carts) {
         i++) {
       operations.checkout(carts.get(i));
     }
-    if (kind == Implementation.MAPS) { // its close() checks stock and balances
+    if (kind == Implementation.MAPS) { // this baseline verifies its own data in close()
       requireEqual("orders", completed, operations.checkout(carts.get(completed)));
       operations.close();
       return;

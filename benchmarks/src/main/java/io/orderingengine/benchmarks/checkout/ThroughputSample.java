@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record ThroughputSample(
     long calls, double rate, double ownMicros, double databaseMicros, double compiling) {
-  /** The callers run unmeasured at first, for the measurement time divided by this number. */
+  /** The measurement time divided by this number gives the ramp-up time, which is not measured. */
   private static final int RAMP_UP = 8;
 
   /**
@@ -36,7 +36,7 @@ record ThroughputSample(
   /** A snapshot of the counters. */
   private record Reading(long nanos, long calls, long own, long database, long compilerMillis) {
     static Reading of(BenchmarkTrial trial, LongAdder calls) {
-      long database = trial.databaseNanos(); // slow, so it is read before the clock
+      long database = trial.databaseNanos(); // read first, because this call is slow
       return new Reading(
           System.nanoTime(),
           calls.sum(),

@@ -44,7 +44,7 @@ class PerformanceReportTest {
   }
 
   @Test
-  void resumeMeasuresOnlyMissingOrNamedScenarios(@TempDir Path folder) throws Exception {
+  void resumedRunSelectsOnlyMissingOrNamedScenarios(@TempDir Path folder) throws Exception {
     Path file = Files.write(folder.resolve("turns.csv"), lines());
     assertThat(PerformanceReport.select(List.of("--resume", "--publish"), file))
         .hasSize(BenchmarkScenario.ALL.size() - 2)
@@ -89,7 +89,7 @@ class PerformanceReportTest {
   }
 
   @Test
-  void publishedTableListsEveryScenario() throws Exception {
+  void publishedTableContainsEveryScenario() throws Exception {
     String page = Files.readString(Path.of("../docs/performance.md"));
     assertThat(BenchmarkScenario.ALL)
         .allSatisfy(
@@ -99,7 +99,7 @@ class PerformanceReportTest {
   }
 
   @Test
-  void publishingWritesTableAndChartAndKeepsOtherText(@TempDir Path docs) throws Exception {
+  void publishingReplacesOnlyTableAndChart(@TempDir Path docs) throws Exception {
     String before =
         Files.readString(
             Files.copy(Path.of("../docs/performance.md"), docs.resolve("performance.md")));

@@ -51,7 +51,7 @@ class StoredRowVerifierTest {
   }
 
   @Test
-  void detectsAcknowledgedOrderMissingFromDatabase() {
+  void failsWhenAcknowledgedOrderIsNotStored() {
     assertThatThrownBy(
             () ->
                 run(

@@ -47,7 +47,7 @@ class TrialTest {
 
   @ParameterizedTest
   @EnumSource(names = {"OURS", "JDBC", "JPA"})
-  void joinedTransactionWithoutForeignKeysLeavesConsistentRows(Implementation kind)
+  void joinedTransactionLeavesConsistentRowsWhenForeignKeysAreDropped(Implementation kind)
       throws Exception {
     BenchmarkTrial trial = trial(kind);
     trial.dropForeignKeys();
@@ -67,7 +67,7 @@ class TrialTest {
   }
 
   @Test
-  void verificationDetectsUncountedCancellation() throws Exception {
+  void verificationFailsWhenOrderIsCancelledOutsideBenchmark() throws Exception {
     BenchmarkTrial trial = trial(Implementation.JDBC);
     trial.prepare(BenchmarkOperation.CHECKOUT, Workload.HOT, 1);
     trial.operations().cancel(trial.run());
@@ -75,7 +75,7 @@ class TrialTest {
   }
 
   @Test
-  void measurementCountsCallsAndPropagatesFailures() throws Exception {
+  void measurementReturnsThroughputOrPropagatesFailure() throws Exception {
     var trial =
         new BenchmarkTrial(StoreKind.MEMORY, Implementation.MAPS, ROWS, BenchmarkSettings.read());
     assertThat(ThroughputSample.run(trial, 2, Duration.ofMillis(200)).rate()).isPositive();

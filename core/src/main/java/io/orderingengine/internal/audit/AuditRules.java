@@ -73,7 +73,7 @@ final class AuditRules {
     balance.actual(row.userId(), row.balance());
   }
 
-  /** Adds a balance history entry. Its balance id is also the user id. */
+  /** Adds a balance history entry to the sums. A balance has the same id as its user. */
   void history(BalanceHistoryRow row) {
     balance.expected(row.balanceId(), row.amount());
     if (row.transactionType() == BalanceEntryType.USE
@@ -108,7 +108,10 @@ final class AuditRules {
     limits.expected(row.id(), row.mostUnits());
   }
 
-  /** Adds a refund. Its balance amount is stored only if the order also has a provider payment. */
+  /**
+   * Adds a refund to the sums. The row's {@code balanceAmount} is set only if the order also has a
+   * provider payment.
+   */
   void refund(RefundRow row) {
     refunds.actual(row.orderId(), row.amount());
     deducted.actual(row.orderId(), row.deductedAmount() == null ? 0 : row.deductedAmount());
@@ -153,8 +156,8 @@ final class AuditRules {
   }
 
   /**
-   * Checks that the item and order discounts equal the total discount, or do not exceed it if the
-   * order has a coupon.
+   * Checks the sum of the item discounts and the order discount. The sum must equal the order's
+   * total discount, but may be lower if the order has a coupon.
    */
   private void ownDiscounts(OrderRows rows) {
     OrderRow order = rows.order();

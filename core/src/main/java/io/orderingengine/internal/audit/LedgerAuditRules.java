@@ -50,9 +50,9 @@ final class LedgerAuditRules {
   }
 
   /**
-   * Returns whether a row's completion time is after its last modification, which indicates an edit
-   * outside the engine. Lump sums, which have no idempotency key, are exempt because they copy that
-   * time from another row.
+   * Returns whether a row was completed after its last modification time, which indicates an edit
+   * outside the engine. Lump-sum refunds (rows without an idempotency key) are exempt, because
+   * their completion time is copied from another row.
    */
   private static boolean wasClosedOutside(RepaymentRow row) {
     Instant doneAt = row.doneAt();
@@ -108,7 +108,8 @@ final class LedgerAuditRules {
     }
     invalid.actual(id, ledger.refunds().filter(row -> !ledger.hasPayment(row.paymentId())).count());
 
-    // Schema version 6 subtracted refunds and reversals even before their payment was received.
+    // Engines on schema version 6 subtracted refunds and reversals from a payment even if the
+    // payment had not been received yet.
     long early = beforeReceipt(ledger);
     boolean countsEarly = order.held() == sumOfRows(source);
     outside.actual(id, countsEarly ? 0 : early);
@@ -116,7 +117,9 @@ final class LedgerAuditRules {
     owed.expected(id, refused + Math.max(0, held - order.entitled()));
   }
 
-  /** Returns the sum of the refunds and reversals of payments that have not been received yet. */
+  /**
+   * Returns the total that was refunded or reversed on payments that the shop has not received yet.
+   */
   private static long beforeReceipt(PaymentLedger ledger) {
     return ledger.payments().stream()
         .filter(payment -> payment.received() == 0)

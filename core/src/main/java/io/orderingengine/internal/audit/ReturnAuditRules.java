@@ -35,8 +35,8 @@ final class ReturnAuditRules {
   }
 
   /**
-   * Audits a refund. Runs queries only if the refund returned money that the balance had paid to
-   * cover a chargeback.
+   * Audits a refund. Needs extra queries only if the refund repays money that the customer had paid
+   * from the balance after a chargeback.
    */
   void refund(RefundRow row) {
     long providerShare = row.amount() - requireNonNullElse(row.balanceAmount(), 0L);
@@ -52,8 +52,8 @@ final class ReturnAuditRules {
   }
 
   /**
-   * Returns the amount by which the refund's balance credit exceeds the balance's share of the
-   * refund.
+   * Returns how much the refund credited to the user's balance, beyond the balance's regular share
+   * of that refund.
    */
   private long creditedBeyondShare(RefundRow row, OrderRows order, long stored) {
     boolean isFromBalance = order.payment().reference() == null;

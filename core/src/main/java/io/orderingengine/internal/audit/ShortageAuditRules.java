@@ -15,13 +15,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks each option's shortage against its stock history. An instance serves one audit pass, which
- * must read the stock adjustments in id order, then the orders, and then the options.
+ * Checks each option's shortage against its stock history. Use one instance per audit pass. The
+ * pass must read the stock adjustments in id order, then the orders, and then the options.
  *
- * <p>The history's {@link StockEditor#SHORTAGE} entries normally add up to the shortage. The check
- * accepts a range of values because there are two exceptions. Units that an order releases without
- * restocking reduce the shortage without an entry, and an application may use the same reason for
- * its own adjustments.
+ * <p>The history's {@link StockEditor#SHORTAGE} entries normally add up to the shortage. There are
+ * two exceptions, so the check accepts a range of values. First, an order that writes off units
+ * reduces the shortage without such an entry. Second, an application may use the same reason text
+ * for its own adjustments.
  */
 final class ShortageAuditRules {
   /**
@@ -53,7 +53,7 @@ final class ShortageAuditRules {
   void adjustment(StockAdjustmentRow row) {
     long option = row.productDetailId();
     if (StockEditor.SHORTAGE.equals(row.reason()) && (!isFull() || ranges.containsKey(option))) {
-      long certain = followsItsCause(row) ? row.units() : 0;
+      long certain = offsetsPreviousEntry(row) ? row.units() : 0;
       long low = Math.min(certain, row.units());
       long high = Math.max(certain, row.units());
       ranges.merge(option, new Range(low, high, row.createdAt()), Range::plus);
@@ -66,10 +66,10 @@ final class ShortageAuditRules {
   }
 
   /**
-   * Returns whether an entry offsets the preceding entry, as the shortage entries written by the
-   * engine do.
+   * Returns whether a stock adjustment directly follows an adjustment in the opposite direction.
+   * The engine always writes its shortage entries that way.
    */
-  private boolean followsItsCause(StockAdjustmentRow row) {
+  private boolean offsetsPreviousEntry(StockAdjustmentRow row) {
     return previous != null
         && previous.id() == row.id() - 1
         && previous.productDetailId() == row.productDetailId()
@@ -79,8 +79,9 @@ final class ShortageAuditRules {
   }
 
   /**
-   * Widens the ranges by the units that the order may have written off. For a cancelled order,
-   * these are all units not recorded as restocked.
+   * Lowers the minimum expected shortage of the order's options by the units that the order may
+   * have written off. For a cancelled order, every unit that is not recorded as restocked may have
+   * been written off.
    */
   void order(OrderRows rows) {
     OrderRow order = rows.order();

@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  * Compares an actual and an expected sum for each id. Uses constant memory for any number of ids,
  * and accepts entries in any order.
  *
- * <p>The first pass hashes the ids into buckets. A bucket stores the sum of its differences, each
- * multiplied by an odd hash of the id. The sum is zero if all differences are zero; otherwise it is
- * zero only with a probability of one in 2<sup>52</sup>. A second pass keeps exact sums for each id
- * in the non-zero buckets.
+ * <p>The first pass hashes the ids into buckets. Each bucket accumulates {@code (actual - expected)
+ * * hash(id)}, where the hash is odd. A bucket's total is zero if all of its sums match. A mismatch
+ * goes undetected with a probability of one in 2<sup>52</sup>. A second pass keeps exact sums for
+ * each id in the non-zero buckets.
  */
 final class SumComparison {
   private static final int BUCKET_BITS = 12;
 
   /**
-   * The approximate maximum number of entries in the buckets that the second pass examines. At
-   * least one bucket is always examined.
+   * An approximate limit on the entries that the second pass examines. The second pass always
+   * examines at least one hash bucket, even if that exceeds the limit.
    */
   private static final long MAX_ENTRIES = 100_000;
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record AssignedIds(Table<? extends Row> table, long id, @Nullable String externalId) {
   /**
-   * Adds the assigned id to the fingerprint. Adds nothing if there is none, so that the fingerprint
-   * matches those stored by earlier versions.
+   * Adds the assigned id, if any, to the fingerprint. Without an assigned id the fingerprint stays
+   * unchanged, so that it matches the fingerprints that earlier versions stored.
    */
   public void describe(Fingerprint fingerprint) {
     if (id != 0) {

@@ -79,13 +79,16 @@ public final class DecisionContext implements Rows {
     changes.update(table, before, after);
   }
 
-  /** Makes the commit fail if a state column of the row has changed since it was read. */
+  /**
+   * Adds an optimistic check: the commit fails if a state column of the row has changed since the
+   * row was read.
+   */
   public <R extends Row> void guard(Table<R> table, R row) {
     changes.update(table, row, row);
   }
 
   /**
-   * Writes an event whose subject is not an order.
+   * Writes an event about an entity other than an order, such as a user or a product.
    *
    * @param userId the affected user, or 0
    */

@@ -12,9 +12,10 @@ public interface ReadBackCommand<T> extends Command<T> {
   T read(StoreQueries queries, long resultId, Instant now);
 
   /**
-   * Returns {@code row}, or throws if it is null because the transaction's snapshot is too old. In
-   * an application's transaction above READ COMMITTED, H2 takes a separate snapshot of each table
-   * at its first read, so an idempotency key can be visible while its result is not.
+   * Returns {@code row}, or throws if the row is null because the transaction's snapshot is too
+   * old. This can happen on H2, in an application's transaction above READ COMMITTED. H2 takes a
+   * separate snapshot of each table, so an idempotency key can be visible while the command's
+   * result is not.
    */
   default <R> R requireVisible(@Nullable R row) {
     if (row == null) {

@@ -15,8 +15,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one {@link EventSubject}, delivered in order. One thread passes the events to the
- * handler until an event fails or the batch is stopped. Thread-safe.
+ * The events of one entity, such as an order (see {@link EventSubject}). One thread passes the
+ * events to the handler in order, until an event fails or the batch is stopped. Thread-safe.
  */
 final class EventBatch {
   /** The maximum length of a stored failure reason. */
@@ -35,8 +35,8 @@ final class EventBatch {
   /**
    * Creates a batch.
    *
-   * @param delay the delay row through which this process leases the events, or null if they are
-   *     leased through their bucket
+   * @param delay the {@code event_delay} row that holds this process's lease on the events, or null
+   *     if the process has leased their whole outbox partition
    */
   EventBatch(Collection<EventRow> events, @Nullable EventDelayRow delay) {
     remaining = new ArrayDeque<>(events);
@@ -44,7 +44,10 @@ final class EventBatch {
     this.delay = delay;
   }
 
-  /** Returns the subject number, as defined by {@link EventSubject}. */
+  /**
+   * Returns the number that identifies the entity that the events describe; see {@link
+   * EventSubject}.
+   */
   long subject() {
     return subject;
   }
@@ -123,7 +126,7 @@ final class EventBatch {
     return thread != null;
   }
 
-  /** Returns whether the last call of {@link #stop} reported that the handler was still running. */
+  /** Returns whether the handler was still running at the last call of {@link #stop}. */
   synchronized boolean wasReportedRunning() {
     return reportedRunning;
   }

@@ -37,9 +37,11 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  *
  * <p>Events are partitioned into buckets. A process leases buckets while it delivers their events,
- * usually for a few milliseconds, so the only write per event is its deletion. If the handler is
- * slow or fails for a subject, that subject gets a delay row with its own lease, and stops blocking
- * its bucket. If the process dies, both kinds of lease expire.
+ * usually for a few milliseconds. The only write per event is therefore its deletion.
+ *
+ * <p>If the handler is slow or fails for one entity, such as an order, that entity gets an {@code
+ * event_delay} row. The row holds back the entity's events and has its own lease, so the rest of
+ * the bucket is not blocked. If the process dies, both kinds of lease expire.
  *
  * <p>The outbox keeps no cursor at the last delivered id, because ids are not assigned in commit
  * order.
@@ -48,7 +50,8 @@ public final class Outbox {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.events");
 
   /**
-   * How long a stalled or dead process keeps its events before other processes may deliver them.
+   * The lease duration. After this time, other processes may deliver the events of a stalled or
+   * dead process.
    */
   private static final Duration LEASE = Duration.ofSeconds(30);
 
@@ -58,19 +61,22 @@ public final class Outbox {
    */
   private static final Duration MAX_LEASE = LEASE.multipliedBy(10);
 
-  /** The minimum time that must remain on a lease for the lease to be used. */
+  /** A lease is used only if at least this much of its time remains. */
   private static final Duration MIN_REMAINING_LEASE = LEASE.dividedBy(2);
 
   private static final ExponentialBackoff BACKOFF =
       new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofHours(1));
 
   /**
-   * The maximum number of delay rows that are scanned for events that can be retried early, because
-   * the cause of their failure is resolved.
+   * The maximum number of {@code event_delay} rows to scan for early retries. An event is retried
+   * early when the cause of its failure is resolved.
    */
   private static final int MAX_EARLY_RETRY_SCAN = 5_000;
 
-  /** The lease end of a free bucket, which is in the past for every clock. */
+  /**
+   * The lease expiry of an outbox partition that is not leased. This time is in the past on every
+   * clock.
+   */
   private static final Instant FREE = Instant.EPOCH;
 
   private static final RowKeys BUCKETS = keysOfBuckets();
@@ -98,7 +104,7 @@ public final class Outbox {
     return keys.build();
   }
 
-  /** Returns whether a process currently holds the lease on a delay row to deliver its event. */
+  /** Returns whether a process is currently delivering the delayed event under a valid lease. */
   static boolean isLeased(EventDelayRow delay, Instant now) {
     Instant end = delay.retryAt();
     return delay.isBeingTried() && end != null && isActiveLease(end, now);
@@ -108,15 +114,18 @@ public final class Outbox {
     return end.isAfter(now) && !end.isAfter(now.plus(MAX_LEASE));
   }
 
-  /** The batches that a process has claimed, and the buckets that it has leased for them. */
+  /**
+   * The event batches that a process has claimed, and the outbox partitions (buckets) that it has
+   * leased for them.
+   */
   record Claim(List<EventBatch> batches, List<EventBucketRow> buckets) {
     static final Claim NOTHING = new Claim(List.of(), List.of());
   }
 
   /**
-   * Claims events whose subject is not delayed. The bucket leases are read before the events and
-   * are guarded by the commit, so a successful commit proves that no other process has delivered
-   * these events.
+   * Claims events that no {@code event_delay} row holds back. The partition leases are read before
+   * the events, and the commit checks that those leases are unchanged. A successful commit
+   * therefore proves that no other process has delivered these events.
    */
   Claim claimUndelayed(int limit) {
     Instant now = clock.instant();
@@ -163,7 +172,10 @@ public final class Outbox {
         .toList();
   }
 
-  /** Inserts the bucket rows. Needed only before the shop's first delivery. */
+  /**
+   * Inserts one lease row per outbox partition (bucket). Needed only before the shop's first
+   * delivery.
+   */
   private void addBuckets(Instant now) {
     long first = ids.allocate(EventRow.BUCKETS, store);
     var changes = Changes.builder();
@@ -241,9 +253,9 @@ public final class Outbox {
   }
 
   /**
-   * Stores the results of the batches and releases the buckets. If this process has stalled and
-   * lost its leases, only deletes the delivered events, and leaves the remaining events to other
-   * processes.
+   * Stores the results of the batches and releases the leased outbox partitions. If this process
+   * has stalled and lost its leases, it only deletes the delivered events, and leaves the remaining
+   * events to other processes.
    *
    * @return the number of delivered events
    */
@@ -276,7 +288,10 @@ public final class Outbox {
     return delivered;
   }
 
-  /** Inserts, updates or deletes the delay row of the batch's subject. */
+  /**
+   * Inserts, updates or deletes the {@code event_delay} row that holds back the batch's remaining
+   * events.
+   */
   private void updateDelay(
       EventBatch batch,
       Progress progress,

@@ -119,7 +119,7 @@ public final class OutboxRelay {
     } finally {
       running.countDown();
       if (isClosed()) {
-        executor.shutdown(); // close() skips the shutdown if a handler calls it
+        executor.shutdown(); // needed if close() was called from a handler
       }
     }
   }

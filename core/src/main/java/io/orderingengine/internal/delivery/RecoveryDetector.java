@@ -9,12 +9,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that a cause of delivery failures is resolved, so that all events delayed by that cause
- * can be retried immediately. Thread-safe.
+ * Detects the end of an outage, so that all events that failed because of it can be retried
+ * immediately. Thread-safe.
  *
- * <p>A cause counts as resolved when an event that it delayed is delivered, or when a new event is
- * delivered after several consecutive new events failed with that cause. Another failure with the
- * same cause marks it as unresolved again.
+ * <p>Failures are grouped by cause. A cause counts as resolved when an event that failed with this
+ * cause is delivered. It also counts as resolved when several new events in a row failed with this
+ * cause, and the next new event is delivered. Another failure with the same cause marks the cause
+ * as unresolved again.
  */
 final class RecoveryDetector {
   /**
@@ -32,7 +33,8 @@ final class RecoveryDetector {
   /**
    * Records the result of a batch.
    *
-   * @param delay the batch's delay row, or null if the batch contained new events
+   * @param delay the {@code event_delay} row of a retried or slow batch, or null if the batch
+   *     contained new events
    */
   synchronized void recordResult(@Nullable EventDelayRow delay, Progress progress) {
     if (!progress.delivered().isEmpty()) {

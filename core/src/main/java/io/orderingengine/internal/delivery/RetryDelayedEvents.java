@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Schedules an immediate retry for each of the given delay rows, and returns the number of rows
- * rescheduled. Skips rows whose event is being delivered.
+ * Schedules an immediate retry for the events that the given {@code event_delay} rows hold back.
+ * Skips rows whose event is being delivered. Returns the number of rows rescheduled.
  */
 public record RetryDelayedEvents(List<EventDelayRow> delays) implements Command<Integer> {
   @Override

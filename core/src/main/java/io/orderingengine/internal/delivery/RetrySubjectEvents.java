@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Schedules an immediate retry of one subject's delayed events, and returns whether the subject has
- * any.
+ * Schedules an immediate retry of the delayed events of one entity, such as an order. Returns
+ * whether the entity has delayed events.
  *
- * @param eventId the id of the first delayed event, which distinguishes subjects of different kinds
- *     that have the same id
+ * @param eventId the id of the first delayed event. It is needed because entities of different
+ *     types can have the same {@code subjectId}
  */
 public record RetrySubjectEvents(long subjectId, long eventId) implements Command<Boolean> {
   @Override

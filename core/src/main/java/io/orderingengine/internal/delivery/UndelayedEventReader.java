@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Reads the outbox events whose subject is not blocked by a delay row. Thread-safe.
+ * Reads the outbox events that no {@code event_delay} row holds back. Thread-safe.
  *
- * <p>A store that was written for the first version of the engine identifies a {@linkplain
- * EventSubject subject} by its id alone. Such a store excludes the delayed events of orders, but
- * still returns those of users, products, options and coupons. This class filters them out.
+ * <p>Stores written for the first version of the engine identify an event's {@linkplain
+ * EventSubject entity} by its id alone, without its type. Such a store correctly omits delayed
+ * order events, but still returns the delayed events of users, products, options and coupons. This
+ * class filters out those events.
  */
 final class UndelayedEventReader {
   private final OrderingStore store;
@@ -52,8 +53,8 @@ final class UndelayedEventReader {
   }
 
   /**
-   * Returns whether an older store could have missed this event's delay row, which is possible if
-   * the subject number differs from the subject id.
+   * Returns whether an older store may have returned this event although it is delayed. Older
+   * stores recognize only the delays of order events.
    */
   private static boolean mayBeDelayed(EventRow event) {
     return EventSubject.of(event) != event.subjectId();
@@ -64,8 +65,9 @@ final class UndelayedEventReader {
   }
 
   /**
-   * Reads events starting at a random bucket, so that processes rarely compete for the same bucket.
-   * Wraps around to the negative bucket numbers, which earlier versions used.
+   * Reads events starting at a random outbox partition (bucket), so that processes rarely compete
+   * for the same partition. After the last partition, continues with the negative partition numbers
+   * that earlier versions used.
    */
   private List<EventRow> events(int limit) {
     long first = ThreadLocalRandom.current().nextLong(EventRow.BUCKETS);
@@ -76,7 +78,9 @@ final class UndelayedEventReader {
     return events;
   }
 
-  /** Returns events from the buckets {@code from} (inclusive) to {@code end} (exclusive). */
+  /**
+   * Returns events from the outbox partitions {@code from} (inclusive) to {@code end} (exclusive).
+   */
   private List<EventRow> events(long from, long end, int limit) {
     return store.queries().events(from, limit).stream()
         .takeWhile(event -> event.bucket() < end)

@@ -22,9 +22,9 @@ final class CallerStackTraces {
   }
 
   /**
-   * Returns a copy, with the caller's frames appended, of an exception that failed a whole group.
-   * If the exception cannot be copied, returns the original with the caller's frames in a
-   * suppressed exception.
+   * Returns one caller's copy of an exception that failed a whole group commit, with the caller's
+   * stack frames appended. If the exception cannot be copied, returns the original and attaches the
+   * frames as a suppressed exception.
    */
   static RuntimeException forGroupMember(RuntimeException failure) {
     RuntimeException copy = copy(failure);

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * The queue of waiting commands, and the commit threads that run them in groups. A {@link
  * CommitThreadLimit} sets how many of the threads may work at once.
  *
- * <p>A commit thread takes as many commands as fit into one commit. Another thread is woken when at
- * least half as many commands are waiting as are running. As a result, two callers run in parallel,
- * but a heavy load is not split into many small commits. An idle thread also polls the queue, so
- * that commands do not wait behind a slow commit.
+ * <p>A commit thread takes as many commands as fit into one commit. Another thread is woken when
+ * the number of waiting commands reaches half the number of running commands. As a result, two
+ * callers run in parallel, but a heavy load is not split into many small commits. An idle thread
+ * also polls the queue, so that commands do not wait behind a slow commit.
  *
  * <p>Thread-safe. Only commit threads take the lock.
  */

@@ -21,14 +21,17 @@ final class CommitThreadLimit {
   private static final long MIN_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
   private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** The minimum number of groups that a trial phase measures, per commit thread. */
+  /** The minimum number of group commits per thread in each phase of a throughput trial. */
   private static final int MIN_GROUPS_PER_THREAD = 4;
 
   private static final int PHASES = 4;
   private static final double MIN_RATIO_TO_GROW = 1.1;
   private static final double MIN_RATIO_TO_SHRINK = 0.95;
 
-  /** A trial raises or lowers the limit by one third, unless the limit is doubling. */
+  /**
+   * A throughput trial changes the thread limit by {@code limit / STEP_DIVISOR}, unless the trial
+   * doubles the limit.
+   */
   private static final int STEP_DIVISOR = 3;
 
   private final int min;

@@ -22,11 +22,12 @@ import org.jspecify.annotations.Nullable;
  * Sets an option's units on hand from a physical stock count.
  *
  * <p>The correction is calculated from one snapshot and stays valid during concurrent sales. Orders
- * and cancellations only move units between available and reserved, and later shipments and
- * adjustments change the recorded and the physical stock equally. Other counts, write-offs and
- * voided shipments invalidate the correction, which is detected through the option's count version.
+ * and cancellations only move units between available and reserved. Later shipments and adjustments
+ * change the recorded and the physical stock equally. However, other counts, write-offs and voided
+ * shipments invalidate the correction. The command detects those changes through the option's count
+ * version.
  *
- * @param snapshot the option's stock in the snapshot, with its movements since {@code since}
+ * @param snapshot the option's stock, and its movements from the time {@code since} onward
  * @param countedAt when the units were counted, or null to apply the count as of now
  */
 public record RecordStockCount(
@@ -74,7 +75,8 @@ public record RecordStockCount(
                   reason));
     }
     if (countedAt == null) {
-      // A shipment with the same timestamp happened first, so date the count after it.
+      // If a shipment has the same timestamp as this count, the shipment came first. The count is
+      // then dated one microsecond later.
       Instant now = context.now();
       apply(
           units - StockEditor.onHand(snapshot.stock()),
@@ -101,10 +103,11 @@ public record RecordStockCount(
   }
 
   /**
-   * Returns the difference between the counted and the recorded units on hand. Units written off
-   * after the count were either already missing or discarded later, and the totals do not show
-   * which. To avoid overselling, assumes that they were discarded later, up to the number of units
-   * on the shelf.
+   * Returns the counted minus the recorded units on hand.
+   *
+   * <p>A unit that was written off after the count was either already missing during the count, or
+   * discarded afterwards. The totals do not show which. To avoid overselling, this method assumes
+   * that such units were discarded afterwards, up to the number of units on the shelf.
    */
   private long correction() {
     long supply = units + snapshot.adjusted();
@@ -120,8 +123,8 @@ public record RecordStockCount(
   }
 
   /**
-   * Applies the difference. Even if the difference is zero, available units are used to cover a
-   * shortage.
+   * Corrects the stock by {@code difference}. Also offsets available units against any shortage,
+   * even if the difference is zero.
    */
   private void correct(long difference, StockEditor stock) {
     ProductOptionRow row = stock.row();

@@ -72,8 +72,8 @@ public record StockEditor(long optionId, DecisionContext context) {
   }
 
   /**
-   * Writes off reserved units that are lost. Reduces any shortage, because the lost units explain
-   * it.
+   * Writes off reserved units that are lost. Also reduces any shortage, because the shortage is
+   * assumed to include the lost units.
    */
   public void writeOff(long reserved, long orderId) {
     lose(reserved);
@@ -101,8 +101,9 @@ public record StockEditor(long optionId, DecisionContext context) {
   }
 
   /**
-   * Reserves the units of a voided shipment again. The units never left the shelf, so a count after
-   * the shipment has added them to the stock, and they are subtracted again.
+   * Reserves the units of a voided shipment again. The units never left the shelf, so any stock
+   * count after the shipment has added them to the available stock. In that case, this method
+   * removes them from the available stock.
    */
   public void reserveAgain(long units, Instant shippedAt) {
     Instant countedAt = row().countedAt();
@@ -154,7 +155,8 @@ public record StockEditor(long optionId, DecisionContext context) {
   }
 
   /**
-   * Returns whether a row only records a write-off for later counts, without changing the stock.
+   * Returns whether a row is a write-off entry that leaves the stock unchanged. Such entries exist
+   * only as input for later stock counts.
    */
   public static boolean isOnlyWriteOff(Row row) {
     return row instanceof StockAdjustmentRow entry && entry.units() == 0 && entry.orderId() != null;

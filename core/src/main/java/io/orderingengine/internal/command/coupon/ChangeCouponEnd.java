@@ -44,8 +44,8 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
   }
 
   /**
-   * Returns the coupon with a new end date. The issuing period and the validity follow the new date
-   * if they lasted until the old date.
+   * Returns the coupon with a new end date. If the issuing period or the validity period ended on
+   * the old date, that period now ends on the new date.
    */
   private static CouponRow withEnd(CouponRow row, Instant end, Instant now) {
     Instant oldEnd = row.usableUntil();
@@ -77,8 +77,8 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
   }
 
   /**
-   * Returns one microsecond before the earliest of the old and new end dates. The offset gives each
-   * overlapping change a distinct value.
+   * Returns the time one microsecond before the earliest of the coupon's old and new end dates.
+   * Subtracting the microsecond ensures that overlapping changes store different times.
    */
   private static Instant beforeAllEnds(CouponRow row, Instant end) {
     return Stream.of(row.usableUntil(), row.earlierEnd())

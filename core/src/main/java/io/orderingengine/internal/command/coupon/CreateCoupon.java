@@ -70,9 +70,9 @@ public record CreateCoupon(NewCoupon coupon) implements IdempotentCommand<Coupon
   }
 
   /**
-   * Creates the coupon's row, without its validity. The discount price is 0 if the discount depends
-   * on the order, because older engines apply that column to every order and ignore the other
-   * terms.
+   * Creates the coupon's row, without its validity period. The row's discount price is 0 if the
+   * discount depends on the order. Older engines ignore the coupon's other terms, and would
+   * otherwise grant that discount on every order.
    */
   private CouponRow row(long id, Instant now) {
     CouponTerms terms = coupon.terms();

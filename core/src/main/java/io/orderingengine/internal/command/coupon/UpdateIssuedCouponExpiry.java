@@ -67,9 +67,9 @@ public record UpdateIssuedCouponExpiry(
   }
 
   /**
-   * Returns an issued coupon's new expiry time, which is never after the coupon's end date. An
-   * issued coupon that an earlier end date cut short regains its full validity. Any other keeps its
-   * own expiry time.
+   * Returns an issued coupon's new expiry time, capped at the coupon's end date. If an earlier end
+   * date had shortened the issued coupon's validity, the full validity is restored. Otherwise the
+   * current expiry time is kept.
    */
   private static Instant expiry(IssuedCouponRow issued, CouponRow coupon) {
     Instant current = issued.expiredAt();

@@ -66,8 +66,9 @@ public record FailedAttemptRecorder(PaymentLedger ledger) {
   }
 
   /**
-   * Returns whether the id returned by the refund handler belongs to a different refund. Recording
-   * such an id would not reduce the amount owed, so the refund would be sent again under a new key.
+   * Returns whether the id from the refund handler already belongs to a different refund. Recording
+   * such an id would not reduce the amount owed, so the engine would send the refund again with a
+   * new idempotency key.
    */
   public boolean belongsToAnotherRefund(Attempt attempt, String providerId) {
     ProviderRefund request = ledger.refund(attempt.lease().refundId());
@@ -79,7 +80,8 @@ public record FailedAttemptRecorder(PaymentLedger ledger) {
 
   /**
    * Returns whether a recorded refund may be the result of the request sent at {@code requestedAt}.
-   * A webhook without the idempotency key can arrive before the provider's response.
+   * The result may already be recorded, because its webhook can arrive before the provider's
+   * response and without the idempotency key.
    */
   private static boolean mayBeResultOf(ProviderRefund known, Instant requestedAt) {
     Instant reportedAt = Objects.requireNonNull(known.progress().closedAt());

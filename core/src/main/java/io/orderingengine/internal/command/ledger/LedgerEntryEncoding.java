@@ -46,9 +46,9 @@ public final class LedgerEntryEncoding {
   private LedgerEntryEncoding() {}
 
   /**
-   * Decodes a row into its ledger entries. A reversal or reinstatement may first have been recorded
-   * as a refund, so its row also yields a {@code RECLASSIFIED} refund that preserves the
-   * idempotency key and the retry state.
+   * Decodes a row into its ledger entries. The row of a reversal or reinstatement also yields a
+   * {@code RECLASSIFIED} refund, because the row may first have been recorded as a refund. That
+   * extra entry preserves the idempotency key and the retry state.
    */
   public static List<LedgerEntry> decode(RepaymentRow row, String paymentId) {
     ProviderRefund refund = refund(row, paymentId);
@@ -188,7 +188,10 @@ public final class LedgerEntryEncoding {
     return row.failedAt == null && (REVERSAL.equals(row.kind) || NET_REVERSAL.equals(row.kind));
   }
 
-  /** Marks a reversal row as offset, so that it is no longer subtracted from its payment. */
+  /**
+   * Marks a reversal row as {@code OFFSET_REVERSAL}, so that its amount is no longer subtracted
+   * from the payment.
+   */
   static void offset(RepaymentRowBuilder row, Instant now) {
     row.kind = REVERSAL.equals(row.kind) ? OFFSET_REVERSAL : REPLACED;
     row.failedAt = now;

@@ -74,8 +74,8 @@ public final class LedgerPersistence {
   }
 
   /**
-   * Aligns the ledger with an order that was paid by a single payment. Another program may have
-   * written the order without ledger rows, and the missing rows must not cause a refund.
+   * Adjusts the ledger to match an order that was paid by a single payment. Another program may
+   * have written the order without ledger rows, and the missing rows must not cause a refund.
    *
    * @param paid the amount to assume as received if the payment has no row
    * @param held the amount that the shop keeps after sending all pending refunds
@@ -126,7 +126,10 @@ public final class LedgerPersistence {
     }
   }
 
-  /** Returns the sum of a payment's reversal rows that are neither offset nor undone. */
+  /**
+   * Returns the sum of the reversal rows that are currently subtracted from a payment. Rows that
+   * are marked as offset or undone are excluded.
+   */
   public long storedNetReversal(ProviderPayment payment) {
     return countedReversals(payment).mapToLong(row -> row.amount).reduce(0, Math::addExact);
   }
@@ -162,8 +165,8 @@ public final class LedgerPersistence {
     }
     payments.forEach(this::save);
     changed.forEach(this::save);
-    // Guard the unchanged payments, because a refused payment's total can rise without a new order
-    // version.
+    // Add optimistic checks for the unchanged payments too. The order's version does not cover
+    // them, because a refused payment can receive more money without changing that version.
     ledger.payments().stream()
         .filter(payment -> !hasChanged(payment))
         .flatMap(payment -> Stream.ofNullable(storedPayments.get(payment.id())))

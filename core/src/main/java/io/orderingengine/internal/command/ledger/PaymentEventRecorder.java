@@ -51,8 +51,8 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
   }
 
   /**
-   * Returns the engine's refund request that has the event's idempotency key, or null. A refund
-   * that already resolved a request is not matched to a second, pending request.
+   * Returns the refund that the engine requested with the event's idempotency key, or null. Ignores
+   * a pending request if {@code known} is already the result of another request.
    */
   private static @Nullable ProviderRefund request(
       ProviderPayment payment, PaymentEvent event, @Nullable ProviderRefund known) {
@@ -65,8 +65,8 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
   }
 
   /**
-   * Marks the engine's request as sent if it matches the event. Otherwise records a refund made
-   * outside the engine.
+   * Marks the refund that the engine requested as sent, if it matches the event. Otherwise records
+   * the event as a refund made outside the engine.
    */
   private ProviderRefund markSent(
       ProviderPayment payment, PaymentEvent event, @Nullable ProviderRefund request) {
@@ -79,8 +79,9 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
   }
 
   /**
-   * Resolves a request once its resulting refund is identified. The refund may have been recorded
-   * earlier from an event without the idempotency key.
+   * Completes a refund request, now that {@code result} is identified as the refund that the
+   * request produced. The result may have been recorded earlier, from an event without the
+   * idempotency key.
    */
   private void resolve(ProviderRefund request, ProviderRefund result) {
     result.attempts().countAtLeast(Math.max(1, request.attempts().count()));

@@ -44,7 +44,11 @@ public final class PaymentLedger {
     return held(ProviderPayment::held);
   }
 
-  /** Returns {@link #held}, but counts a payment first received by the current command in full. */
+  /**
+   * Returns the net amount like {@link #held}, except for payments that the current command has
+   * received for the first time. Those payments count in full, ignoring their refunds and
+   * reversals.
+   */
   public long heldOnReceipt() {
     return held(ProviderPayment::heldOnReceipt);
   }
@@ -166,8 +170,8 @@ public final class PaymentLedger {
   }
 
   /**
-   * Returns the last refund that the current command has failed or withdrawn, or null. If the
-   * amount is still owed, the replacement refund inherits this refund's payment and reason.
+   * Returns the last refund that the current command has marked as failed or withdrawn, or null. If
+   * the amount is still owed, the replacement refund inherits that refund's payment and reason.
    */
   @Nullable ProviderRefund predecessor() {
     return predecessor;

@@ -48,8 +48,8 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
   }
 
   /**
-   * Withdraws pending refunds until their sum is at most {@code limit}, and returns the remaining
-   * sum. Withdraws the newest first, and refunds that may already have been sent last.
+   * Withdraws pending refunds, newest first, until their sum is at most {@code limit}. Refunds that
+   * may already have been sent are withdrawn last. Returns the remaining sum.
    */
   private long withdrawBeyond(long limit, Stream<ProviderRefund> refunds) {
     List<ProviderRefund> pending =

@@ -78,8 +78,8 @@ public final class ProviderPayment {
   }
 
   /**
-   * Returns the full received amount if the current command recorded the first receipt, or {@link
-   * #held} otherwise.
+   * Returns the full received amount if the current command has received this payment for the first
+   * time. Otherwise returns {@link #held}.
    */
   long heldOnReceipt() {
     return receivedBefore == 0 ? received : held();
@@ -113,7 +113,10 @@ public final class ProviderPayment {
     return received > receivedBefore;
   }
 
-  /** Sets the available amount, treating the difference as refunds that have no ledger entry. */
+  /**
+   * Forces the available amount to {@code amount}. Any reduction is attributed to refunds that have
+   * no ledger entry.
+   */
   void assumeAvailable(long amount) {
     unrecordedRefunds = available() - amount;
   }
@@ -130,8 +133,8 @@ public final class ProviderPayment {
   }
 
   /**
-   * Returns the reported refund that has no idempotency key but may be the result of the request
-   * sent at {@code requestedAt}.
+   * Returns the refund that may be the result of the request sent at {@code requestedAt}. The
+   * provider reported that refund without an idempotency key, so the match is unconfirmed.
    */
   Optional<ProviderRefund> candidateResult(@Nullable Instant requestedAt) {
     return refunds()

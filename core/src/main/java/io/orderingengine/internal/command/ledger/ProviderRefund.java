@@ -152,7 +152,7 @@ public final class ProviderRefund implements LedgerEntry {
     return "manual-" + id();
   }
 
-  /** Returns whether this reported refund is confirmed as the result of a request by the engine. */
+  /** Returns whether this refund is confirmed to have been requested by the engine. */
   boolean isResultOfRequest() {
     return attempts.count() > 0 && attempts.unresolvedSince() == null;
   }

@@ -3,8 +3,8 @@ package io.orderingengine.internal.command.ledger;
 import java.time.Instant;
 
 /**
- * The matching state of one refund, used by {@link UnidentifiedRefundMatcher} and {@link
- * UntypedEventMatcher}.
+ * Records how one refund was matched against earlier ledger entries. Used by {@link
+ * UnidentifiedRefundMatcher} and {@link UntypedEventMatcher}.
  */
 public final class RefundMatch {
   private final Instant changedAt;
@@ -17,7 +17,10 @@ public final class RefundMatch {
     this.changedAt = changedAt;
   }
 
-  /** Returns how much of the refund was already recorded as refunds without a provider id. */
+  /**
+   * Returns the part of this refund's amount that the ledger already contained, in earlier refunds
+   * without a provider id.
+   */
   public long amount() {
     return amount;
   }

@@ -79,13 +79,19 @@ public final class RefundRetryState {
     return retryAt != null && now.isBefore(retryAt);
   }
 
-  /** Leases the refund for a provider call, which blocks both other senders and operators. */
+  /**
+   * Leases the refund for a provider call. The lease blocks other senders, and also blocks
+   * operators.
+   */
   public void lease(Instant until) {
     leasedUntil = until;
     retryAt = null;
   }
 
-  /** Claims the refund, which blocks other senders but not operators. Null releases the claim. */
+  /**
+   * Claims the refund until the given time, or releases the claim if {@code until} is null. Unlike
+   * a lease, a claim blocks only other senders, not operators.
+   */
   public void claim(@Nullable Instant until) {
     leasedUntil = until;
     retryAt = until;
@@ -114,7 +120,8 @@ public final class RefundRetryState {
   }
 
   /**
-   * Raises the attempt count to at least {@code earlier}, to carry it over from a preceding refund.
+   * Raises the attempt count to at least {@code earlier}. Used to carry over the count of a
+   * preceding refund.
    */
   void countAtLeast(long earlier) {
     count = Math.max(count, earlier);

@@ -123,9 +123,9 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Clears the unknown outcome of the selected refunds, after their results were checked with the
-   * provider. A pending refund whose request may have produced a reported refund gets a new
-   * idempotency key, because the provider would only replay the old key.
+   * Clears the unknown-outcome status of the selected refunds, after they were checked with the
+   * provider. A pending refund gets a new idempotency key if its request may already have produced
+   * a refund. With the old key, the provider would only replay the earlier response.
    */
   private void markChecked(Predicate<ProviderRefund> isChecked) {
     List<ProviderRefund> checked = ledger.refunds().filter(isChecked).toList();
@@ -145,8 +145,9 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Returns whether {@code next} must wait because a request with an unknown outcome could cause a
-   * double refund. Also delays {@code next}, or escalates it if that request cannot be retried.
+   * Returns whether {@code next} is blocked by a request with an unknown outcome, which could cause
+   * a double refund. If the blocking request can be repeated, {@code next} is delayed until that
+   * retry. Otherwise {@code next} is escalated to an operator.
    */
   private boolean deferIfBlocked(ProviderRefund next, Duration keyLifetime) {
     ProviderRefund unknown =
@@ -182,9 +183,11 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Resets the backoff of all pending refunds at an operator's request. Clears unknown outcomes
-   * only if the chosen refund needs an operator; otherwise a new attempt may have started after the
-   * operator checked with the provider.
+   * Resets the backoff of all pending refunds at an operator's request.
+   *
+   * <p>If the chosen refund was escalated to the operator, the requests that block it are treated
+   * as checked with the provider. Otherwise their outcomes stay unknown, because a new attempt may
+   * have started after the operator's check.
    */
   public @Nullable Rejection retry(long refundId) {
     ProviderRefund chosen = ledger.refund(refundId);
@@ -193,7 +196,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
       return rejection;
     }
     if (chosen.attempts().isExhausted() && !isLeased()) {
-      markChecked(refund -> refund.hasUnknownOutcome() && isCheckedWith(chosen, refund));
+      markChecked(refund -> refund.hasUnknownOutcome() && isBlockedBy(chosen, refund));
     }
     ledger
         .refunds()
@@ -203,16 +206,17 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Returns whether an operator who retries {@code chosen} has also checked {@code unknown}. The
-   * error shown for a refund mentions only the requests that block that refund.
+   * Returns whether the refund {@code unknown} blocks the refund {@code chosen}. An operator who
+   * retries a refund is assumed to have checked only the blocking refunds, because the error
+   * message lists no others.
    */
-  private static boolean isCheckedWith(ProviderRefund chosen, ProviderRefund unknown) {
+  private static boolean isBlockedBy(ProviderRefund chosen, ProviderRefund unknown) {
     return !unknown.isPending() || unknown.paymentId().equals(chosen.paymentId());
   }
 
   /**
-   * Records that an operator has paid a refund manually. The payment counts as an attempt, so that
-   * it is never matched with a refund that the provider reports.
+   * Records that an operator has paid a refund manually. The manual payment counts as an attempt,
+   * which keeps it from being matched with a refund that the provider reports.
    */
   public @Nullable Rejection payManually(long refundId) {
     ProviderRefund refund = ledger.refund(refundId);

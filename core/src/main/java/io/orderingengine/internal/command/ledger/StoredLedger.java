@@ -13,7 +13,7 @@ import java.util.Objects;
 /**
  * The stored rows of an order's ledger.
  *
- * @param paymentIds the payment ids by stored reference, only where the two differ
+ * @param paymentIds maps a stored payment reference to the original payment id, if the two differ
  */
 public record StoredLedger(
     List<OutsidePaymentRow> payments, List<RepaymentRow> entries, Map<String, String> paymentIds) {
@@ -50,14 +50,16 @@ public record StoredLedger(
   }
 
   /**
-   * Maps stored references to the original payment ids.
+   * Maps stored payment references to the original payment ids.
    *
-   * <p>References must be unique, so upgrades and imports append " #" and the order id to a payment
-   * id that several orders share. The suffix is removed from the payment that paid the order, from
-   * refused payments, and from imported payments dated at the order's payment time.
+   * <p>References must be unique. If several orders share a payment id, upgrades and imports
+   * therefore append the suffix " #" plus the order id. This method removes the suffix from the
+   * payment that paid the order, from refused payments, and from imported payments dated at the
+   * order's payment time.
    *
-   * <p>A genuine id can also end with such a suffix, as in "Invoice #17". Schema version 6 stripped
-   * that suffix too and stored the entries under the shortened id, which is mapped back here.
+   * <p>A genuine id can end with the same suffix, as in "Invoice #17". Engines on schema version 6
+   * removed that suffix too, and stored the ledger entries under the shortened id. This method maps
+   * the shortened id back to the genuine id.
    */
   private static Map<String, String> paymentIds(
       OrderRows order, List<OutsidePaymentRow> payments, StoreQueries queries) {

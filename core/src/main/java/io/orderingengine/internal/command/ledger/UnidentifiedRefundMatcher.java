@@ -11,14 +11,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Matches the refunds that a provider reports against a payment's unidentified refunds, so that no
- * refund is counted twice. An unidentified refund is a sent refund without a provider id. It comes
- * from the deprecated {@code done} method, from running without refund tracking, or from a lump sum
- * written by an upgrade or import. If there are none, a reported refund is simply added as sent.
+ * refund is counted twice.
  *
- * <p>A reported refund first consumes unidentified refunds, unless it is the result of a request by
- * the engine. The consumed amount is stored, and is restored if the refund later turns out to be
- * such a result. A reported refund that has no idempotency key and may belong to an unresolved
- * request consumes nothing until that request is resolved by a different refund.
+ * <p>An <em>unidentified</em> refund is a sent refund without a provider id. Such refunds come from
+ * the deprecated {@code done} method, from running without refund tracking, or from a lump sum
+ * written by an upgrade or import. If a payment has none, a reported refund is simply added as
+ * sent.
+ *
+ * <p>Otherwise the reported refund <em>consumes</em> unidentified refunds: it replaces them, up to
+ * its own amount. A refund that the engine requested consumes nothing. The consumed amount is
+ * stored, so that it can be restored if the engine turns out to have requested the refund.
+ *
+ * <p>A refund that is reported without an idempotency key may belong to a request with an unknown
+ * outcome. Such a refund consumes nothing until a different refund is confirmed as that request's
+ * result.
  */
 public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment payment) {
   /** Adds a refund that the provider has reported. */
@@ -27,9 +33,10 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
   }
 
   /**
-   * Adds a refund that was reported through the deprecated API. It may be a chargeback, so it
-   * consumes only lump sums, and only if they can contain its amount. The remainder of a partly
-   * consumed refund also counts as a lump sum.
+   * Adds a refund that was reported through the deprecated API, and may therefore be a chargeback.
+   * The refund is matched only against lump sums, and only if they are large enough to include it.
+   * A lump sum is a refund total from an upgrade or import, or the remainder of a partly matched
+   * refund.
    */
   public ProviderRefund addUntyped(String providerId, long amount) {
     Predicate<ProviderRefund> isLumpSum = refund -> refund.entryId().key() == null;
@@ -42,8 +49,9 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
   }
 
   /**
-   * Records a reported refund, reusing an entry with the same amount if possible. Reuse does not
-   * affect any sum, but preserves the entry id that a refund job on the deprecated API refers to.
+   * Records a reported refund, reusing an entry with the same amount if possible. Reuse changes no
+   * sum, but keeps the entry's id. An application that sends refunds through the deprecated API may
+   * still refer to that id.
    */
   private ProviderRefund add(String providerId, long amount, Predicate<ProviderRefund> mayConsume) {
     Instant requestedAt = requestWithoutCandidate(amount);
@@ -69,8 +77,8 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
   }
 
   /**
-   * Returns the start time of an unresolved request for this amount that has no candidate result
-   * yet, or null.
+   * Returns the start time of a request for this amount whose outcome is unknown, or null. Skips
+   * requests that are already paired with a possible result.
    */
   private @Nullable Instant requestWithoutCandidate(long amount) {
     return withAmount(amount)
@@ -82,8 +90,9 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
   }
 
   /**
-   * Excludes the confirmed result of an engine request from matching. Any other refund that was a
-   * candidate result for the request is matched instead.
+   * Undoes the matching of {@code result}, which is now confirmed as the result of the engine's
+   * request. If another refund was held as a possible result of that request, matches that refund
+   * against the unidentified refunds instead.
    */
   void exclude(ProviderRefund result, @Nullable Instant requestedAt) {
     restore(result);
@@ -96,7 +105,10 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
             });
   }
 
-  /** Consumes up to {@code amount} of the unidentified refunds, and returns the amount consumed. */
+  /**
+   * Marks up to {@code amount} of the unidentified refunds as replaced, and returns the replaced
+   * amount.
+   */
   private long consume(long amount, Predicate<ProviderRefund> mayConsume) {
     long rest = amount;
     for (ProviderRefund refund : unidentified().filter(mayConsume).toList()) {
@@ -110,8 +122,9 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
   }
 
   /**
-   * Restores the amount that {@code report} has consumed. Refunds reported later consume the amount
-   * first, and the rest becomes a lump sum.
+   * Undoes the match between {@code report} and the unidentified refunds. The freed amount is first
+   * matched against refunds that were reported later. Any remainder becomes a new unidentified
+   * refund.
    */
   void restore(ProviderRefund report) {
     long rest = report.match().amount();

@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 record UntypedEventMatcher(PaymentLedger ledger, ProviderPayment payment) {
   /**
-   * Returns the untyped entry that already records this reversal, and reclassifies the entry as a
-   * reversal if the amounts match.
+   * Returns the entry for this reversal if the deprecated API has already recorded it as a refund.
+   * If the amounts match, also reclassifies that entry as a reversal.
    */
   Optional<LedgerEntry> findReversal(PaymentEvent event) {
     ProviderRefund untyped = untyped(event.id()).orElse(null);
@@ -33,9 +33,9 @@ record UntypedEventMatcher(PaymentLedger ledger, ProviderPayment payment) {
   }
 
   /**
-   * Returns the failed entry that already records this reinstatement. A failure always undoes the
-   * whole reversal, so a reinstatement with a different amount restores the reversal and returns
-   * empty.
+   * Returns the entry for this reinstatement if the deprecated API has already recorded it as a
+   * failed reversal. That API always undoes the whole reversal. If the reinstated amount differs,
+   * this method therefore restores the reversal and returns empty.
    */
   Optional<LedgerEntry> findReinstatement(PaymentEvent event) {
     long amount = event.amount().amount();

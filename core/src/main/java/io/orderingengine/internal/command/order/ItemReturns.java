@@ -98,8 +98,8 @@ final class ItemReturns {
   }
 
   /**
-   * Marks the requested units as refunded, or returns a rejection. Lines with an explicit origin
-   * are processed first.
+   * Marks the requested units as refunded, or returns a rejection. Lines that specify an {@code
+   * Origin} (returned by the customer, or never shipped) are processed first.
    */
   @Nullable Rejection refundUnits(OrderFacts order, DecisionContext context) {
     Comparator<Group> withOriginFirst = Comparator.comparing(group -> group.origin == null);
@@ -155,8 +155,8 @@ final class ItemReturns {
   }
 
   /**
-   * Refunds up to {@code wanted} units of one option and origin, and returns the units not yet
-   * refunded.
+   * Refunds up to {@code wanted} units from the order items that match {@code group}. Returns the
+   * units that remain to be refunded.
    */
   private static Units refundUnits(
       OrderFacts order, Group group, Units wanted, DecisionContext context) {

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Manages an order's open payments: provider payments that have started and may still succeed. Each
  * open payment has a check time, at which maintenance asks the provider to close it. The check time
- * is the order's deadline, or immediately if nothing is due. Used for one decision; not
+ * is the order's deadline, or the current time if no amount is due. Used for one decision; not
  * thread-safe.
  *
- * <p>The order row stores the number of open payments. Orders without open payments therefore need
- * no extra query, and opening a payment conflicts with a concurrent expiry without incrementing the
- * order's version.
+ * <p>The order row stores the number of open payments, so orders without any need no extra query.
+ * Updating that number also makes a concurrent expiry conflict, although the order's version stays
+ * the same.
  */
 public final class OpenPaymentTracker {
   private static final int MAX_OPEN = 100;
@@ -62,8 +62,8 @@ public final class OpenPaymentTracker {
   }
 
   /**
-   * Records that a payment has started. The command's keys must include the payment id in both the
-   * open payments and the provider payments.
+   * Records that a payment has started. The command must have declared this payment id as a row key
+   * for two tables: open payments and provider payments.
    */
   @Nullable Rejection open(String paymentId) {
     OpenPaymentRow known = context.find(Table.OPEN_PAYMENTS.key(paymentId));
@@ -133,8 +133,8 @@ public final class OpenPaymentTracker {
   }
 
   /**
-   * Schedules a retry after a failed close request. The delay is half the time since the payment
-   * became due for closing, within the backoff limits.
+   * Schedules a retry after the provider failed to close a payment. The delay is half of the time
+   * for which closing has been overdue, clamped to the minimum and maximum backoff.
    */
   public void backOff(String paymentId) {
     Instant since = order.awaitsPayment() ? checkAt(order) : order.rows.order().modifiedAt();
@@ -172,8 +172,8 @@ public final class OpenPaymentTracker {
   }
 
   /**
-   * Returns when the order's open payments should be checked. An order that was accepted unpaid or
-   * is due again after a chargeback has no deadline, so its payments stay open.
+   * Returns when the order's open payments should be checked. The payments stay open if the order
+   * has no deadline, because it was accepted unpaid or has an amount due after a chargeback.
    */
   private Instant checkAt(OrderFacts facts) {
     if (facts.status == OrderStatus.CANCELLED || facts.amountDue() == 0) {

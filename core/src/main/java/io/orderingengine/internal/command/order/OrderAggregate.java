@@ -93,7 +93,7 @@ public final class OrderAggregate {
     return new RefundScheduler(id(), ledger);
   }
 
-  /** Records a payment event. The command's keys must include the payment id. */
+  /** Records a payment event. The command must have declared the payment id as a row key. */
   public @Nullable Rejection record(PaymentEvent event) {
     OrderId owner = otherOwner(event.paymentId());
     if (owner != null) {
@@ -103,7 +103,8 @@ public final class OrderAggregate {
   }
 
   /**
-   * Marks the payment as the subject of the current command, and returns a recorder for its event.
+   * Returns a recorder for a payment's events, and stores {@code paymentId} as the payment that the
+   * current command reports.
    */
   public PaymentEventRecorder eventsOf(String paymentId) {
     reportedPayment = paymentId;
@@ -235,8 +236,8 @@ public final class OrderAggregate {
   }
 
   /**
-   * Returns whether the order can be shipped. Refunding money without units does not prevent
-   * shipping, because the goods may be a gift.
+   * Returns whether the order can be shipped. An order remains shippable after a money-only refund,
+   * because the shop may give the goods away.
    */
   private boolean isShippable() {
     return order.isConfirmed()
@@ -313,9 +314,9 @@ public final class OrderAggregate {
   }
 
   /**
-   * Restores the coupon of a shipped order whose units were all returned. Also clears the order's
-   * reference to the coupon, because the customer may reuse the coupon immediately and a repeated
-   * call must not release it a second time.
+   * Makes the coupon of a shipped order usable again, after all units were returned. Also removes
+   * the coupon from the order. Otherwise a repeated call could release the coupon again after the
+   * customer has reused it.
    */
   @Nullable Rejection returnCoupon() {
     if (order.shippedAt == null || order.unreturnedUnits() > 0) {

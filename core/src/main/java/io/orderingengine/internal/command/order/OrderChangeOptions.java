@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The modifiers, such as {@code ifVersion} and {@code withReason}, that apply to an order command.
  *
  * @param version the version that the order must have, or null for any version
- * @param reason the reason to store with the change, or null
+ * @param reason the caller's explanation of the change, or null
  * @param restocks whether a cancellation puts the units back into stock
  */
 public record OrderChangeOptions(

@@ -22,8 +22,8 @@ enum OrderChangeType {
   DEADLINE_CHANGED(
       EventType.ORDER_MONEY_CHANGED, EventSubtype.DEADLINE_CHANGED, OrderReason.Change.PAYMENT),
   /**
-   * Maintenance has postponed the deadline. Publishes no event, because this also happens in
-   * existing applications that never change a deadline themselves.
+   * Maintenance has postponed the payment deadline. No event is published, because existing
+   * applications that never change a deadline would not expect one.
    */
   POSTPONED(null, null, OrderReason.Change.PAYMENT),
   ACCEPTED(EventType.ORDER_ACCEPTED, null, OrderReason.Change.ACCEPTED),

@@ -158,7 +158,10 @@ final class OrderDraft {
     return discounts.applyCoupon(id, checkout.userId().value(), context);
   }
 
-  /** Checks the payment amount against the amount and the balance limit that the user agreed to. */
+  /**
+   * Checks that the order costs what the user agreed to pay, and takes no more from the balance
+   * than the user allowed.
+   */
   private @Nullable Rejection checkPayment() {
     Money expected = checkout.expectedPayment();
     long payment = payment();

@@ -198,7 +198,10 @@ public final class OrderFacts {
     return paymentId == null && (paidAt != null || status == OrderStatus.PAID);
   }
 
-  /** Returns the amount to pay from the balance, as chosen before the order was paid. */
+  /**
+   * Returns the part of the price that the customer chose to pay from the balance, before the order
+   * was paid.
+   */
   public long chosenBalancePart() {
     Long chosen = rows.order().chosenBalanceAmount();
     return chosen == null ? zeroIfNull(rows.order().balanceAmount()) : chosen;
@@ -247,7 +250,11 @@ public final class OrderFacts {
     return providerShareOf(refunded() - deducted);
   }
 
-  /** Returns how much of a paid order's cumulative {@code refunds} goes to the balance. */
+  /**
+   * Returns the part of {@code refunds} that goes to the user's balance.
+   *
+   * @param refunds the total of all refunds of a paid order
+   */
   public long balanceShareOf(long refunds) {
     return refunds - providerShareOf(refunds);
   }
@@ -271,8 +278,8 @@ public final class OrderFacts {
   }
 
   /**
-   * Returns the amount by which the payments fall short of {@link #entitled}, after counting what
-   * the balance has covered.
+   * Returns how much of {@link #entitled} is covered neither by provider payments nor by money paid
+   * from the balance after a chargeback.
    */
   long shortfall() {
     return Math.max(0, Math.subtractExact(entitled() - settled, held));

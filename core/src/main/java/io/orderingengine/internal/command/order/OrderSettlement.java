@@ -35,8 +35,8 @@ record OrderSettlement(OrderAggregate aggregate, boolean isTracked) {
   }
 
   /**
-   * Refunds any excess. Money that the balance paid to cover a chargeback is refunded first, then
-   * provider payments.
+   * Refunds any overpayment. If the customer paid from the balance after a chargeback, that money
+   * is refunded first. The rest is refunded through the provider.
    */
   private void refundExcess(OrderFacts order, PaymentLedger ledger) {
     order.settled = Math.min(order.settled, order.maxDueAgain);
@@ -46,8 +46,8 @@ record OrderSettlement(OrderAggregate aggregate, boolean isTracked) {
     long owed = Math.max(0, excess - order.settled);
     order.settled -= excess - owed;
     order.held = held - owed;
-    // Refunds of partial payments are always tracked, because no API result asks the application to
-    // send them.
+    // Refunds of partial payments are always tracked. The application would not send these refunds
+    // itself, because no API result reports them.
     boolean isPartial = order.paymentId == null && aggregate.factsBefore().held > 0;
     String preferred = ledger.hasReceivedMore() ? aggregate.reportedPayment() : null;
     new PendingRefundReconciler(ledger, isTracked || isPartial)

@@ -140,8 +140,8 @@ final class OrderShipments {
   }
 
   /**
-   * Sets {@code shipped_at}. Items that were refunded before shipping get an explicit {@code
-   * returned} count of zero, because their refunds would otherwise be read as customer returns.
+   * Sets {@code shipped_at}. Also sets {@code returned} to zero on items that were refunded before
+   * shipping. If that column stayed null, their refunded units would count as customer returns.
    */
   private void markShipped() {
     for (OrderItemRow item : order.items) {
@@ -166,15 +166,15 @@ final class OrderShipments {
     if (order.status == OrderStatus.CANCELLED || voided.stream().anyMatch(this::wasReturned)) {
       return new ShipmentNotVoidable(orderId, id, order.status);
     }
-    storeAllLines(id);
+    markVoided(id);
     voided.forEach(this::putBack);
     changed.addAll(voided);
     return null;
   }
 
   /**
-   * Returns whether some units of this shipment line must have been returned, because the item has
-   * more returned units than its other shipments contain.
+   * Returns whether the customer must have returned units from this shipment line. That is the case
+   * if the item's other shipments cannot account for all returned units.
    */
   private boolean wasReturned(ShipmentItemRow line) {
     OrderItemRow item = item(line);
@@ -183,10 +183,10 @@ final class OrderShipments {
   }
 
   /**
-   * Marks a shipment's rows as voided and clears {@code shipped_at}. A shipment that was recorded
-   * only by {@code shipped_at} is first stored as rows.
+   * Marks a shipment's rows as voided, and clears the order's {@code shipped_at}. If the shipment
+   * has no rows because only {@code shipped_at} recorded it, the rows are inserted.
    */
-  private void storeAllLines(long voidedId) {
+  private void markVoided(long voidedId) {
     for (ShipmentItemRow line : lines) {
       Instant voidedAt =
           line.shipmentId() == voidedId && line.voidedAt() == null

@@ -163,7 +163,7 @@ public final class OrderUpdate {
   }
 
   private LedgerPersistence.Change settle() {
-    ledgerRows.encode(); // first, so that an event's rows sort before the refunds that it causes
+    ledgerRows.encode(); // first, so that payment events sort before the refunds they cause
     new OrderSettlement(order, isTracked()).settle();
     openPayments.onOrderChanged(order.factsBefore());
     return ledgerRows.save();

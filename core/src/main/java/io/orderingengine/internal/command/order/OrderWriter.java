@@ -40,7 +40,7 @@ final class OrderWriter {
   /**
    * Creates a writer.
    *
-   * @param reason the reason to store with a change, or null
+   * @param reason the caller's explanation of the change, or null
    */
   OrderWriter(DecisionContext context, OrderAggregate aggregate, @Nullable String reason) {
     this.context = context;
@@ -66,7 +66,8 @@ final class OrderWriter {
       saveOpenPayments();
       return onSaved.apply(before.rows);
     }
-    // Bookkeeping changes keep modifiedAt, because applications read it as the cancellation time.
+    // An internal ledger change leaves modifiedAt unchanged, because applications read modifiedAt
+    // as the cancellation time.
     OrderRow saved =
         isVisible
             ? emitEvents(row(row.version() + 1, later(row.modifiedAt())))
@@ -101,9 +102,9 @@ final class OrderWriter {
   }
 
   /**
-   * Returns false if the held amount of a paid order differs from what its paying payment has
-   * available. The amount must then be stored, because engines on schema version 5 would infer it
-   * incorrectly.
+   * Returns whether all provider money that the shop keeps is in the payment that paid the order.
+   * Also true if no provider payment has paid the order. If false, the order row must store the
+   * held amount, because engines on schema version 5 would derive it incorrectly.
    */
   private boolean isInOnePayment() {
     return order.status != OrderStatus.PAID
@@ -155,8 +156,8 @@ final class OrderWriter {
   }
 
   /**
-   * Writes an order change row for the history, unless the change and its position in the history
-   * can be derived from the order's other rows.
+   * Writes a history row for the change. Skips the row if the order's other rows already show the
+   * change and when it happened.
    */
   private void saveChange() {
     boolean isLatest = context.now().isAfter(before.rows.order().modifiedAt());

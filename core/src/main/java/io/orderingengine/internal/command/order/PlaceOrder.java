@@ -26,11 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Places an order, and either pays it immediately or leaves the payment pending. Both variants have
- * the same {@link #kind}, so that one idempotency key cannot create an order with each.
+ * the same {@link #kind}, so that one idempotency key cannot create both a paid and an unpaid
+ * order.
  *
  * @param unpaidFor how long the order may stay unpaid, or null to pay it now
  * @param isShared whether refunds are split proportionally between the balance and the provider
- * @param reason the reason to store with the order, or null
+ * @param reason the caller's explanation, which is stored with the order, or null
  * @param limits the keys of the customer's purchase limit counters; empty until the options are
  *     read
  */
@@ -145,7 +146,8 @@ public record PlaceOrder(
 
   @Override
   public Decision<Order> decide(DecisionContext context) {
-    // Validate only after the key lookup, so that orders placed by older versions can be replayed.
+    // Validate only after the idempotency key was looked up. A checkout that an older version
+    // accepted must stay replayable, even if it is invalid under the current rules.
     checkout.validate();
     var draft = new OrderDraft(this, context);
     Rejection unavailable = draft.checkAvailability();

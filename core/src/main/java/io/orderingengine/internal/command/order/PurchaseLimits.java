@@ -43,7 +43,7 @@ final class PurchaseLimits {
   }
 
   /**
-   * The units that an order requests from one counter.
+   * The units that an order subtracts from one purchase limit counter.
    *
    * @param option the limited option; if several share the counter, the option with the lowest
    *     limit
@@ -102,7 +102,8 @@ final class PurchaseLimits {
   }
 
   /**
-   * Subtracts the ordered units from the customer's counters. Returns the row ids by counter id.
+   * Subtracts the ordered units from the customer's purchase limit counters. Returns a map from
+   * each counter's id to the id of the customer's row for that counter.
    */
   static Map<Long, Long> consume(
       Checkout order, ProductOptionRow[] options, DecisionContext context) {

@@ -48,7 +48,7 @@ public record RegisterUser(NewUser user) implements IdempotentCommand<User> {
   public Decision<User> decide(DecisionContext context) {
     long id = assignedIds().id();
     UserRow taken = id == 0 ? null : context.find(Table.USERS, id);
-    if (taken != null && !isSame(taken)) {
+    if (taken != null && !hasSameDetails(taken)) {
       return Decision.reject(new ExternalIdTaken(Long.toString(id), "user", id));
     }
     String externalId = user.externalId();
@@ -58,10 +58,11 @@ public record RegisterUser(NewUser user) implements IdempotentCommand<User> {
   }
 
   /**
-   * Returns whether an existing user with the requested id has the same details. This prevents a
-   * registration from returning another person's account.
+   * Returns whether the user who already has the requested id also has the requested name, email
+   * address and external id. This check prevents a registration from returning another person's
+   * account.
    */
-  private boolean isSame(UserRow known) {
+  private boolean hasSameDetails(UserRow known) {
     return known.name().equals(user.name())
         && Objects.equals(known.email(), user.email())
         && Objects.equals(known.externalId(), user.externalId());
