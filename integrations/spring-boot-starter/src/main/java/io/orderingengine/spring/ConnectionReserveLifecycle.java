@@ -14,8 +14,9 @@ import org.springframework.context.SmartLifecycle;
  * Releases the stores' reserved connections when the application context stops, and reserves new
  * connections when the context restarts. Thread-safe.
  *
- * <p>A store also detects a suspended pool by itself, but too late for a CRaC checkpoint, because
- * Spring Boot evicts HikariCP's connections without waiting for borrowed connections.
+ * <p>A store also releases its connections when it detects that the pool is suspended. That is too
+ * late for a CRaC checkpoint, because Spring Boot does not wait for borrowed connections when it
+ * empties the HikariCP pool.
  */
 final class ConnectionReserveLifecycle implements SmartLifecycle {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.spring");

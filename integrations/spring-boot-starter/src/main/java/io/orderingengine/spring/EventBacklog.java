@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the number and age of undelivered events, for metrics and the health check. Thread-safe.
  */
 final class EventBacklog {
-  /** The age of an undelivered event at which delivery counts as stuck. */
+  /** Delivery counts as stuck when an undelivered event reaches this age. */
   private static final Duration STUCK_AFTER = Duration.ofMinutes(10);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);

@@ -12,7 +12,7 @@ final class H2FileCheck {
   private H2FileCheck() {}
 
   /**
-   * Logs that {@code @Transactional} methods cannot call the engine, if the database is an H2 file.
+   * If the database is an H2 file, logs that {@code @Transactional} methods cannot call the engine.
    */
   static void logIfFileDatabase(DataSource dataSource) {
     var database = new JdbcTemplate(dataSource);

@@ -101,9 +101,9 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
   }
 
   /**
-   * Returns the single or primary {@link PaymentCloser} bean, or null. Instantiates lazy closer
-   * beans first, because a closer may register itself on creation and would otherwise replace the
-   * chosen closer later.
+   * Returns the single or primary {@link PaymentCloser} bean, or null. Instantiates all lazy closer
+   * beans first. A closer may register itself with the engine when it is created, so a late
+   * instantiation would replace the chosen closer.
    */
   private @Nullable PaymentCloser closer() {
     return closers.stream().toList().isEmpty()

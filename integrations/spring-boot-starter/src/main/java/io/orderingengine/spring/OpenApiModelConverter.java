@@ -23,10 +23,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates OpenAPI schemas that match the JSON format of {@link JacksonMixIns}. This is necessary
- * because Swagger's resolver uses its own mapper, which lacks the mix-ins. The conversion runs
- * directly before that resolver in the chain, so that the application's converters take precedence
- * regardless of registration order. Thread-safe.
+ * Generates OpenAPI schemas that match the JSON format of {@link JacksonMixIns}. Swagger's resolver
+ * cannot do this, because its own mapper lacks the mix-ins. The conversion runs last before
+ * Swagger's resolver, so that the application's converters always take precedence. Thread-safe.
  */
 final class OpenApiModelConverter implements ModelConverter {
   private static final Map<Class<?>, String> DESCRIPTIONS =
@@ -156,8 +155,8 @@ final class OpenApiModelConverter implements ModelConverter {
     }
 
     /**
-     * Returns the schema of a serialized {@code Outcome}, for outcomes that {@link
-     * ProblemResponses} does not unwrap.
+     * Returns the schema of a serialized {@code Outcome}. Used where {@link ProblemResponses} does
+     * not unwrap the outcome.
      */
     private static Schema<?> outcome(JavaType value, ModelConverterContext context) {
       Schema<?> schema = new ObjectSchema().addRequiredItem("accepted");

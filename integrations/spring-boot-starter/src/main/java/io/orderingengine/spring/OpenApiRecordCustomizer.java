@@ -63,8 +63,8 @@ record OpenApiRecordCustomizer(boolean is31) {
   }
 
   /**
-   * Corrects the schemas of {@code java.time} types and {@code Throwable}, which Swagger's resolver
-   * derives from their getters.
+   * Corrects the schemas of {@code java.time} types and {@code Throwable}. Swagger's resolver
+   * wrongly derives these schemas from the getters.
    */
   private static Schema<?> corrected(Class<?> type, Schema<?> property) {
     if (property.getProperties() != null && type.getPackageName().equals("java.time")) {

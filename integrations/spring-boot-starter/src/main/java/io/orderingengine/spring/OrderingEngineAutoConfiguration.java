@@ -43,8 +43,8 @@ class OrderingEngineAutoConfiguration {
   }
 
   /**
-   * Provides the current transaction's connection to a store that the application builds itself.
-   * The bean is lazy, because no other application needs it.
+   * Provides the current transaction's connection, for applications that build their own store. The
+   * bean is lazy, because most applications do not need it.
    */
   @Bean
   @Lazy
@@ -134,8 +134,8 @@ class OrderingEngineAutoConfiguration {
   }
 
   /**
-   * Returns the property's value if it is set, and otherwise whether a bean of the handler type
-   * exists.
+   * Returns {@code setting} if it is not null. Otherwise returns whether a bean of type {@code
+   * handler} exists.
    */
   private static boolean isOn(
       @Nullable Boolean setting, Class<?> handler, ListableBeanFactory beans) {

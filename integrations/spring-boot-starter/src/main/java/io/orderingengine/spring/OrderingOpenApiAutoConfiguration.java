@@ -10,7 +10,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/** Describes the engine's JSON format and problem details to springdoc, if it is present. */
+/**
+ * Adds the engine's JSON format and problem details to the OpenAPI document, if springdoc is
+ * present.
+ */
 @AutoConfiguration
 @ConditionalOnWebApplication
 @ConditionalOnClass({GlobalOperationCustomizer.class, ModelConverter.class})
@@ -18,7 +21,7 @@ import org.springframework.context.annotation.Bean;
 class OrderingOpenApiAutoConfiguration {
   @Bean
   OpenApiModelConverter orderingOpenApiSchemas() {
-    // Otherwise a @ParameterObject would have parameters such as "userId.value".
+    // Prevents springdoc from expanding ids in a @ParameterObject into "userId.value".
     SpringDocUtils.getConfig()
         .addSimpleTypePredicateForParameterObject(OpenApiModelConverter::isScalar);
     return new OpenApiModelConverter();

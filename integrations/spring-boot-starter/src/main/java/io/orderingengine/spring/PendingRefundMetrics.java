@@ -53,7 +53,9 @@ record PendingRefundMetrics(OrderingEngine engine, Clock clock) implements Meter
     }
   }
 
-  /** Returns a measurement of the pending refunds, or NaN if the read fails or times out. */
+  /**
+   * Applies {@code measure} to the pending refunds. Returns NaN if reading them fails or times out.
+   */
   private static double measured(
       BackgroundRead<List<PendingRefund>> due, ToDoubleFunction<List<PendingRefund>> measure) {
     try {

@@ -35,8 +35,8 @@ final class RepaymentJob {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * The duration of the lease on a refund that is being sent. A claim stays in place after a
-   * failure, because the provider may still be processing a request that timed out.
+   * How long this process claims a refund that it is sending. The claim is kept after a failure,
+   * because the provider may still be processing a request that timed out.
    */
   private static final Duration CLAIM_DURATION = Duration.ofMinutes(10);
 
@@ -47,7 +47,7 @@ final class RepaymentJob {
   private final Semaphore wakeUps = new Semaphore(0);
   private volatile boolean stopped;
 
-  /** The failed attempts of this process, by refund id. */
+  /** This process's failed attempts to send each refund, by refund id. */
   private final Map<Long, FailedAttempts> failed = new ConcurrentHashMap<>();
 
   /** The ids of the refunds for which an operator has requested an immediate retry. */
@@ -173,8 +173,8 @@ final class RepaymentJob {
   }
 
   /**
-   * Returns whether the refund is still the next to send for its payment. Reads the store again,
-   * because the refund may have been completed since it was listed.
+   * Returns whether this refund is still the next pending refund of its payment. Reads the store
+   * again, because the refund may have been completed since it was listed.
    */
   private boolean isNext(Repayment due) {
     return repayments.next(due.reference()).equals(Optional.of(due));
@@ -198,8 +198,8 @@ final class RepaymentJob {
   }
 
   /**
-   * Counts the payment's earlier refunds that the provider accepted and later reported as failed,
-   * so that backoff also applies to those failures.
+   * Counts the refunds of the same payment that the provider first accepted and later reported as
+   * failed. These failures also increase the backoff.
    */
   private FailedAttempts providerFailures(Repayment due) {
     long count =

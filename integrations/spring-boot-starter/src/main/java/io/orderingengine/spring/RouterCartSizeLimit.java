@@ -24,7 +24,10 @@ import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerRequest;
 
 /**
- * Applies the {@link CartSizeLimit} to {@code RouterFunction} endpoints. Spring runs no request body advice for these endpoints, and the body's type is unknown until the handler reads the body. This interceptor therefore prepends a message converter to each request, which reads only carts. Thread-safe.
+ * Applies the {@link CartSizeLimit} to {@code RouterFunction} endpoints. Spring runs no request
+ * body advice for these endpoints, and the body's type is unknown until the handler reads the body.
+ * This interceptor therefore gives each request an extra message converter, which handles only
+ * carts. Thread-safe.
  */
 final class RouterCartSizeLimit implements WebMvcConfigurer, HandlerInterceptor {
   private final CartSizeLimit limit;

@@ -6,7 +6,7 @@ import io.orderingengine.jdbi.Schema;
 enum SchemaAction {
   /** Creates the tables if there are none, and upgrades older ones. */
   MIGRATE,
-  /** Does the same as {@link #MIGRATE}, for existing configurations. */
+  /** An alias of {@link #MIGRATE}, kept so that existing configurations still work. */
   CREATE,
   /** Fails startup if the tables are missing or differ from the required definitions. */
   VALIDATE,

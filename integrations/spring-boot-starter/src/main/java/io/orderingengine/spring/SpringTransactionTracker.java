@@ -24,14 +24,15 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Tracks the application's open {@code @Transactional} transactions, so that the engine can join
  * them. Thread-safe.
  *
- * <p>In two cases, Spring binds a connection to the thread that will never be committed, and the
- * engine must not use it:
+ * <p>A connection can be bound to the thread even though Spring will never commit it. The engine
+ * must not use such a connection. There are two cases:
  *
  * <ul>
  *   <li>A transaction's connection stays bound during the callbacks after its commit or rollback. A
- *       {@code @Transactional} method called there even appears to join the finished transaction.
- *   <li>A connection that is used within another transaction manager's transaction, such as a
- *       message broker's, stays bound until that transaction ends.
+ *       {@code @Transactional} method called from such a callback even appears to join the finished
+ *       transaction.
+ *   <li>A connection is used inside a transaction of another transaction manager, such as a message
+ *       broker's. The connection stays bound until that transaction ends.
  * </ul>
  */
 final class SpringTransactionTracker
@@ -133,14 +134,14 @@ final class SpringTransactionTracker
       return false;
     }
     if (!open.containsKey(holder)) {
-      track(holder); // the transaction's manager is not a bean
+      track(holder); // not tracked yet, because the manager is not a bean
     }
     return Boolean.TRUE.equals(open.get(holder));
   }
 
   /**
-   * Detects a connection that has no transaction of its own, and is bound only for the duration of
-   * another transaction manager's transaction.
+   * Detects a thread-bound connection that has no database transaction. Spring binds such a
+   * connection while a transaction of another transaction manager is active.
    */
   private static final class NonTransactionalConnection {
     private static final @Nullable Method IS_ACTIVE = isActive();

@@ -24,8 +24,8 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Tests applications that have two beans of a type that the engine needs, with neither marked as
- * primary.
+ * Tests applications in which a bean that the engine needs is ambiguous: there are two candidates,
+ * and neither is primary.
  */
 final class AmbiguousBeansTest {
   private final ApplicationContextRunner application =
@@ -72,8 +72,8 @@ final class AmbiguousBeansTest {
   }
 
   /**
-   * A stand-in for an application's own store, which injects the {@link HostConnection} bean. That
-   * bean is ambiguous with two data sources.
+   * A stand-in for an application's own store. It depends on the {@link HostConnection} bean, which
+   * cannot be created if there are two data sources.
    */
   private record ApplicationStore(HostConnection transactions) {}
 

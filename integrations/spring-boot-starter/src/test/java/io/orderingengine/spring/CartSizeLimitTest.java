@@ -24,9 +24,7 @@ import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/**
- * Tests which request bodies are limited, and to what size.
- */
+/** Tests which request bodies are limited, and to what size. */
 final class CartSizeLimitTest {
   private static final int MEGABYTE = 1 << 20;
 
@@ -110,7 +108,7 @@ final class CartSizeLimitTest {
   }
 
   @Test
-  void customLimitAppliesWithProblemDetailsDisabled() {
+  void customLimitAppliesEvenIfProblemDetailsAreDisabled() {
     application
         .withPropertyValues(
             "ordering-engine.max-cart-size=10B", "ordering-engine.problem-details=false")

@@ -29,8 +29,8 @@ import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Tests that a conflict gains a cause that Spring retries, and keeps its type, message and stack
- * trace.
+ * Tests that a conflict exception gets a cause that Spring recognizes as retryable. The exception
+ * must keep its type, message and stack trace.
  */
 final class ConflictTranslatingStoreTest {
   /**

@@ -100,7 +100,7 @@ final class JacksonModulesTest {
           jackson3(JsonMapper.builder().findAndAddModules().build()));
 
   @Test
-  void discoveredModuleSerializesIdsAndMoneyAsScalars() throws Exception {
+  void idsAndMoneyAreSerializedAsScalars() throws Exception {
     for (Mapper mapper : WITH_FOUND_MODULES) {
       for (Map.Entry<Object, String> each : JSON.entrySet()) {
         assertThat(mapper.write(each.getKey())).isEqualTo(each.getValue());
@@ -142,7 +142,7 @@ final class JacksonModulesTest {
   }
 
   @Test
-  void jsonWrittenWithoutModuleIsReadable() throws Exception {
+  void jsonIsReadableEvenIfWrittenWithoutModule() throws Exception {
     List<Mapper> plain = List.of(jackson2(new ObjectMapper()), jackson3(new JsonMapper()));
     for (Mapper mapper : WITH_FOUND_MODULES) {
       for (Mapper writer : plain) {
@@ -202,7 +202,7 @@ final class JacksonModulesTest {
   }
 
   @Test
-  void returnOriginAndShipmentReferenceAreOptional() throws Exception {
+  void returnedItemAndShipmentAreReadableWithoutOptionalProperties() throws Exception {
     ProductOptionId mug = ProductOptionId.of(7);
     Map<String, Object> values =
         Map.of(

@@ -94,7 +94,7 @@ final class OpenWorkMonitoringTest {
   }
 
   @Test
-  void healthShowsOpenWorkCountsAndStaysUp() {
+  void healthStaysUpWhenOpenWorkExists() {
     createOpenWork();
     Health health = health(engine);
     assertThat(health.getStatus()).isEqualTo(Status.UP);
@@ -115,7 +115,7 @@ final class OpenWorkMonitoringTest {
   }
 
   @Test
-  void deadLettersSetStuckStatusAndBothHealthDetails() {
+  void healthStatusIsStuckWhenDeadLettersExist() {
     Delivery failing =
         Delivery.to(
             event -> {
@@ -130,7 +130,7 @@ final class OpenWorkMonitoringTest {
   }
 
   @Test
-  void gaugesShareOneQueryPerSecond() {
+  void gaugeValuesAreCachedForOneSecond() {
     var nanos = new AtomicLong();
     var registry = new SimpleMeterRegistry();
     new OpenWorkMetrics(new OpenWorkCounts(engine), nanos::get).bindTo(registry);

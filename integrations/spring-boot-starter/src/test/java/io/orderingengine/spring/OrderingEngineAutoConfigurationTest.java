@@ -79,7 +79,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void instanceWithJobsEnabledExpiresUnpaidOrders() {
+  void unpaidOrdersExpireWhenAnyInstanceHasJobsEnabled() {
     application
         .withPropertyValues(
             "ordering-engine.unpaid-orders-expire-after=1ms", "ordering-engine.jobs=false")
@@ -153,7 +153,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void failingRefundDoesNotBlockOthersAndIsSentAfterRestart() {
+  void failingRefundDoesNotBlockOtherRefunds() {
     application
         .withPropertyValues("ordering-engine.repayments=true", "ordering-engine.jobs=false")
         .run(
@@ -227,7 +227,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void healthIndicatorFollowsManagementEnabledProperties() {
+  void healthIndicatorCanBeEnabledOrDisabledByProperties() {
     application
         .withPropertyValues("management.health.defaults.enabled=false")
         .run(context -> assertThat(context).doesNotHaveBean(HealthIndicator.class));
@@ -239,7 +239,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void healthReportsStuckEventsAfterTenMinutes() {
+  void undeliveredEventsAreReportedAsStuckAfterTenMinutes() {
     var clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     application
         .withPropertyValues("ordering-engine.events=true")

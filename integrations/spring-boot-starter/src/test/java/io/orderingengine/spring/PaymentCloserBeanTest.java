@@ -91,18 +91,18 @@ final class PaymentCloserBeanTest {
   }
 
   @Test
-  void closerBeanMayDependOnEngine() {
+  void paymentCloserBeanMayDependOnEngine() {
     assertOverdueOrderIs(
         OrderState.AWAITING_SHIPMENT, application.withBean(ApplicationCloser.class));
   }
 
   @Test
-  void closerBeanMayRegisterItself() {
+  void paymentCloserBeanMayRegisterItself() {
     assertOverdueOrderIs(OrderState.EXPIRED, application.withBean(SelfRegisteringCloser.class));
   }
 
   @Test
-  void primaryCloserOverridesLazySelfRegisteringCloser() {
+  void primaryBeanIsUsedEvenIfLazyBeanRegistersItself() {
     assertOverdueOrderIs(
         OrderState.AWAITING_SHIPMENT,
         application.withInitializer(
@@ -114,7 +114,7 @@ final class PaymentCloserBeanTest {
   }
 
   @Test
-  void ambiguousCloserBeansFailStartupOnlyWhenJobsAreEnabled() {
+  void startupFailsOnAmbiguousBeansOnlyWhenJobsAreEnabled() {
     ApplicationContextRunner several =
         application
             .withBean("own", ApplicationCloser.class)
@@ -131,7 +131,7 @@ final class PaymentCloserBeanTest {
   }
 
   @Test
-  void overdueOrderWithoutCloserExpiresOnlyAfterGracePeriod() {
+  void overdueOrderExpiresAfterGracePeriodIfNoPaymentCloserExists() {
     assertOverdueOrderIs(OrderState.AWAITING_PAYMENT, application);
     assertOverdueOrderIs(
         OrderState.EXPIRED,
@@ -167,7 +167,7 @@ final class PaymentCloserBeanTest {
   }
 
   @Test
-  void rollbackUndoesCouponAndOpenPayment() {
+  void couponAndOpenPaymentAreRolledBackWithTransaction() {
     starter
         .withUserConfiguration(Database.class, PaymentPage.class)
         .run(

@@ -65,7 +65,7 @@ final class ProblemResponsesTest {
 
   @ParameterizedTest
   @MethodSource("clients")
-  void failedGetSuggestsRetryWithoutMentioningIdempotencyKey(WebTestClient client) {
+  void retryAdviceForGetRequestDoesNotMentionIdempotencyKey(WebTestClient client) {
     ProblemDetail problem = problem(client.get().uri("/away"), 503);
     assertThat(problem.getProperties()).containsEntry("code", "TRY_AGAIN");
     assertThat(problem.getDetail()).contains("Try again").doesNotContain("Idempotency-Key");
@@ -73,7 +73,7 @@ final class ProblemResponsesTest {
 
   @ParameterizedTest
   @MethodSource("clients")
-  void failedPostWithKeySuggestsRetryWithSameKey(WebTestClient client) {
+  void retryIsSuggestedWhenPostRequestHasIdempotencyKey(WebTestClient client) {
     for (String path : List.of("/away", "/unknown")) {
       var keyed = client.post().uri(path).header("Idempotency-Key", "cart-1");
       ProblemDetail problem = problem(keyed, 503);
@@ -84,7 +84,7 @@ final class ProblemResponsesTest {
 
   @ParameterizedTest
   @MethodSource("clients")
-  void failedPostWithoutKeySuggestsRetryUnlessOutcomeIsUnknown(WebTestClient client) {
+  void retryIsNotSuggestedIfOutcomeIsUnknownAndRequestHasNoKey(WebTestClient client) {
     assertThat(problem(client.post().uri("/away"), 503).getDetail())
         .contains("again")
         .doesNotContain("Idempotency-Key");

@@ -116,7 +116,7 @@ final class RefundHandlerBeanTest {
    * inherits the default method.
    */
   @Test
-  void handlerBeanSendsRefundsForDecoratedEngine() {
+  void refundsAreSentWhenEngineIsWrappedInDecorator() {
     OrderingEngine own =
         OrderingEngine.builder().store(InMemoryStore.create()).events(true).build();
     createPendingRefunds(own, 1);
@@ -196,7 +196,7 @@ final class RefundHandlerBeanTest {
   }
 
   @Test
-  void repaymentsPropertyCanDisableTrackingDespiteHandlerBean() {
+  void refundTrackingCanBeDisabledEvenIfHandlerBeanExists() {
     withHandler
         .withPropertyValues("ordering-engine.repayments=false")
         .run(
@@ -209,7 +209,7 @@ final class RefundHandlerBeanTest {
   }
 
   @Test
-  void storedTrackingSettingAppliesWithoutHandlerOrProperty() {
+  void refundTrackingDefaultsToSettingStoredInDatabase() {
     application.run(
         context -> {
           OrderingEngine engine = context.getBean(OrderingEngine.class);
@@ -263,7 +263,7 @@ final class RefundHandlerBeanTest {
   }
 
   @Test
-  void engineFromBuilderBeanUsesHandlerBean() {
+  void handlerBeanIsUsedWhenEngineIsBuiltFromBuilderBean() {
     withHandler.run(
         context -> {
           var builder = context.getBean(OrderingEngineBuilder.class).store(InMemoryStore.create());
@@ -276,7 +276,7 @@ final class RefundHandlerBeanTest {
   }
 
   @Test
-  void ambiguousHandlerBeansAreIgnoredWithoutJobsUnlessOneIsPrimary() {
+  void ambiguousHandlerBeansAreIgnoredWhenJobsAreDisabled() {
     for (boolean isPrimary : new boolean[] {false, true}) {
       withHandler
           .withBean(

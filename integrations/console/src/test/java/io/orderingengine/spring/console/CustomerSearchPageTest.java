@@ -33,7 +33,7 @@ class CustomerSearchPageTest {
   }
 
   @Test
-  void searchWithManyMatchesShowsNewestTwenty() throws Exception {
+  void onlyNewestTwentyMatchesAreShown() throws Exception {
     for (int i = 0; i < 21; i++) {
       shop.customer("Ada " + i, 0);
     }
@@ -42,7 +42,7 @@ class CustomerSearchPageTest {
   }
 
   @Test
-  void externalIdMatchOffersSearchByName() throws Exception {
+  void nameSearchIsOfferedWhenQueryMatchesExternalId() throws Exception {
     shop.engine.users().register(NewUser.named("Bob").externalId("a&b")).orElseThrow();
     shop.customer("a&b", 7_531);
     String byId = shop.page("find?q=a%26b");
@@ -51,7 +51,7 @@ class CustomerSearchPageTest {
   }
 
   @Test
-  void emptyOrUnmatchedSearchShowsHint() throws Exception {
+  void hintIsShownWhenSearchFindsNothing() throws Exception {
     for (String nothing : new String[] {"", "?q=", "?q=nobody", "?q=%25", "?q=%00", "?q=17"}) {
       assertThat(shop.text("find" + nothing))
           .as(nothing)

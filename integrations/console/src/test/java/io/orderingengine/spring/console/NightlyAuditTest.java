@@ -127,7 +127,7 @@ final class NightlyAuditTest {
   }
 
   @Test
-  void auditHourPropertyAcceptsValidHourOrOff() {
+  void auditHourMustBeValidOrSetToOff() {
     application("23")
         .run(
             context ->

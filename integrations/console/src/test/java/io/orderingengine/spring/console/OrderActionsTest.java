@@ -46,7 +46,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void refundRacingWithAnotherRefundIsRejectedAsStale() throws Exception {
+  void refundIsRejectedWhenAnotherRefundCommitsConcurrently() throws Exception {
     Order order = paid();
     String form = form(order, "Refund");
     OrderingEngine other = ConsoleFixture.inDollars(store).engine;
@@ -58,7 +58,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void refundErrorFormatsAmountsInShopCurrency() throws Exception {
+  void amountsInRefundErrorAreShownInShopCurrency() throws Exception {
     assertThat(textOf(shop.submitForm(form(paid(), "Refund"), "amount", "380")))
         .contains("The refund of $380.00 exceeds the refundable $38.00.");
   }
@@ -83,7 +83,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void orderPaidAfterFormWasOpenedIsNotCancelled() throws Exception {
+  void cancellationIsRejectedIfOrderWasPaidAfterFormWasOpened() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     String form = form(order, "Cancel order");
     shop.engine.orders().pay(order.id()).orElseThrow();
@@ -92,7 +92,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void unpaidOrderCanBeShippedAndCancelledOnReturn() throws Exception {
+  void orderShippedWithoutPaymentCanBeCancelledWhenReturned() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     assertThat(textOf(shop.submitForm(form(order, "Allow shipping unpaid")))).contains("|To ship|");
     shop.engine.orders().ship(order.id()).orElseThrow();
@@ -117,7 +117,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void scriptedRefundWithSameKeyIsAppliedOnce() throws Exception {
+  void refundIsAppliedOnceWhenPostedTwiceWithSameKey() throws Exception {
     Order order = paid();
     for (int i = 0; i < 2; i++) {
       var request =

@@ -101,7 +101,7 @@ final class OrderExportTest {
   }
 
   @Test
-  void invalidFailedOrForbiddenExportReturnsErrorStatus() throws Exception {
+  void errorStatusIsReturnedWhenExportCannotStart() throws Exception {
     MockHttpServletResponse invalid = export("?least=x");
     assertThat(invalid.getStatus()).isEqualTo(400);
     assertThat(invalid.getHeader("Content-Disposition")).isNull();
@@ -125,8 +125,7 @@ final class OrderExportTest {
   }
 
   @Test
-  void failureWhileStreamingAbortsDownloadAndMarksFileIncomplete(@TempDir Path folder)
-      throws Exception {
+  void downloadIsAbortedWhenQueryFailsDuringStreaming(@TempDir Path folder) throws Exception {
     buyMany(600);
     Tomcat tomcat = serve(folder);
     try {
@@ -136,7 +135,7 @@ final class OrderExportTest {
                   + tomcat.getConnector().getLocalPort()
                   + "/ordering-engine/orders.csv");
       var received = new ByteArrayOutputStream();
-      store.failQueriesAfter(2); // allows the first batch and its customer lookup
+      store.failQueriesAfter(2); // only the first batch and its customer query succeed
       try (InputStream body = address.toURL().openStream()) {
         assertThatThrownBy(() -> body.transferTo(received)).isInstanceOf(IOException.class);
       }

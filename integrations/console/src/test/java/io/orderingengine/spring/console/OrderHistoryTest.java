@@ -46,7 +46,7 @@ class OrderHistoryTest {
   }
 
   @Test
-  void historyListsPaymentsShipmentAndRefundsInOrder() throws Exception {
+  void paymentsShipmentAndRefundsAreListedChronologically() throws Exception {
     CouponId spring =
         shop.engine
             .coupons()
@@ -109,7 +109,7 @@ class OrderHistoryTest {
   }
 
   @Test
-  void pendingRefundShowsItsError() throws Exception {
+  void errorOfPendingRefundIsShown() throws Exception {
     OrderId order = place(Checkout.by(ada).item(mug, 1)).id();
     shop.engine
         .payments()

@@ -58,7 +58,7 @@ final class OrdersPageTest {
   }
 
   @Test
-  void productFilterListsEachOrderOnceAcrossPages() throws Exception {
+  void eachOrderIsListedOnceWhenFilteringByProduct() throws Exception {
     NewProduct sizes =
         NewProduct.of("Acme", "Shirt").option("S", Money.of(1), 999).option("M", Money.of(1), 999);
     Product shirt = shop.engine.catalog().add(sizes).orElseThrow();
@@ -80,7 +80,7 @@ final class OrdersPageTest {
   }
 
   @Test
-  void filterWithoutTimeLimitFindsOldReversedAndRefundedOrders() throws Exception {
+  void oldOrdersAreFoundWhenFilterHasNoTimeLimit() throws Exception {
     Order reversed = shop.engine.orders().place(Checkout.by(ada).item(mug, 1)).orElseThrow();
     Payments payments = shop.engine.payments();
     payments.record(reversed.id(), PaymentEvent.received("ch_1", reversed.toPay())).orElseThrow();
@@ -101,14 +101,14 @@ final class OrdersPageTest {
   }
 
   @Test
-  void stateIsBadgeInTableAndPlainTextInDropDown() throws Exception {
+  void orderStateIsShownAsBadgeExceptInDropDown() throws Exception {
     buy(Checkout.by(ada).item(mug, 1));
     assertThat(shop.page("orders"))
         .contains("<span class=\"badge is-open\">To ship</span>", ">To ship</option>");
   }
 
   @Test
-  void filterFormShowsNonStandardValuesFromUrl() throws Exception {
+  void customFilterValuesFromUrlAreShownInForm() throws Exception {
     assertThat(shop.page("orders?hours=48")).contains("value=\"48\" selected=\"\">Last 48 h<");
     assertThat(shop.page("orders?status=PAID")).contains("value=\"PAID\" selected=\"\">PAID<");
   }

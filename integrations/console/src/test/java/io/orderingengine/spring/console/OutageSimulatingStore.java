@@ -21,7 +21,7 @@ final class OutageSimulatingStore extends ForwardingStore {
    */
   volatile boolean losesNextResponse;
 
-  /** The number of commits that still succeed. All later commits fail. */
+  /** The number of commits that will succeed before all further commits fail. */
   final AtomicInteger commitsLeft = new AtomicInteger(Integer.MAX_VALUE);
 
   private final AtomicReference<@Nullable Runnable> beforeCommit = new AtomicReference<>();

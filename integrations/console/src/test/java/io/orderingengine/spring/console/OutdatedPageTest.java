@@ -103,7 +103,7 @@ final class OutdatedPageTest {
     return dom;
   }
 
-  /** Returns the visible notices that the page is outdated. */
+  /** Returns the visible notices that warn of an outdated page. */
   private static List<String> notes(String dom) {
     return Pattern.compile("<p [^>]*class=\"outdated\"[^>]*>.*?</p>")
         .matcher(dom)
@@ -127,7 +127,7 @@ final class OutdatedPageTest {
   }
 
   @Test
-  void failedRefreshShowsTimeOfLastUpdate() throws Exception {
+  void timeOfLastUpdateIsShownWhenRefreshFails() throws Exception {
     assertThat(notes(domAfter(200, 500)))
         .singleElement()
         .asString()

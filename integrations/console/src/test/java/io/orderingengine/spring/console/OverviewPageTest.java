@@ -84,7 +84,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void surgeIsDetectedAtHundredsOfOrdersPerMinute() throws Exception {
+  void demandSurgeIsDetectedAtHighOrderRate() throws Exception {
     ProductOptionId cup = console.mug(0);
     for (int i = 0; i < 400; i++) {
       console.advanceTime(Duration.ofMillis(100));
@@ -116,7 +116,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void undeliveredEventCausesWarningAfterOneMinute() throws Exception {
+  void warningIsShownWhenEventIsUndeliveredForOneMinute() throws Exception {
     deliverAll();
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
     assertThat(console.page("")).contains("No warnings");
@@ -127,7 +127,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void refundPendingForOverAnHourIsShownAsStuck() throws Exception {
+  void pendingRefundIsShownAsStuckAfterOneHour() throws Exception {
     Order order = console.engine.orders().place(cart("M", 1)).orElseThrow();
     console.engine.orders().confirmPayment(order.id(), "card", order.toPay()).orElseThrow();
     console.engine.orders().cancel(order.id()).orElseThrow();
@@ -164,7 +164,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void shippingOverdueAndShortageTilesLinkToTheirLists() throws Exception {
+  void overviewTilesAreLinkedToDetailLists() throws Exception {
     Order paid = console.engine.orders().checkout(cart("S", 3)).orElseThrow();
     console.engine.catalog().setStockOnHand(shirt.option("S").id(), 1).orElseThrow();
     Order unpaid = console.engine.orders().place(cart("M", 2)).orElseThrow();
@@ -209,7 +209,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void orderRateCountsOrdersOfLastMinute() throws Exception {
+  void orderRateIsBasedOnLastMinute() throws Exception {
     for (int order = 0; order < 3; order++) {
       console.engine.orders().checkout(cart("M", 1)).orElseThrow();
       console.advanceTime(RecentActivity.INTERVAL);
@@ -223,7 +223,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void lowStockListEstimatesTimeUntilSoldOut() throws Exception {
+  void timeUntilSoldOutIsEstimatedForLowStock() throws Exception {
     console.engine.orders().checkout(cart("L", 1)).orElseThrow();
     console.engine.orders().checkout(cart("M", 2)).orElseThrow();
     String page = console.page("");
@@ -239,7 +239,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void rejectionsLinkToAffectedOptionsAndOrders() throws Exception {
+  void rejectionsAreLinkedToAffectedOptionsAndOrders() throws Exception {
     for (int i = 0; i < 3; i++) {
       assertThat(console.engine.orders().checkout(cart("S", 99)).isAccepted()).isFalse();
     }

@@ -72,7 +72,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void stalePaymentFormShowsNewlyReceivedPayment() throws Exception {
+  void formIsRejectedIfPaymentArrivedAfterFormWasOpened() throws Exception {
     Order order = placed();
     String form = form(order, "Record payment");
     pay(order, "webhook", 1_000);
@@ -89,7 +89,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void manualRefundIsRejectedDuringProviderCallAndAllowedAfterFailure() throws Exception {
+  void manualRefundIsRejectedWhileProviderCallIsInProgress() throws Exception {
     Order order = cancelledAfterCardPayment();
     String form = shop.page("repayments");
     List<String> answers = new ArrayList<>();
@@ -114,7 +114,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void refundWithdrawnByChargebackCannotBeMarkedAsSent() throws Exception {
+  void refundCannotBeMarkedAsSentAfterChargeback() throws Exception {
     Order order = cancelledAfterCardPayment();
     String form = shop.page("repayments");
     shop.engine
@@ -152,7 +152,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void shopWithoutRefundTrackingShowsAmountsToRefundManually() throws Exception {
+  void operatorIsAskedToRefundManuallyWhenRefundTrackingIsOff() throws Exception {
     shop = new ConsoleFixture(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
     shop.engine.orders().confirmPayment(placed().id(), "ch_0").orElseThrow();
     Order order = placed();
@@ -170,7 +170,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void firstRecordedPaymentEnablesRefundTracking() throws Exception {
+  void refundTrackingIsEnabledWhenFirstPaymentIsRecorded() throws Exception {
     shop = new ConsoleFixture(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
     Order order = placed();
     shop.submitForm(form(order, "Record payment"), "reference", "ch_1");
@@ -198,7 +198,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void providerDashboardRefundReducesRefundOnCancellation() throws Exception {
+  void cancellationDeductsAmountAlreadyRefundedByProvider() throws Exception {
     Order order = withDashboardRefund();
     assertThat(shop.text("find?q=%23" + order.id()))
         .contains("|Status|To ship|", "|Refunded by provider|$3.00|-$3.00|")
@@ -210,7 +210,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void cancellationRestoresFullBalanceDespiteExcessProviderRefund() throws Exception {
+  void cancellationRestoresBalanceEvenIfProviderReturnedTooMuch() throws Exception {
     UserId ada = shop.customer("Ada", 1_000);
     Checkout cart = Checkout.by(ada).item(shop.mug(3_800), 1).fromBalance(Money.of(1_000));
     Order order = shop.engine.orders().place(cart).orElseThrow();
@@ -230,7 +230,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void refundReportsAmountAlreadyReturnedByProvider() throws Exception {
+  void earlierProviderRefundIsShownWhenRefundingOrder() throws Exception {
     Order order = withDashboardRefund();
     String form = form(order, "Refund");
     assertThat(textOf(form)).contains("The order holds only $35.00");
@@ -242,7 +242,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void bulkRefundReportsAmountAlreadyReturnedByProvider() throws Exception {
+  void earlierProviderRefundIsShownWhenRefundingInBulk() throws Exception {
     Order order = withDashboardRefund();
     assertThat(shop.performAction("act?do=refund-orders&option=" + order.items().get(0).optionId()))
         .contains("|$38.00|", "|Already returned, not sent again|$3.00|");

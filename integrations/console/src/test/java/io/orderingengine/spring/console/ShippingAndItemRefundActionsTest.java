@@ -82,7 +82,7 @@ final class ShippingAndItemRefundActionsTest {
   }
 
   @Test
-  void invalidQuantitiesShipNothing() throws Exception {
+  void nothingIsShippedWhenQuantityIsInvalid() throws Exception {
     for (String units : List.of("0", "", "-1", "4", "x")) {
       assertThat(textOf(shop.submitForm(form("Ship<"), "units-" + item, units)))
           .as(units)
@@ -106,7 +106,7 @@ final class ShippingAndItemRefundActionsTest {
   }
 
   @Test
-  void formPostedWithDefaultValuesAndNoButtonChangesNothing() throws Exception {
+  void orderIsUnchangedWhenFormIsPostedWithoutConfirmation() throws Exception {
     shop.engine.orders().ship(order.id(), NewShipment.of(mug, 1), "parcel").orElseThrow();
     Order before = shop.find(order);
 
@@ -122,7 +122,7 @@ final class ShippingAndItemRefundActionsTest {
   }
 
   @Test
-  void scriptedClientShipsOrderInOneRequest() throws Exception {
+  void orderCanBeShippedWithSingleHttpRequest() throws Exception {
     var request = post("/ordering-engine/act").param("do", "ship").param("id", "" + order.id());
 
     assertThat(shop.send(request).getStatus()).isEqualTo(303);
@@ -130,7 +130,7 @@ final class ShippingAndItemRefundActionsTest {
   }
 
   @Test
-  void itemRefundWithNoteAndNoRestockIsAppliedOnce() throws Exception {
+  void itemRefundIsAppliedOnceWhenSubmittedTwice() throws Exception {
     shop.engine.orders().ship(order.id()).orElseThrow();
     String form = form("Refund items");
 
@@ -158,7 +158,7 @@ final class ShippingAndItemRefundActionsTest {
   }
 
   @Test
-  void maximumLengthNoteIsKeptDespiteLongOperatorName() throws Exception {
+  void noteIsNotTruncatedWhenOperatorNameIsLong() throws Exception {
     shop.user = "o".repeat(300);
     String field = "unshipped-" + item;
 
@@ -169,7 +169,7 @@ final class ShippingAndItemRefundActionsTest {
   }
 
   @Test
-  void itemRefundOfUnpaidOrderReportsReducedAmountDue() throws Exception {
+  void amountDueIsReducedWhenItemOfUnpaidOrderIsRefunded() throws Exception {
     Order unpaid = shop.engine.orders().place(cart).orElseThrow();
     shop.engine.orders().acceptUnpaid(unpaid.id()).orElseThrow();
 

@@ -76,7 +76,7 @@ final class TodaysSalesSectionTest {
   }
 
   @Test
-  void slowQueryAfterMidnightShowsPlaceholderWithoutBlockingPage() throws Exception {
+  void placeholderIsShownWhileFirstQueryOfDayIsRunning() throws Exception {
     buy();
     shop.advanceTime(Duration.ofHours(3).minusSeconds(1));
     awaitText("|Sales|3,800|");
@@ -101,7 +101,7 @@ final class TodaysSalesSectionTest {
   }
 
   @Test
-  void engineWithoutReportSupportShowsNotice() throws Exception {
+  void noticeIsShownWhenEngineDoesNotSupportReports() throws Exception {
     var wrapped =
         ConsoleFixture.withReports(
             reports -> {

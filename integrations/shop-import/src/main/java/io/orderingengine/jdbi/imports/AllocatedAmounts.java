@@ -15,8 +15,9 @@ import java.util.stream.IntStream;
  */
 record AllocatedAmounts(List<Long> discounts, List<Long> taxes, long fee, long payment) {
   /**
-   * Allocates an order's amounts under the given interpretation. Any difference from {@code
-   * payment} becomes a fee or a discount, so that the order's cost matches the source shop.
+   * Allocates an order's discounts and taxes to its items. If the amounts do not add up to {@code
+   * payment}, the difference becomes a fee or a discount, so that the order costs the same as in
+   * the source shop.
    *
    * @param taxesFee whether an order-level tax also applies to the fee
    */
@@ -46,8 +47,8 @@ record AllocatedAmounts(List<Long> discounts, List<Long> taxes, long fee, long p
   }
 
   /**
-   * Splits an amount in proportion to the weights. Each share is the rounded cumulative share minus
-   * the earlier shares, so no unit is lost.
+   * Splits an amount in proportion to the weights. Rounds the running total instead of each share,
+   * so that the shares add up to the amount.
    */
   private static long[] split(long amount, long[] weights) {
     long all = amount == 0 ? 0 : sum(weights);
@@ -76,8 +77,8 @@ record AllocatedAmounts(List<Long> discounts, List<Long> taxes, long fee, long p
   }
 
   /**
-   * Returns whether both allocations give the same refund for every item, the fee and the whole
-   * order.
+   * Returns whether this allocation and {@code other} refund the same amounts for each item, for
+   * the fee and for the whole order.
    */
   boolean hasSameRefunds(AllocatedAmounts other) {
     return payment == other.payment && fee == other.fee && changes().equals(other.changes());

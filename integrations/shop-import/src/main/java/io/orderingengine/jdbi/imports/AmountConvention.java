@@ -1,9 +1,9 @@
 package io.orderingengine.jdbi.imports;
 
 /**
- * A bookkeeping convention by which a shop's order amounts deviate from the default. By default,
- * each amount has the meaning of its column name, and an order's cost is its {@code
- * payment_amount}.
+ * A bookkeeping convention that changes the meaning of a shop's order amounts, such as prices that
+ * include tax. Without a convention, each amount means what its column name says, and an order
+ * costs its {@code payment_amount}.
  */
 enum AmountConvention {
   PAYMENT_WITHOUT_POINTS("payment_amount leaves out what came from the balance"),
@@ -30,8 +30,8 @@ enum AmountConvention {
   }
 
   /**
-   * Returns whether this convention is rare. A rare convention is assumed only if it explains
-   * orders that the common conventions do not.
+   * Returns whether this convention is rare. The import assumes a rare convention only if some
+   * orders do not add up under the common conventions.
    */
   boolean isRare() {
     return compareTo(FEE_NOT_PAID) >= 0;

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One interpretation of a shop's amount columns, defined by a set of conventions and applied to all
- * orders. The conventions determine each term of {@code goods - discounts + taxes + fee = cost}.
+ * A set of bookkeeping conventions that defines how to read the amount columns of all orders. The
+ * conventions determine each term of {@code goods - discounts + taxes + fee = cost}.
  */
 record AmountInterpretation(Set<AmountConvention> conventions) {
   /** The name of the default interpretation, which has no conventions. */
@@ -50,7 +50,7 @@ record AmountInterpretation(Set<AmountConvention> conventions) {
     return conventions.contains(convention);
   }
 
-  /** Returns this interpretation restricted to the given conventions. */
+  /** Returns a copy that keeps only the conventions in {@code relevant}. */
   AmountInterpretation only(Set<AmountConvention> relevant) {
     Set<AmountConvention> left = EnumSet.noneOf(AmountConvention.class);
     left.addAll(conventions);
@@ -118,8 +118,8 @@ record AmountInterpretation(Set<AmountConvention> conventions) {
   }
 
   /**
-   * Returns the cost calculated from the items, discounts, taxes and fee. Item discounts always
-   * apply, even if the order's discount is too small to include them.
+   * Returns the cost calculated from the items, discounts, taxes and fee. Item discounts are always
+   * subtracted in full, even if they exceed the order's total discount.
    */
   long sum(SourceOrderAmounts order) {
     long taxes = tax(order);
@@ -136,8 +136,9 @@ record AmountInterpretation(Set<AmountConvention> conventions) {
   }
 
   /**
-   * Returns the order's actual cost. If points paid for the whole order, the shop may also have
-   * stored them as the payment amount, so they are not added again.
+   * Returns the order's actual cost. Some shops exclude points (balance payments) from the payment
+   * amount, so the points are added. They are not added if they paid for the whole order and
+   * already equal the payment amount.
    */
   long cost(SourceOrderAmounts order) {
     if (has(AmountConvention.PAYMENTS_TELL_COST)) {

@@ -23,18 +23,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class BalanceCopier {
   /**
-   * The maximum time gap between a balance entry and a matching payment that has a reference.
-   * Payments without a reference use {@link #MAX_GAP_WITHOUT_REFERENCE}.
+   * The maximum time between a payment and its matching balance entry, if the payment has a
+   * reference. Payments without a reference use {@link #MAX_GAP_WITHOUT_REFERENCE}.
    */
   private static final Duration MAX_GAP_WITH_REFERENCE = Duration.ofSeconds(2);
 
   private static final Duration MAX_GAP_WITHOUT_REFERENCE = Duration.ofMinutes(1);
 
-  /** The time gap beyond which an entry and a payment are considered unrelated. */
+  /** A balance entry and a payment that are further apart than this are considered unrelated. */
   private static final Duration MAX_PLAUSIBLE_GAP = Duration.ofDays(1);
 
   /**
-   * The evidence in a payment row for whether the payment came from the balance or from a provider.
+   * What a payment row indicates about the source of the money: the user's balance or a payment
+   * provider.
    */
   enum PaymentSourceHint {
     BALANCE,
@@ -61,13 +62,10 @@ final class BalanceCopier {
   /** The entries that were matched to an order by amount and time. */
   private final List<BalanceHistoryRow> matchedEntries = new ArrayList<>();
 
-  /** The paid orders to which a refund entry without an order id may belong. */
+  /** The paid orders that can be matched to refund entries that lack an order id. */
   private final List<RefundCandidate> refundCandidates = new ArrayList<>();
 
-  /**
-   * The ids of orders that may have an entry of an unknown type, judging by the entry's order id or
-   * amount.
-   */
+  /** The ids of the orders that match a balance entry of unknown type, by order id or by amount. */
   private final Set<Long> unclearOrders = new HashSet<>();
 
   /** The absolute amounts of the entries that have an unknown type and no order id. */
@@ -112,10 +110,7 @@ final class BalanceCopier {
     }
   }
 
-  /**
-   * Returns whether no entry of an unknown type may belong to the order, based on the matching done
-   * so far.
-   */
+  /** Returns true unless the order has matched a balance entry of unknown type so far. */
   boolean hasNoUnknownEntries(SourceRow order) {
     return !unclearOrders.contains(order.id());
   }
@@ -175,7 +170,7 @@ final class BalanceCopier {
 
   /**
    * Matches an order's full or partial payment to a balance entry by amount and time. Reports a
-   * question if the match is ambiguous.
+   * blocking problem if the match is ambiguous.
    */
   void matchPayment(
       SourceRow order, long amount, @Nullable Instant paidAt, PaymentSourceHint hint) {
@@ -208,8 +203,8 @@ final class BalanceCopier {
   }
 
   /**
-   * Returns whether an entry that is already matched to another order would match this payment
-   * equally well.
+   * Returns whether this payment also matches a balance entry that is already assigned to another
+   * order.
    */
   private boolean hasCompetingMatch(long amount, Instant at, PaymentSourceHint hint) {
     return hint == PaymentSourceHint.NONE
@@ -221,7 +216,8 @@ final class BalanceCopier {
   }
 
   /**
-   * Creates the missing entry for a payment that the source shop marks as paid from the balance.
+   * Creates a balance entry for a payment that was made from the balance but has no entry in the
+   * source shop.
    */
   private BalanceHistoryRow createMissingEntry(long amount, Instant at) {
     sum -= amount;
@@ -230,8 +226,8 @@ final class BalanceCopier {
   }
 
   /**
-   * Matches an order to the entry that refunded the order's balance payment, if there is such an
-   * entry.
+   * Finds the entry that refunded the order's balance payment, if any, and assigns that entry to
+   * the order.
    */
   void matchRefund(SourceRow order) {
     nearest(order, used(order.id()), order.time("modified_at", "order_date", "created_at"))
@@ -239,7 +235,7 @@ final class BalanceCopier {
         .ifPresent(entry -> assign(order.id(), entry));
   }
 
-  /** Registers a paid order as a candidate for refund entries that have no order id. */
+  /** Registers a paid order, so that refund entries without an order id can be matched to it. */
   void addRefundCandidate(RefundCandidate order) {
     if (!unmatchedByAmount.isEmpty()) {
       refundCandidates.add(order);
@@ -261,8 +257,9 @@ final class BalanceCopier {
   }
 
   /**
-   * Removes and returns an order's entries. If the entries do not add up to {@code kept}, only that
-   * amount is linked to the order, and the rest is copied as top-ups and withdrawals.
+   * Removes and returns an order's balance entries. If their net payment differs from {@code kept},
+   * the entries are split: {@code kept} remains a payment for the order, and the rest becomes
+   * top-ups and withdrawals.
    *
    * @param kept the part of the order's balance payment that has not been refunded
    */

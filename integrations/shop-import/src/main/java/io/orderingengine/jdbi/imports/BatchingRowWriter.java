@@ -38,7 +38,7 @@ final class BatchingRowWriter implements AutoCloseable {
   /**
    * A main row and its dependent rows, which are committed atomically.
    *
-   * @param row the main row, whose presence in the store shows that all these rows were written
+   * @param row the main row; if it is in the store, the whole group has been written
    * @param others the inserts of the dependent rows
    */
   record RowGroup<R extends Row>(Table<R> table, R row, Changes others) {

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * items need the option names, and the stock history needs the number of units sold.
  */
 final class CatalogCopier {
-  /** The stock adjustment reason that the audit recognizes as a shortage. */
+  /**
+   * The reason text of a stock adjustment that records a shortage. The audit looks for this text.
+   */
   private static final String SHORTAGE = "shortage";
 
   private final SourceShopReader shop;
@@ -29,7 +31,7 @@ final class CatalogCopier {
   private final UnsubtractedUnits found;
   private final Map<Long, CopiedOption> options = new TreeMap<>();
 
-  /** The start of the period that counts for best sellers, about two months ago. */
+  /** The start of the best-seller period, about two months ago. Earlier sales are not counted. */
   private final Instant bestSellerStart = Instant.now().minus(Duration.ofDays(63));
 
   /** A copied product option and its number of units sold. */
@@ -45,8 +47,9 @@ final class CatalogCopier {
   /**
    * Creates a copier.
    *
-   * @param inStock the units to subtract from the stock, as counted by an earlier pass
-   * @param found receives the units that this pass counts
+   * @param inStock the ordered units that must be subtracted from the stock, as counted by an
+   *     earlier pass
+   * @param found collects the same counts during this pass
    */
   CatalogCopier(
       SourceShopReader shop,
@@ -209,8 +212,8 @@ final class CatalogCopier {
   }
 
   /**
-   * Records an order item's unrefunded units, for both the stock and the best sellers. Called only
-   * for orders that are not cancelled.
+   * Adds an order item's unrefunded units to the stock correction and to the best-seller counts.
+   * The order must not be cancelled.
    */
   void addSale(
       SourceOrder order, CopiedOption option, long units, Instant at, Changes.Builder others) {

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The relevance of an unrecognized source column, judged by the words in its name. The word lists
- * are in {@code unread.txt}.
+ * How likely an unrecognized source column is to matter, based on the words in the column's name.
+ * The word lists are in {@code unread.txt}.
  */
 enum ColumnRelevance {
   /** The name suggests something like an address, a note or a picture. */
@@ -22,8 +22,8 @@ enum ColumnRelevance {
   private static final Map<String, List<String>> WORDS = WordList.read("unread.txt");
 
   /**
-   * The tables in which an unrecognized id column may matter, because the id could be a condition
-   * or a reference.
+   * The tables in which an unrecognized id column may matter, because the id could restrict a
+   * coupon or link related rows.
    */
   private static final Set<Table<?>> WITH_OTHER_IDS =
       Set.of(Table.COUPONS, Table.ISSUED_COUPONS, Table.BALANCE_HISTORIES, Table.PAYMENTS);
@@ -49,16 +49,17 @@ enum ColumnRelevance {
   }
 
   /**
-   * Returns whether all of {@code name} matches any regular expression in the word list {@code
-   * kind}.
+   * Returns whether a regular expression in the word list {@code kind} matches the entire {@code
+   * name}.
    */
   static boolean matches(String kind, String name) {
     return words(kind).stream().anyMatch(name::matches);
   }
 
   /**
-   * Returns whether {@code name} has a word from any of several word lists. The word list {@code
-   * kinds} contains the names of those lists.
+   * Returns whether {@code name} contains a word from a group of word lists.
+   *
+   * @param kinds the name of the group
    */
   private static boolean hasAny(String kinds, String name) {
     return words(kinds).stream().anyMatch(kind -> has(kind, name));
@@ -79,7 +80,8 @@ enum ColumnRelevance {
   }
 
   /**
-   * Returns whether a numeric column's name suggests that it affects money, stock or entitlements.
+   * Returns whether the name of a numeric column suggests that the column affects money, stock or a
+   * customer's entitlements.
    */
   static boolean matters(Table<?> table, SourceColumn column) {
     String name = column.name();
@@ -93,8 +95,8 @@ enum ColumnRelevance {
   }
 
   /**
-   * Returns the columns that a custom SELECT may supply instead of {@code column}, or null if
-   * {@code column} may simply be omitted.
+   * Returns the columns that can replace {@code column} in a custom SELECT. Returns null if {@code
+   * column} is optional and needs no replacement.
    */
   static @Nullable List<String> substitutes(Table<?> table, KnownColumn column) {
     return WORDS.get("needed." + table + "." + column.name());

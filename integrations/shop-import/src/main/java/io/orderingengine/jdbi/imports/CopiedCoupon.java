@@ -4,10 +4,10 @@ import io.orderingengine.spi.CouponRow;
 import java.util.List;
 
 /**
- * A copied coupon, with the data needed to copy its issued coupons.
+ * A copied coupon campaign, with the data needed to copy the coupons issued from it.
  *
- * @param ids the coupon's id, followed by the ids of its duplicates. Duplicates serve users who
- *     hold the coupon more than once, because the engine issues a coupon only once per user
+ * @param ids the campaign's id, followed by the ids of its duplicates. The engine issues a coupon
+ *     only once per user, so each further coupon of the same user comes from a duplicate
  * @param validDays the number of days for which an issued coupon is valid, or 0 if unspecified
  */
 record CopiedCoupon(CouponRow coupon, List<Long> ids, long validDays) {

@@ -41,8 +41,8 @@ record CouponCopier(
   /**
    * Copies a coupon, and duplicates it for users who hold it more than once.
    *
-   * @param holders the number of users who hold the coupon at least once, at least twice, and so
-   *     on, one row per count
+   * @param holders the holder counts: the n-th row counts the users who hold the coupon at least n
+   *     times
    */
   private void add(long id, SourceRow coupon, List<SourceRow> holders) {
     if (coupon.isDeleted()) {
@@ -134,8 +134,8 @@ record CouponCopier(
   }
 
   /**
-   * Returns the discount value as a percentage if the coupon's name contains that value with a
-   * percent sign, as in "10 %". Otherwise returns 0.
+   * Infers a percentage discount from the coupon's name. For example, returns 10 if the discount
+   * value is 10 and the name contains "10 %". Returns 0 if the name has no such match.
    */
   private static long percentFromName(SourceRow coupon) {
     String name = coupon.text("name");

@@ -97,10 +97,10 @@ record CustomerCopier(
   private record CopiedUser(long id, long balance, Instant since) {}
 
   /**
-   * Copies a user and their balance. A deleted user is copied without personal data, which a shop
-   * is required to erase.
+   * Copies a user and their balance. A deleted user is copied without personal data, because shops
+   * must erase such data.
    *
-   * @param id the user's id, or 0 for the guest user who receives all orders without a user
+   * @param id the user's id, or 0 for the guest user, who owns all orders that have no user
    */
   private CopiedUser add(long id, SourceRow user, List<SourceRow> balances) {
     boolean isDeleted =

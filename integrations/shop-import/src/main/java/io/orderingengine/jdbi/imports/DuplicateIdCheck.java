@@ -30,8 +30,8 @@ record DuplicateIdCheck(
   }
 
   /**
-   * Reports distinct rows that have the same id. Identical rows, as repeated by a join, are
-   * ignored.
+   * Reports different rows that have the same id. Ignores identical rows, because a join can repeat
+   * a row.
    */
   private void checkIds(Table<?> table, Handle handle) {
     String rows = " FROM (" + tables.select(table) + ") t";
@@ -81,8 +81,8 @@ record DuplicateIdCheck(
   }
 
   /**
-   * Returns a query for the values of {@code column} that occur with more than one {@code id}. The
-   * query has a {@code %s} in place of its select list.
+   * Returns a query that finds the values of {@code column} that several ids share. The query's
+   * select list is the placeholder {@code %s}.
    */
   private String repeated(Table<?> table, String column, String id) {
     return "SELECT %%s FROM (%3$s) t WHERE CAST(t.%1$s AS CHAR(250)) <> '' GROUP BY t.%1$s HAVING COUNT(DISTINCT t.%2$s) > 1"

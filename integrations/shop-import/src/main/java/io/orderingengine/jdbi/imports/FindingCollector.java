@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * 1,000 per cause are kept.
  */
 final class FindingCollector {
-  /** The problems that are listed first, because resolving them often resolves other questions. */
+  /** The problems that are listed first, because resolving them often resolves other problems. */
   private static final List<ImportProblem> LISTED_FIRST =
       List.of(
           ImportProblem.FRACTION,
@@ -82,7 +82,7 @@ final class FindingCollector {
   /**
    * Creates a collector.
    *
-   * @param accepted the names of the questions whose default the user has accepted
+   * @param accepted the names of the problems for which the user has accepted the default handling
    * @param decimals the number of decimal places in amounts
    */
   FindingCollector(Set<String> accepted, int decimals, Consumer<ImportFinding> listener) {
@@ -140,8 +140,8 @@ final class FindingCollector {
   }
 
   /**
-   * Returns whether the user has accepted the default for a cause. Accepting a problem's name
-   * without a table or column covers only the first cause of that problem.
+   * Returns whether the user has accepted the default handling for a cause. If the user named only
+   * the problem, without a table or column, only the problem's first cause is accepted.
    */
   private boolean isAccepted(Cause cause) {
     return accepted.contains(cause.name())
@@ -150,8 +150,8 @@ final class FindingCollector {
   }
 
   /**
-   * Returns the group for {@code cause}, or else an existing group for the same problem. Used once
-   * the limit on causes is reached.
+   * Returns the group for {@code cause}, falling back to another group with the same problem. Used
+   * after the maximum number of causes is reached.
    */
   private FindingGroup closestGroup(Cause cause) {
     FindingGroup group = groups.get(cause);
@@ -172,10 +172,7 @@ final class FindingCollector {
     return ("%,." + decimals + "f").formatted(amount.movePointLeft(decimals));
   }
 
-  /**
-   * Stores one example of an amount's conversion for the report, preferring an amount with
-   * decimals.
-   */
+  /** Stores one converted amount as an example for the report. Prefers an amount with decimals. */
   void sample(BigDecimal amount, long copied) {
     boolean hasFraction = amount.stripTrailingZeros().scale() > 0;
     if (sample == null || (hasFraction && !hasFractions)) {
@@ -194,8 +191,8 @@ final class FindingCollector {
   }
 
   /**
-   * Returns the groups in display order: open questions first, then the problems in {@link
-   * #LISTED_FIRST}, then by descending amount.
+   * Returns the groups in display order: unresolved blocking problems first, then the problems in
+   * {@link #LISTED_FIRST}, then by descending amount.
    */
   List<FindingGroup> groups() {
     return groups.values().stream()

@@ -38,8 +38,8 @@ final class ImportIdGenerator {
   }
 
   /**
-   * Returns an unused id, which may differ between runs. Use it only for rows that are committed
-   * together with a source row.
+   * Returns an unused id. The id may differ between runs, so use it only for a row that is
+   * committed atomically with a copied source row.
    */
   long next() {
     if (next == end) {

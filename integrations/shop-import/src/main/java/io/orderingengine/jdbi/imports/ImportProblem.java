@@ -6,12 +6,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The problems that a row of the source shop can have. Each problem is either a question, which
- * blocks the copy, or a remark, which does not.
+ * The problems that a row of the source shop can have. A blocking problem (a "question") prevents
+ * the copy. A non-blocking problem (a "remark") is only reported.
  *
- * <p>The user resolves a question with a setting, or by accepting the import's default. A default
- * never pays out money that was not received. Its text describes what happens to the affected
- * amount, for which {@code {}} is the placeholder.
+ * <p>The user resolves a blocking problem with a setting, or by accepting its default handling. The
+ * default handling never pays out money that was not received. In the description of the default
+ * handling, {@code {}} stands for the affected amount.
  */
 enum ImportProblem {
   UNKNOWN_WORD("%s is not known", "%2$s", null),
@@ -167,8 +167,8 @@ enum ImportProblem {
   PAYMENT_WITHOUT_ORDER("the payment belongs to no order", "left out");
 
   /**
-   * The names of removed questions. {@link ShopImport#accept} still allows them, so that existing
-   * programs keep working.
+   * The names of problems that no longer exist. {@link ShopImport#accept} still allows these names,
+   * so that existing programs keep working.
    */
   private static final Set<String> RETIRED = Set.of("SEVERAL_PAYMENTS");
 
@@ -177,14 +177,17 @@ enum ImportProblem {
   private final String answer;
   private final @Nullable String defaultHandling;
 
-  /** Creates a remark, which does not block the copy. */
+  /** Creates a problem that does not block the copy. */
   ImportProblem(String text, String solution) {
     this(false, text, solution, null);
   }
 
   /**
-   * Creates a question, with instructions for resolving it and an optional default that the user
-   * can accept.
+   * Creates a problem that blocks the copy.
+   *
+   * @param answer the instructions for resolving the problem
+   * @param defaultHandling describes the default handling that the user can accept, or null if
+   *     there is none
    */
   ImportProblem(String text, String answer, @Nullable String defaultHandling) {
     this(true, text, answer, defaultHandling);
@@ -198,26 +201,31 @@ enum ImportProblem {
   }
 
   /**
-   * A problem whose texts are filled in for a specific subject, such as a table or a status value.
+   * An occurrence of a problem, with details such as the table name or status value inserted into
+   * its messages.
    *
    * @param name the name that the user passes to {@link ShopImport#accept}
    */
   record Cause(ImportProblem problem, String text, String answer, String name) {}
 
-  /** Returns a cause whose texts are formatted with the given arguments. */
+  /** Creates a {@code Cause} by formatting this problem's messages with the given arguments. */
   Cause of(Object... subject) {
     return new Cause(this, text.formatted(subject), answer.formatted(subject), name());
   }
 
-  /** Returns a cause for one table or column. The user must accept each such cause separately. */
+  /**
+   * Creates a {@code Cause} for one table or column. The user must accept the problem separately
+   * for each table or column.
+   */
   Cause about(String subject) {
     Cause cause = of(subject);
     return new Cause(this, cause.text(), cause.answer(), name() + " " + subject);
   }
 
   /**
-   * Validates a name passed to {@link ShopImport#accept}. It must identify a {@link
-   * AmountInterpretation}, a remark, or a question that has a default.
+   * Validates a name passed to {@link ShopImport#accept}. The name must identify an {@link
+   * AmountInterpretation}, a non-blocking problem, or a blocking problem that has a default
+   * handling.
    */
   static String accepted(String name) {
     List<String> possible =
@@ -250,8 +258,8 @@ enum ImportProblem {
   }
 
   /**
-   * Returns the description of the default that the user can accept, or null if there is no
-   * default.
+   * Describes how the import handles this problem if the user accepts it. Returns null if there is
+   * no default handling.
    */
   @Nullable String defaultHandling() {
     return defaultHandling;

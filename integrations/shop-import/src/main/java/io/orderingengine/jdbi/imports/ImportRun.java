@@ -21,9 +21,9 @@ import org.jdbi.v3.core.statement.TemplateEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One dry run or copy. It makes up to three passes over all orders: to infer how the shop
- * calculates its amounts, to check the orders, and to copy them. Counting the {@link
- * UnsubtractedUnits} takes one more pass.
+ * A single execution of the import, either a dry run or a copy. Makes up to three passes over all
+ * orders: the first infers how the shop calculates its amounts, the second checks the orders, and
+ * the third copies them. Counting the {@link UnsubtractedUnits} takes an extra pass.
  */
 final class ImportRun {
   private final ImportSettings settings;
@@ -37,8 +37,8 @@ final class ImportRun {
   private UnsubtractedUnits inStock = new UnsubtractedUnits(StockTaken.AT_ORDER);
 
   /**
-   * A store wrapper that ignores {@code close()}, so that closing the auditing engine leaves the
-   * store open.
+   * A store wrapper that ignores {@code close()}. The import audits the store with a temporary
+   * engine, which would otherwise close the store.
    */
   private static final class NonClosingStore extends ForwardingStore {
     NonClosingStore(OrderingStore store) {
@@ -103,7 +103,7 @@ final class ImportRun {
     analysis.decide(settings.accepted);
     if (stockTaken != StockTaken.AT_ORDER) {
       inStock =
-          scan(analysis, fraction -> {}); // the analysis determines which orders count as paid
+          scan(analysis, fraction -> {}); // needs the finished analysis to identify paid orders
     }
     return analysis;
   }
@@ -147,8 +147,9 @@ final class ImportRun {
   }
 
   /**
-   * Returns the warning about the stock of unpaid orders, or an empty list. It is not a blocking
-   * question, because that would break existing programs that do not call {@code stockTaken}.
+   * Returns a warning that the stock may still include the units of unpaid orders, or an empty
+   * list. The warning does not block the copy, so that existing programs that never call {@code
+   * stockTaken} keep working.
    */
   private List<String> warning(long unpaid) {
     if (unpaid == 0

@@ -22,15 +22,18 @@ final class ImportSettings {
   final Map<Table<?>, Set<String>> ignored = new HashMap<>();
 
   /**
-   * The names of the questions whose default the user has accepted, and the name of the chosen
-   * {@link AmountInterpretation}, if any.
+   * The names passed to {@code ShopImport.accept}. Each name identifies a problem or an {@link
+   * AmountInterpretation}.
    */
   final Set<String> accepted = new HashSet<>();
 
   StatusVocabulary vocabulary = StatusVocabulary.builtIn();
   int decimals;
 
-  /** When the source shop subtracts stock, or null if not configured. */
+  /**
+   * The point at which the source shop subtracts ordered units from its stock, or null if not
+   * configured.
+   */
   @Nullable StockTaken stockTaken;
 
   ZoneId zone = ZoneId.systemDefault();

@@ -22,13 +22,13 @@ final class IssuedCouponCopier {
   /** Maps each issued coupon's id to the id of the order that used it, or to 0. */
   private final Map<Long, Long> usedByOrder = new HashMap<>();
 
-  /** The ids of the issued coupons that any order references, including cancelled orders. */
+  /** The ids of the issued coupons that are referenced by an order, even by a cancelled order. */
   private final Set<Long> referenced = new HashSet<>();
 
-  /** Maps each issued coupon's id to its coupon's id. */
+  /** Maps an issued coupon's id to the id of the coupon campaign. */
   private final Map<Long, Long> couponIds = new HashMap<>();
 
-  /** Maps each issued coupon's id to its coupon's terms. */
+  /** Maps an issued coupon's id to the terms of the coupon campaign. */
   private final Map<Long, CopiedCoupon> terms = new HashMap<>();
 
   /**
@@ -108,8 +108,8 @@ final class IssuedCouponCopier {
   }
 
   /**
-   * Returns the default expiry of an issued coupon: the end of the coupon's validity period, or
-   * never if there is no such period.
+   * Returns the default expiry of an issued coupon, which is the end of its validity period. A
+   * coupon without a validity period never expires.
    */
   private Instant defaultExpiry(SourceRow row) {
     long days = Objects.requireNonNull(terms.get(row.id())).validDays();

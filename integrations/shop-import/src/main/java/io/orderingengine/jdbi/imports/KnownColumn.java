@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param aliases the aliases, without underscores
  */
 record KnownColumn(String name, ValueType type, boolean isRequired, List<String> aliases) {
-  /** The type as which a column's values are read. */
+  /** The data type used to read a column's values. */
   enum ValueType {
     ID,
     AMOUNT,
@@ -32,8 +32,8 @@ record KnownColumn(String name, ValueType type, boolean isRequired, List<String>
   private static final Map<String, List<KnownColumn>> ALL = read();
 
   /**
-   * Parses {@code columns.txt}. A line that starts with a bare table name gives that table all
-   * columns of the tables listed on the line.
+   * Parses {@code columns.txt}. A line of the form {@code table other1 other2} gives {@code table}
+   * all columns of the other tables.
    */
   private static Map<String, List<KnownColumn>> read() {
     Map<String, List<KnownColumn>> all = new HashMap<>();
@@ -70,7 +70,7 @@ record KnownColumn(String name, ValueType type, boolean isRequired, List<String>
     return ALL.getOrDefault(table.name(), List.of());
   }
 
-  /** Returns the known columns of a table, keyed by their names in the model. */
+  /** Returns the known columns of a table, keyed by the engine's column names. */
   static Map<String, KnownColumn> byName(Table<?> table) {
     return of(table).stream().collect(Collectors.toMap(KnownColumn::name, column -> column));
   }

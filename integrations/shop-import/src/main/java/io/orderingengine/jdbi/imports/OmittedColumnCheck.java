@@ -12,16 +12,16 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Decides whether to ask the user about a column that a custom SELECT omits. The user has already
- * chosen the columns, so an unrecognized name alone raises no question. Both the name and a value
- * must indicate that the column affects money, stock or an entitlement.
+ * chosen the columns, so an unrecognized name is not enough. The column's name and at least one of
+ * its values must indicate an effect on money, stock or an entitlement.
  *
  * @param selected the table as returned by the SELECT
  * @param whole the underlying table, with all its columns
  */
 record OmittedColumnCheck(SourceTable selected, SourceTable whole, Handle handle) {
   /**
-   * Returns a sample value that justifies a question about the omitted column, or empty if the
-   * column is harmless.
+   * Returns a sample value that shows why the omitted column matters, or empty if the column is
+   * harmless.
    */
   Optional<Example> example(SourceColumn column) {
     var values = new ColumnSampler(whole, column, handle);
@@ -61,8 +61,8 @@ record OmittedColumnCheck(SourceTable selected, SourceTable whole, Handle handle
   }
 
   /**
-   * Returns a sample value with which a known column restricts its row, such as a past expiry or a
-   * nonzero limit.
+   * Returns a sample value that imposes a restriction, such as a past expiry date or a nonzero
+   * limit.
    */
   private Optional<Example> limit(KnownColumn known, ColumnSampler values) {
     boolean isTime = values.column().isTime();
@@ -106,8 +106,8 @@ record OmittedColumnCheck(SourceTable selected, SourceTable whole, Handle handle
   }
 
   /**
-   * Returns whether an omitted remaining-quantity column agrees with the quantity that the SELECT
-   * returns. Only the sums are compared, because the rows cannot be paired by id.
+   * Returns whether the SELECT already returns the same quantities as the omitted column {@code
+   * remainder}. Compares only the sums, because the rows cannot be paired by id.
    */
   private boolean isCopied(ColumnSampler remainder) {
     SourceColumn counter = RemainingQuantityColumns.counter(selected);
@@ -119,8 +119,8 @@ record OmittedColumnCheck(SourceTable selected, SourceTable whole, Handle handle
   }
 
   /**
-   * Returns whether the SELECT reads a remaining-quantity column. Names such as "available" do not
-   * count, because they may be flags.
+   * Returns whether the SELECT reads a column that holds the remaining quantity. A column with a
+   * name such as "available" does not count, because it may be a flag.
    */
   private boolean selectsRemainder() {
     return RemainingQuantityColumns.isExplicit(selected)
@@ -129,9 +129,9 @@ record OmittedColumnCheck(SourceTable selected, SourceTable whole, Handle handle
   }
 
   /**
-   * Returns whether the SELECT may return a total quantity instead of the remaining quantity. That
-   * is ruled out if the SELECT subtracts the consumed quantity, omits a coupon's total, or agrees
-   * with a remaining-quantity column.
+   * Returns whether the SELECT might return the total quantity instead of the remaining quantity.
+   * Returns false if the SELECT reads the remaining or consumed quantity, omits a coupon's total,
+   * or returns the same values as a column with the remaining quantity.
    */
   private boolean mayBeTotal() {
     boolean omitsTotal =

@@ -23,15 +23,18 @@ final class OrderAnalysis {
   private static final long ROUNDING = 1;
 
   /**
-   * The votes for each interpretation, grouped by the conventions that are relevant to the voting
-   * orders.
+   * Counts how many orders support each interpretation. Orders are grouped by the set of
+   * conventions that affect their amounts.
    */
   private final Map<Set<AmountConvention>, Map<AmountInterpretation, Votes>> votes =
       new HashMap<>();
 
   private final boolean hasPayments;
 
-  /** Maps the id of each refund entry that has no order id to its matched order. */
+  /**
+   * The order that each refund entry was matched to, by entry id. Contains only entries without an
+   * order id.
+   */
   private final Map<Long, RefundCandidate> refunded = new HashMap<>();
 
   private long orders;
@@ -55,10 +58,10 @@ final class OrderAnalysis {
   }
 
   /**
-   * The evidence for one interpretation.
+   * The number of orders that support one interpretation.
    *
    * @param explained the number of orders whose amounts add up under the interpretation
-   * @param paid the number of explained orders whose payments are consistent with the cost
+   * @param paid how many of those orders also have payments that are consistent with the cost
    */
   private record Votes(long explained, long paid) {
     static final Votes NONE = new Votes(0, 0);
@@ -110,7 +113,7 @@ final class OrderAnalysis {
   }
 
   /**
-   * A paid order to which a refund entry without an order id may belong.
+   * A paid order that can be matched to refund entries that lack an order id.
    *
    * @param left the amount that can still be matched to refunds
    * @param recordedRefund the order row's {@code refunded_amount}, which may be a balance or
@@ -119,9 +122,9 @@ final class OrderAnalysis {
   record RefundCandidate(long order, Instant at, long left, long recordedRefund) {}
 
   /**
-   * Matches a refund entry to an earlier order. Prefers an order that records this refund amount,
-   * then an order with exactly this amount left, then the latest order. Matching happens only in
-   * the first pass, so that the check can report every match that the copy will use.
+   * Matches a refund entry to an earlier order. Prefers an order whose recorded refund equals the
+   * entry's amount, then an order whose unrefunded amount equals it, then the latest order. Runs
+   * only in the first pass, so that the dry run reports the same matches that the copy uses.
    */
   void match(BalanceHistoryRow refund, List<RefundCandidate> orders) {
     if (isDecided) {
@@ -149,10 +152,11 @@ final class OrderAnalysis {
   }
 
   /**
-   * Chooses the interpretation that explains the most orders, preferring the simplest in a tie.
+   * Chooses the interpretation under which the most orders add up. In a tie, the simplest
+   * interpretation wins.
    *
-   * @param accepted the names that the user has accepted; an interpretation named there overrides
-   *     the choice
+   * @param accepted the names that the user has accepted; if they include an interpretation, that
+   *     interpretation is chosen instead
    */
   void decide(Set<String> accepted) {
     AmountInterpretation own =
@@ -189,8 +193,8 @@ final class OrderAnalysis {
   }
 
   /**
-   * Allocates an order's amounts under the chosen interpretation, and reports inconsistencies.
-   * During the first pass, collects votes instead of reporting.
+   * Allocates an order's amounts under the chosen interpretation, and reports inconsistencies. The
+   * first pass reports nothing, and only records which interpretations fit the order.
    *
    * @param isUncheckable whether the amounts cannot be checked, because the order is cancelled, has
    *     no items, or may have a balance entry of an unknown type
@@ -228,8 +232,8 @@ final class OrderAnalysis {
   }
 
   /**
-   * Allocates an order's amounts so that they add up to {@code payment}, which differs from the
-   * recorded cost.
+   * Allocates an order's amounts so that they add up to {@code payment} instead of the recorded
+   * cost.
    */
   AllocatedAmounts bill(SourceOrderAmounts amounts, long payment) {
     return AllocatedAmounts.of(amounts, chosen, taxesWithFee > taxesOfGoods, payment);
@@ -241,8 +245,8 @@ final class OrderAnalysis {
   }
 
   /**
-   * Reports a question if an equally plausible interpretation allocates this order's amounts
-   * differently.
+   * Reports a blocking problem if an equally plausible interpretation allocates this order's
+   * amounts differently.
    */
   private void compare(AllocatedAmounts bill, SourceRow order, SourceOrderAmounts amounts) {
     alternatives.stream()

@@ -27,10 +27,7 @@ final class OrderCopier {
   /** The reference of the provider payment, or null if the order has no provider payment. */
   private final @Nullable String reference;
 
-  /**
-   * The total amount refunded, of which {@code otherRefunds} is the part that was not for returned
-   * units.
-   */
+  /** The total amount refunded, including {@code otherRefunds}. */
   private final long refunded;
 
   private long otherRefunds;
@@ -105,8 +102,8 @@ final class OrderCopier {
   }
 
   /**
-   * Adds the items with their returned units. The rest of the refund counts as a refund without
-   * units.
+   * Adds the order items, and marks their returned units. Any refund beyond the value of those
+   * units is stored in {@code otherRefunds}.
    */
   private void addItems() {
     List<OrderItemRow> sold = order.itemRows();

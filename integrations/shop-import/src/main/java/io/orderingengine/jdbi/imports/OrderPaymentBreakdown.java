@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines how a source order was paid and how much was refunded, and thus how much the engine
- * may still refund. The balance entries give the part paid from the balance. Payment rows may
- * either duplicate that part or add to it.
+ * Determines how a source order was paid and how much was refunded, which limits what the engine
+ * may still refund. The amount paid from the balance comes from the balance entries. A payment row
+ * is either a provider payment or a duplicate record of a balance payment.
  */
 final class OrderPaymentBreakdown {
   private final SourceRow order;
@@ -60,7 +60,7 @@ final class OrderPaymentBreakdown {
     }
   }
 
-  /** Finds this order's balance entries among the entries that have no order id. */
+  /** Matches the order's payments to balance entries that have no order id. */
   private void matchEntries(
       BalanceCopier balance,
       @Nullable OrderStatus recordedStatus,
@@ -98,16 +98,17 @@ final class OrderPaymentBreakdown {
   }
 
   /**
-   * Returns the sum of the ambiguous payments, which are duplicates if the balance paid for the
-   * whole order.
+   * Returns the sum of the payments that may duplicate a balance entry. They count as duplicates if
+   * the balance paid for the whole order.
    */
   long ambiguous() {
     return ambiguous.stream().mapToLong(payments::amount).sum();
   }
 
   /**
-   * Uses the order's cost to resolve the ambiguous payments, and looks for a balance entry that
-   * covers any shortfall. An overpayment that was refunded counts as settled.
+   * Applies the order's cost. If the balance covered the whole cost, the ambiguous payments are
+   * dropped as duplicates. If the payments fall short, looks for a balance entry that covers the
+   * difference. Also records how much of an overpayment was refunded.
    */
   void setCost(long cost, BalanceCopier balance) {
     if (cost == used) {
@@ -128,8 +129,8 @@ final class OrderPaymentBreakdown {
   }
 
   /**
-   * Returns the amount refunded through providers. A refunded payment row that merely duplicates a
-   * refund to the balance does not count.
+   * Returns the amount refunded through providers. Excludes payment rows that only duplicate a
+   * refund to the balance.
    */
   private long refundedByProviders() {
     return providerPayments.isEmpty() && returned > 0 ? 0 : payments.refunded() - settled;
@@ -175,8 +176,8 @@ final class OrderPaymentBreakdown {
   }
 
   /**
-   * Completes the calculation for a cancelled order. Reports a question if the payment does not
-   * appear to have been refunded.
+   * Completes the calculation for a cancelled order. Reports a blocking problem if the payment does
+   * not appear to have been refunded.
    */
   void settleCancelled(long cost) {
     long in = providerPayments.isEmpty() ? 0 : received() < 0 ? cost - used : received();
@@ -187,9 +188,8 @@ final class OrderPaymentBreakdown {
   }
 
   /**
-   * Completes the calculation for a paid order by determining the refunded amount. Refunds count
-   * against the provider payment first. Two refunds of the same amount may be one refund that was
-   * recorded twice.
+   * Determines the refunded amount of a paid order. Refunds are deducted from the provider payment
+   * before the balance payment. Two equal refunds are treated as a possible duplicate.
    *
    * @param isReturned whether a status in the source shop indicates a refund
    * @param returnedValue the value of the units that the source shop records as returned

@@ -22,12 +22,15 @@ final class ProviderPaymentCopier {
   private static final int MAX_SHARED = 230;
 
   /**
-   * Maps each reference that several orders share to the first copied order with that reference, or
-   * to 0 until then.
+   * Maps each shared payment reference to the id of the first order copied with it. The id is 0
+   * until such an order is copied.
    */
   private final Map<String, Long> shared = new HashMap<>();
 
-  /** Marks a reference as shared by several orders. The first order that is copied keeps it. */
+  /**
+   * Marks a payment reference as shared by several orders. Only the first order to be copied keeps
+   * the reference unchanged.
+   */
   void share(String reference) {
     shared.put(reference, 0L);
   }
@@ -116,7 +119,10 @@ final class ProviderPaymentCopier {
     return parts;
   }
 
-  /** Returns the reference, with the order's id appended if another order already has it. */
+  /**
+   * Returns a unique payment reference. Appends the order's id if another order already uses the
+   * reference.
+   */
   private String uniqueReference(SourceOrder order, String reference) {
     long id = order.row().id();
     Long owner = shared.computeIfPresent(reference, (key, first) -> first == 0 ? id : first);

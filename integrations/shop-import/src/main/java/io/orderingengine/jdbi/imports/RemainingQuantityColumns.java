@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * remaining or consumed quantity. Copying the total would restore what was already consumed.
  */
 final class RemainingQuantityColumns {
-  /** The model columns that supply each table's remaining quantity, in order of preference. */
+  /** The columns that can hold each table's remaining quantity, in order of preference. */
   private static final Map<Table<?>, List<String>> COUNTERS =
       Map.of(
           Table.COUPONS, List.of("quantity_left", "quantity"),
@@ -19,7 +19,7 @@ final class RemainingQuantityColumns {
           Table.BALANCES, List.of("balance"),
           Table.ISSUED_COUPONS, List.of());
 
-  /** The model columns that unambiguously determine each table's remaining quantity. */
+  /** The columns that unambiguously determine each table's remaining quantity. */
   private static final Map<Table<?>, List<String>> EXPLICIT =
       Map.of(
           Table.COUPONS, List.of("quantity_left"),

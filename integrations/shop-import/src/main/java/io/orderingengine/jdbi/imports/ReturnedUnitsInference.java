@@ -18,10 +18,15 @@ final class ReturnedUnitsInference {
   }
 
   /**
-   * Returns the number of returned units of each item. Uses the units that the source shop records,
-   * if any. Otherwise all units count as returned if the refund covers them, or the units of one
-   * item if only that item matches the refund exactly. In all other cases, no units count as
-   * returned.
+   * Returns the number of returned units of each item. The first rule that applies decides:
+   *
+   * <ol>
+   *   <li>If the source shop records returned units, they are used, provided that the refund covers
+   *       them.
+   *   <li>If the refund covers all units, all units were returned.
+   *   <li>If the refund exactly matches units of only one item, those units were returned.
+   *   <li>Otherwise no units were returned.
+   * </ol>
    */
   static long[] of(List<OrderItemRow> items, long[] recorded, long refund) {
     long[] none = new long[recorded.length];
@@ -44,8 +49,8 @@ final class ReturnedUnitsInference {
   }
 
   /**
-   * Returns unit counts that are zero except for one item, whose count is chosen to best match the
-   * refund.
+   * Returns an array of unit counts in which only the item at {@code index} has units. Its count is
+   * the number of units whose value is closest to the refund.
    */
   private static long[] only(int index, OrderItemRow item, long refund, int items) {
     long[] units = new long[items];

@@ -43,9 +43,9 @@ record SourceColumn(String name, String sql, String suggested, int type, String 
           Types.NCLOB);
 
   /**
-   * Reads a result column's metadata. A MariaDB or MySQL TIMESTAMP is selected as Unix time,
-   * because these databases store it in UTC but return it in the session's time zone, where the end
-   * of daylight saving time is ambiguous.
+   * Reads a result column's metadata. On MariaDB and MySQL, a TIMESTAMP is selected as Unix time.
+   * These databases would otherwise return local time, which is ambiguous when daylight saving time
+   * ends.
    */
   static SourceColumn of(ResultSetMetaData data, int index, SourceDialect database)
       throws SQLException {
@@ -98,15 +98,14 @@ record SourceColumn(String name, String sql, String suggested, int type, String 
   }
 
   /**
-   * Returns whether this column matches one of the known column's aliases, and has a compatible
-   * type.
+   * Returns whether this column's name is an alias of {@code known}, and the types are compatible.
    */
   boolean fits(KnownColumn known) {
     return known.hasAlias(KnownColumn.normalize(name)) && fits(known.type());
   }
 
   /**
-   * Returns whether this column's values are plausible for a model column of the given type.
+   * Returns whether this column could plausibly hold values of the type {@code wanted}.
    *
    * @param value a sample value
    */

@@ -51,8 +51,8 @@ record SourceColumnReader(String name, ValueType valueType, SourceColumn column,
   }
 
   /**
-   * Returns the result for a value that could not be read: null for MySQL's zero date, which the
-   * driver rejects, and otherwise an {@link UnreadableValue}.
+   * Handles a failure to read a value. Returns null for MySQL's zero date, which the driver
+   * rejects. Returns an {@link UnreadableValue} for any other value.
    */
   private @Nullable Object unreadable(ResultSet row, Exception cause) {
     String message = String.valueOf(cause.getMessage());

@@ -22,14 +22,17 @@ import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 record SourceDialect(Kind kind, String quote) {
   private static final int FETCH_SIZE = 1_000;
 
-  /** Makes PostgreSQL plan for reading the whole cursor, and disables any configured timeouts. */
+  /**
+   * Tells PostgreSQL's planner that the whole cursor will be read, and disables any configured
+   * timeouts.
+   */
   private static final String NO_LIMITS =
       """
       SELECT set_config(name, CASE name WHEN 'cursor_tuple_fraction' THEN '1' ELSE '0' END, true) FROM pg_settings
       WHERE name IN ('cursor_tuple_fraction', 'statement_timeout', 'idle_in_transaction_session_timeout', 'transaction_timeout')""";
 
   /**
-   * The counter for unique cursor names, which are needed because a pooled connection caches each
+   * Generates unique cursor names. A name cannot be reused, because a pooled connection caches each
    * statement's result columns.
    */
   private static final AtomicLong CURSORS = new AtomicLong();
@@ -68,8 +71,8 @@ record SourceDialect(Kind kind, String quote) {
   }
 
   /**
-   * Quotes an identifier for the SQL that the report suggests, escaped for a Java string literal.
-   * All identifiers are quoted, because reserved words vary by database.
+   * Quotes an identifier for use in the report's suggested SQL, and escapes it for a Java string
+   * literal. All identifiers are quoted, because reserved words vary by database.
    */
   String suggested(String name) {
     return (quote + name + quote).replace("\"", "\\\"");

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An order of the source shop, reconstructed from its items, payments and balance entries.
- * Contradictions between these rows are reported as questions.
+ * Contradictions between these rows are reported as problems.
  */
 final class SourceOrder {
   private final SourceRow row;
@@ -131,8 +131,8 @@ final class SourceOrder {
   }
 
   /**
-   * Returns the part of a paid order's provider payment that was never received, and reports any
-   * mismatch. The missing amount becomes a discount.
+   * Returns the amount that is missing from the payments of an order marked as paid. That amount
+   * becomes a discount. Also reports underpayments and overpayments.
    */
   private long missing(long cost, boolean isRecordedUnpaid, boolean hasPayments) {
     long due = cost - money.fromBalance();
@@ -234,8 +234,8 @@ final class SourceOrder {
   }
 
   /**
-   * Returns whether the order has a provider payment, either recorded or implied by its paid
-   * status.
+   * Returns whether the order has a provider payment. For a paid order, any amount that the balance
+   * did not cover counts as a provider payment.
    */
   boolean hasProviderPayment() {
     return status == OrderStatus.PAID

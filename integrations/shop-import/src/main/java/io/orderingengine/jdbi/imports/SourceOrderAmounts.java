@@ -47,8 +47,8 @@ record SourceOrderAmounts(
   }
 
   /**
-   * Returns a copy without the coupon discount, which was calculated from the coupon's current
-   * terms.
+   * Returns a copy without the coupon discount. That discount may be wrong, because it was
+   * calculated from the coupon's current terms.
    */
   SourceOrderAmounts withoutCoupon() {
     return new SourceOrderAmounts(

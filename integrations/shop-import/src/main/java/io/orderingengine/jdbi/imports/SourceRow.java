@@ -56,7 +56,7 @@ final class SourceRow {
     this.findings = findings;
   }
 
-  /** Returns an empty placeholder for a row that other rows reference, but that does not exist. */
+  /** Returns an empty placeholder for a row that is referenced but does not exist. */
   static SourceRow missing(Table<?> table, FindingCollector findings) {
     return new SourceRow(table, Set.of(), Map.of(), 0, findings);
   }
@@ -201,8 +201,8 @@ final class SourceRow {
   }
 
   /**
-   * Suppresses this row's findings that depend on a status. Called when a status value is unknown,
-   * because those findings may disappear once the value is mapped.
+   * Suppresses this row's findings that depend on a status value. Called when the status is
+   * unknown, because those findings may disappear once the user maps the status.
    */
   void suppressStatusFindings() {
     hasSuppressedFindings = true;

@@ -8,9 +8,8 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cursor over source rows that are sorted by owner and parent, such as by user and order.
- * Advancing several cursors together merge-joins their tables, while each cursor buffers only one
- * row.
+ * A cursor over source rows that are sorted by owner id (such as the user) and then by parent id
+ * (the order). Several cursors can merge-join their tables, and each cursor buffers only one row.
  */
 final class SourceRowCursor implements AutoCloseable {
   /** The owner id that a cursor returns after its last row. */
@@ -46,7 +45,7 @@ final class SourceRowCursor implements AutoCloseable {
     advance();
   }
 
-  /** Moves to the next row. Reports and skips duplicates, which a SELECT with a join may return. */
+  /** Moves to the next row. Duplicate rows, which a join can produce, are reported and skipped. */
   private void advance() {
     KeyedSourceRow last = next;
     next = rows != null && rows.hasNext() ? rows.next() : null;

@@ -17,7 +17,7 @@ import org.jdbi.v3.core.mapper.RowMapper;
 import org.jdbi.v3.core.statement.StatementContext;
 
 /**
- * Maps a result row to an {@link SourceRow}. The last two result columns are the ids of the row's
+ * Maps a result row to a {@link SourceRow}. The last two result columns are the ids of the row's
  * owner (such as a user) and parent (an order).
  */
 record SourceRowMapper(

@@ -9,8 +9,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the SELECTs that read the source shop's rows under the model's column names. Text ids,
- * such as UUIDs, are numbered in sort order, and the original values become external ids.
+ * Builds the SELECTs that read the source shop's rows under the engine's column names. Text ids,
+ * such as UUIDs, are replaced with sequential numbers in sort order, and the original values become
+ * external ids.
  */
 record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) {
   /** Maps each foreign key column to the table that it references. */
@@ -25,8 +26,8 @@ record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) 
           "order_id", Table.ORDERS);
 
   /**
-   * Returns the name of the first text id column that cannot be numbered because its referenced
-   * table is not imported, or null.
+   * Returns the name of a text id column that references a table that is not imported, or null if
+   * there is none. Such ids cannot be converted to numbers.
    */
   @Nullable String unnumbered(SourceTable table) {
     return table.columns().entrySet().stream()
@@ -102,8 +103,8 @@ record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) 
   }
 
   /**
-   * Returns the column that links orders to issued coupons when orders have no {@code
-   * issued_coupon_id}. Returns null if no such link is needed or possible.
+   * Returns the column on which to join orders to issued coupons. Returns null if the orders
+   * already have an {@code issued_coupon_id}, or if no join is possible.
    */
   private @Nullable String coupons(SourceTable orders) {
     SourceTable issued = tables.get(Table.ISSUED_COUPONS);
@@ -120,8 +121,8 @@ record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) 
   }
 
   /**
-   * Adds {@code issued_coupon_id} to the orders, joining on the issued coupon's order id, or else
-   * on the order's coupon id and user id.
+   * Adds the column {@code issued_coupon_id} to the orders query. Joins the issued coupons by order
+   * id if they have one, and otherwise by coupon id and user id.
    */
   private String withCoupons(String orders, String by) {
     boolean isNamed = by.equals("order_id");

@@ -42,9 +42,8 @@ record SourceShopReader(
   }
 
   /**
-   * Returns the holder counts of each coupon: one row for the users who hold the coupon at least
-   * once, one for the users who hold it at least twice, and so on. A row's id is the lowest id of
-   * the issued coupons that it counts.
+   * Returns the holder counts of each coupon. A coupon's n-th row counts the users who hold the
+   * coupon at least n times. The row's id is the lowest id among the counted issued coupons.
    */
   SourceRowCursor holders() {
     String issued = tables.select(Table.ISSUED_COUPONS);

@@ -34,8 +34,8 @@ record SourceTable(
     Map<KnownColumn, SourceColumn> columns,
     List<SourceColumn> unrecognized) {
   /**
-   * The informational columns. If several source columns match one of them, the extra matches are
-   * ignored without a question.
+   * The columns that are only informational. If several source columns match such a column, the
+   * extra matches are silently ignored.
    */
   private static final Set<String> INFORMATIVE =
       Set.of("created_at", "modified_at", "total_amount");
@@ -89,9 +89,9 @@ record SourceTable(
   }
 
   /**
-   * Matches source columns to model columns, first by name and then by alias. A column that a
-   * custom SELECT renames or uses in an expression is not matched by alias, because the SELECT
-   * already provides the value under the intended name.
+   * Matches source columns to the engine's columns, first by name and then by alias. Alias matching
+   * skips columns that a custom SELECT renames or uses in an expression, because the SELECT already
+   * returns their values under the intended name.
    */
   private static SourceTable of(
       Table<?> table, @Nullable String source, String from, List<SourceColumn> columns) {
@@ -120,8 +120,8 @@ record SourceTable(
   }
 
   /**
-   * Returns a copy without the given columns, which may be identified by their source or model
-   * names.
+   * Returns a copy without the given columns. A column can be given by its name in the source shop
+   * or in the engine.
    */
   SourceTable without(Set<String> ignored) {
     Map<KnownColumn, SourceColumn> known = new LinkedHashMap<>(columns);
@@ -177,7 +177,7 @@ record SourceTable(
   }
 
   /**
-   * Returns whether the source table has the column under its exact model name, rather than an
+   * Returns whether the source table uses the engine's own name for the column, rather than an
    * alias.
    */
   boolean hasExactName(KnownColumn known) {
@@ -201,7 +201,7 @@ record SourceTable(
     return missing.isEmpty() ? null : howToSelect(missing, database);
   }
 
-  /** Returns the source column that is matched to the named model column, or null. */
+  /** Returns the source column that is matched to the engine's column {@code name}, or null. */
   @Nullable SourceColumn sourceColumn(String name) {
     return columns.entrySet().stream()
         .filter(known -> known.getKey().name().equals(name))

@@ -144,9 +144,9 @@ record SourceTables(
   }
 
   /**
-   * Describes the missing columns, and the text ids that cannot be numbered.
+   * Describes the missing columns, and the text ids that cannot be converted to numbers.
    *
-   * @param hasAllTables false if a text id may reference a table that is still missing
+   * @param hasAllTables whether all required tables were found; if not, text ids are not checked
    */
   private List<String> missingColumns(boolean hasAllTables) {
     List<String> problems = new ArrayList<>();
@@ -233,7 +233,7 @@ record SourceTables(
         .one();
   }
 
-  /** Describes the copied columns that have a different name in the model. */
+  /** Describes the copied columns that have a different name in the engine. */
   List<String> renamed() {
     return tables.values().stream()
         .flatMap(table -> table.columns().entrySet().stream().map(each -> renamed(table, each)))
@@ -261,8 +261,8 @@ record SourceTables(
   }
 
   /**
-   * Returns the columns of the underlying table that a custom SELECT neither mentions nor returns.
-   * Excludes columns that are copied or ignored for another table with the same source.
+   * Returns the columns of the underlying table that a custom SELECT omits. A column is not omitted
+   * if the import of another table copies or ignores it.
    */
   Stream<SourceColumn> omitted(SourceTable selected, SourceTable whole) {
     Set<String> settled = new HashSet<>();
@@ -282,8 +282,8 @@ record SourceTables(
   }
 
   /**
-   * Returns whether a custom SELECT already uses the column, under another name or for another
-   * table.
+   * Returns whether a custom SELECT already reads the column, either under an alias or to fill
+   * another table.
    */
   boolean isUsedByCustomSelect(SourceTable table, SourceColumn column) {
     return tables.values().stream()

@@ -40,7 +40,8 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
   }
 
   /**
-   * The payment statuses that mean "cancelled", which can stand for either refunded or never paid.
+   * Marks the payment statuses that mean "cancelled". Such a payment was either refunded or never
+   * made.
    */
   private enum Ending {
     CANCELLED
@@ -123,7 +124,8 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
   }
 
   /**
-   * Returns a copy with a user-defined mapping. The report lists the value if it occurs in no row.
+   * Returns a copy with an additional user-defined mapping. If no row contains {@code word}, the
+   * report lists the mapping as unused.
    */
   StatusVocabulary explained(Enum<?> meaning, String word) {
     Set<StatusValue> more = new HashSet<>(explained);
@@ -155,7 +157,7 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
 
     /**
      * Returns the meaning of a column's value, or null if the value is missing or unknown. An
-     * unknown value is reported as a question.
+     * unknown value is reported as a blocking problem.
      */
     <E extends Enum<E>> @Nullable E read(SourceRow row, String column, Class<E> type) {
       String text = row.text(column);
@@ -231,16 +233,16 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
     }
 
     /**
-     * Returns whether a payment's status means cancelled, whether before or after the payment was
-     * made.
+     * Returns whether a payment's status means "cancelled". The payment may or may not have been
+     * made first.
      */
     boolean isCancelled(SourceRow payment) {
       return meaning(payment, "status", Ending.class) != null;
     }
 
     /**
-     * Returns whether a product can be bought, or a coupon issued, according to its flags or its
-     * status.
+     * Returns whether a product is for sale, or whether a coupon can be issued, based on the row's
+     * flags and status.
      */
     boolean isForSale(SourceRow row) {
       if (row.isDeleted() || row.has("for_sale")) {

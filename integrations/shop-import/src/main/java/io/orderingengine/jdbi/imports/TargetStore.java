@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * The store that the import writes to. It must be empty, or contain only rows from an earlier run
  * of the same import.
  *
- * <p>Each {@link RowGroup} is committed atomically, and its main row has the same id and content in
- * every run. The check pass therefore looks up each main row in the store, and counts the rows that
- * belong to the import. A table with more rows than that contains foreign data. The copy pass then
- * skips the rows that are already stored.
+ * <p>Each {@link RowGroup} is committed atomically, and its main row is identical in every run. The
+ * check pass looks up each main row in the store, and counts the rows that an earlier run wrote. If
+ * a table has more rows than that count, it contains unrelated data. The copy pass skips the rows
+ * that are already stored.
  *
  * <p>Not thread-safe: {@link BatchingRowWriter} passes one batch at a time, and waits for the last
  * batch.
@@ -87,7 +87,7 @@ final class TargetStore {
   }
 
   /**
-   * Checks that the store contains no foreign data. Must be called after all batches have been
+   * Checks that the store contains no unrelated rows. Must be called after all batches have been
    * compared.
    *
    * @throws IllegalStateException if the store has a row that this import would not write
@@ -139,8 +139,8 @@ final class TargetStore {
   }
 
   /**
-   * Returns the keys of the rows that must match if they are already stored: the main rows, and
-   * their balance and payment rows.
+   * Returns the keys of the rows to compare with the store: each group's main row, balance rows and
+   * payment rows.
    */
   private static RowKeys keys(List<RowGroup<?>> groups) {
     RowKeys.Builder keys = RowKeys.builder();

@@ -19,12 +19,14 @@ final class TimestampParser {
   private static final String DATE = "(19|20)\\d\\d(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])";
   private static final String TIME = "([01]\\d|2[0-3])[0-5]\\d";
 
-  /** The minimum number of digits of epoch seconds, true for all times since 1973. */
+  /**
+   * The minimum number of digits in epoch seconds. All times since 1973 have at least this many.
+   */
   private static final int FEWEST_SECONDS = 9;
 
   /**
-   * The maximum number of digits of epoch seconds, true until the year 5138. Epoch milliseconds
-   * have more digits.
+   * The maximum number of digits in epoch seconds, which suffices until the year 5138. Epoch
+   * milliseconds have more digits.
    */
   private static final int MAX_SECONDS = 11;
 

@@ -18,16 +18,16 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a question for each unrecognized source column that may affect money, a deletion, an
- * expiry, a refund or a shipment. The import recognizes only a few names and languages, so it
- * reports a column unless the name or the content is evidently harmless. Content is harmless if it
- * is empty, constant, or equal to a sum of copied amounts. {@link OmittedColumnCheck} handles the
+ * Asks the user about unrecognized source columns, because they may record money, a deletion, an
+ * expiry, a refund or a shipment. The import knows only a few column names and languages, so it
+ * reports every column unless its name or content is clearly harmless. Content is harmless if it is
+ * empty, constant, or equal to a sum of copied amounts. {@link OmittedColumnCheck} handles the
  * columns that a custom SELECT omits.
  */
 record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, Handle handle) {
   /**
-   * The descriptions of the model's columns, which the report offers as matches for an unrecognized
-   * column.
+   * The descriptions of the engine's columns. The report shows them when it suggests matches for an
+   * unrecognized column.
    */
   private static final Map<String, List<String>> MEANINGS = WordList.read("meanings.txt");
 
@@ -51,9 +51,7 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
     }
   }
 
-  /**
-   * Returns the columns that need a question, each with a sample value that justifies the question.
-   */
+  /** Returns the columns to ask the user about, each with a sample value. */
   private static Map<SourceColumn, Example> withExamples(
       Stream<SourceColumn> columns, Function<SourceColumn, Optional<Example>> example) {
     Map<SourceColumn, Example> examples = new LinkedHashMap<>();
@@ -97,8 +95,8 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
   }
 
   /**
-   * Lists the model columns that the given source columns could correspond to. Omits model columns
-   * that the table already has under their exact names.
+   * Lists the engine's columns that the given source columns could correspond to. Omits columns
+   * that the table already has under the engine's name.
    */
   private static String possible(SourceTable table, Map<SourceColumn, Example> columns) {
     return KnownColumn.of(table.table()).stream()
@@ -112,9 +110,9 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
   }
 
   /**
-   * Describes a model column as a suggestion in the report.
+   * Describes the column {@code known} as a suggested match in the report.
    *
-   * @param present the source column that is currently matched to the model column, or null
+   * @param present the source column that is currently matched to {@code known}, or null
    */
   private static String offer(KnownColumn known, @Nullable SourceColumn present) {
     String meaning = String.join(" ", Objects.requireNonNull(MEANINGS.get(known.name())));
@@ -123,8 +121,8 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
   }
 
   /**
-   * Returns a sample value that justifies a question about the column, or empty if the column is
-   * harmless. If the column's name is suspicious, even a constant value counts.
+   * Returns a sample value that shows why the column may matter, or empty if the column is
+   * harmless. A column with a suspicious name is reported even if its value is constant.
    */
   private Optional<Example> example(SourceTable table, SourceColumn column) {
     var values = new ColumnSampler(table, column, handle);
@@ -167,8 +165,8 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
   }
 
   /**
-   * Returns a sample value of a remaining-quantity column that differs from the copied quantity.
-   * For an issued coupon, the copied quantity is 1.
+   * Returns a sample value of {@code remainder} that differs from the quantity that the import
+   * copies. An issued coupon always has the quantity 1.
    */
   private static Optional<Example> contradiction(ColumnSampler remainder) {
     SourceColumn counter = RemainingQuantityColumns.counter(remainder.table());
@@ -176,8 +174,8 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
   }
 
   /**
-   * Returns whether a numeric column equals a copied amount, or the price of the goods, in every
-   * row. Returns false if the table has fewer than two rows.
+   * Returns whether a numeric column is redundant: in every row, it equals a copied amount or the
+   * price of the goods. Returns false if the table has fewer than two rows.
    */
   private boolean isSum(ColumnSampler values) {
     SourceTable table = values.table();
@@ -228,8 +226,8 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
   }
 
   /**
-   * Reports a question if a table that is not imported may record refunds or shipments of orders.
-   * Skips the engine's own tables.
+   * Reports a blocking problem if a table is not imported but may contain refunds or shipments of
+   * orders. Skips the engine's own tables.
    */
   private void checkTable(String name, String table) {
     boolean isRead =

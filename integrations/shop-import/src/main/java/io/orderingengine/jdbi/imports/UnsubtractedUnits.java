@@ -6,8 +6,8 @@ import java.util.Map;
 
 /**
  * Counts the units that are already ordered but still included in the source shop's stock. The
- * engine subtracts stock when an order is placed, so without a correction it would sell these units
- * twice. Filled by one pass over the orders.
+ * engine assumes that ordered units have been subtracted, so without a correction it would sell
+ * these units twice. The counts are collected in one pass over the orders.
  */
 final class UnsubtractedUnits {
   private final StockTaken taken;

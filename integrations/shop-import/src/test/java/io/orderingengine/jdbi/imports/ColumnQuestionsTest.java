@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("everything")
 class ColumnQuestionsTest {
   /**
-   * A table of {@link LampShopFixture}, and the minimal columns that a custom SELECT must return.
+   * A table of {@link LampShopFixture}, with the columns that a custom SELECT must return for it.
    */
   private record Source(Table<?> table, String columns) {}
 
@@ -65,14 +65,14 @@ class ColumnQuestionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"remaining_quantity", "remaining_count", "remain_qty", "잔여수량"})
-  void exhaustedCouponStaysExhausted(String column) throws Exception {
+  void couponWithNoRemainingQuantityIsImportedAsExhausted(String column) throws Exception {
     ShopImport shop =
         LampShopFixture.with("UPDATE coupon SET quantity = 1", add("coupon", column, "INT", "0"));
     assertThat(couponsLeft(shop)).isZero();
   }
 
   @Test
-  void couponQuantityLeftCanBeComputedInCustomSelect() throws Exception {
+  void remainingCouponQuantityCanBeComputedInCustomSelect() throws Exception {
     ShopImport shop = LampShopFixture.with(add("coupon", "issued_count", "INT", "7"));
     assertThat(questions(shop)).singleElement().asString().contains("quantity_left");
     String select = "SELECT t.*, quantity - issued_count AS quantity_left FROM coupon t";
@@ -104,7 +104,7 @@ class ColumnQuestionsTest {
     "orders, aftersale_status, INT, 3",
     "users, point, INT, 500"
   })
-  void relevantColumnRaisesOneQuestionWithAnySelect(
+  void relevantColumnIsReportedOnceWithOrWithoutCustomSelect(
       String table, String column, String type, String value) throws Exception {
     ShopImport shop = LampShopFixture.with(add(table, column, type, value));
     ShopImport star = shop.select(source(table).table(), "SELECT t.* FROM " + table + " t");
@@ -133,7 +133,7 @@ class ColumnQuestionsTest {
     "product_details, available_stock, INT, 0",
     "payment, cancel_amount, INT, 4000"
   })
-  void omittedRestrictingColumnRaisesQuestion(
+  void omittedColumnIsReportedIfItImposesRestriction(
       String table, String column, String type, String value) throws Exception {
     ShopImport shop =
         selectRequiredColumns(LampShopFixture.with(add(table, column, type, value)), table);
@@ -141,20 +141,20 @@ class ColumnQuestionsTest {
   }
 
   @Test
-  void constantFalseStockFlagRaisesQuestion() throws Exception {
+  void inStockFlagIsReportedEvenIfAlwaysFalse() throws Exception {
     ShopImport shop = LampShopFixture.with(add("product_details", "in_stock", "BOOLEAN", "FALSE"));
     assertThat(askedColumns(shop)).containsExactly("in_stock");
   }
 
   @Test
-  void omittedStatusOfUsedCouponRaisesQuestion() throws Exception {
+  void omittedStatusColumnIsReportedIfCouponIsUsed() throws Exception {
     ShopImport shop = LampShopFixture.with("UPDATE issued_coupon SET status = 'USED'");
     assertThat(askedColumns(selectRequiredColumns(shop, "issued_coupon")))
         .containsExactly("status");
   }
 
   @Test
-  void couponUseCountWithoutStatusRaisesQuestion() throws Exception {
+  void usageCounterIsReportedIfCouponHasNoStatusColumn() throws Exception {
     ShopImport shop =
         LampShopFixture.with(
             "ALTER TABLE issued_coupon DROP status", add("issued_coupon", "use_count", "INT", "1"));
@@ -163,7 +163,7 @@ class ColumnQuestionsTest {
 
   @ParameterizedTest
   @CsvSource({"'stock, available AS for_sale', 1", "available AS stock, 0"})
-  void reservedUnitsRaiseQuestionUnlessAvailableStockIsSelected(String columns, int expected)
+  void reservedUnitsAreReportedUnlessAvailableStockIsSelected(String columns, int expected)
       throws Exception {
     String select = "SELECT id, product_id, price, " + columns + " FROM product_details";
     ShopImport shop =
@@ -174,7 +174,7 @@ class ColumnQuestionsTest {
   }
 
   @Test
-  void soldUnitsRaiseQuestionIfInitialStockIsSelected() throws Exception {
+  void soldUnitsAreReportedIfInitialStockIsSelected() throws Exception {
     ShopImport shop =
         LampShopFixture.with(
                 "ALTER TABLE product_details RENAME COLUMN stock TO total_quantity",
@@ -200,7 +200,7 @@ class ColumnQuestionsTest {
     "orders, confirm_status, 1",
     "orders, comment_status, 1"
   })
-  void informationalColumnRaisesNoQuestion(String table, String column, String value)
+  void informationalColumnIsNotReported(String table, String column, String value)
       throws Exception {
     ShopImport shop = LampShopFixture.with(add(table, column, "INT", value));
     assertThat(questions(shop)).as("without a SELECT").isEmpty();
@@ -228,7 +228,7 @@ class ColumnQuestionsTest {
     "orders, print_state, INT, 1",
     "orders, earned_points, INT, 340"
   })
-  void omittedHarmlessColumnRaisesNoQuestion(String table, String column, String type, String value)
+  void omittedColumnIsNotReportedIfHarmless(String table, String column, String type, String value)
       throws Exception {
     assertThat(
             questions(
@@ -239,7 +239,7 @@ class ColumnQuestionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"quantity", "publish_count - receive_count"})
-  void couponCountersRaiseNoQuestionIfRemainingQuantityIsSelected(String remainder)
+  void couponCountersAreNotReportedIfRemainingQuantityIsSelected(String remainder)
       throws Exception {
     String select = "SELECT id, discount_price, " + remainder + " AS quantity FROM coupon";
     ShopImport shop =
@@ -251,7 +251,7 @@ class ColumnQuestionsTest {
   }
 
   @Test
-  void ignoredColumnStaysIgnoredForOtherSelectsOnSameTable() throws Exception {
+  void ignoredColumnIsNotReportedWhenAnotherSelectReadsSameTable() throws Exception {
     ShopImport shop =
         LampShopFixture.with(
                 add("users", "cash", "INT", "0"), add("users", "total_points", "INT", "9"))

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the first dry run reports every question that does not depend on the answer to another
- * question.
+ * Tests that the first dry run reports all blocking problems at once, except those that depend on
+ * how another problem is resolved.
  */
 @Tag("everything")
 class FirstDryRunTest {
@@ -36,7 +36,7 @@ class FirstDryRunTest {
   }
 
   @Test
-  void unknownStatusRaisesNoFalseAmountMismatch() throws Exception {
+  void unknownStatusDoesNotCauseFalseAmountMismatch() throws Exception {
     ShopImport shop =
         LampShopFixture.with(
             "UPDATE orders SET status = '3', payment_amount = payment_amount + id");
@@ -45,7 +45,7 @@ class FirstDryRunTest {
   }
 
   @Test
-  void unknownEntryTypeDoesNotHideQuestionsAboutOtherOrders() throws Exception {
+  void unknownBalanceEntryTypeDoesNotHideUnrelatedProblems() throws Exception {
     ShopImport shop =
         LampShopFixture.with(
             "UPDATE balance_history SET transaction_type = 'GIFT' WHERE id = 1",
@@ -62,7 +62,7 @@ class FirstDryRunTest {
   }
 
   @Test
-  void unknownEntryTypePostponesQuestionsAboutMatchingOrder() throws Exception {
+  void orderIsNotReportedWhileTypeOfBalanceEntryIsUnknown() throws Exception {
     ShopImport shop =
         LampShopFixture.with(
             "UPDATE balance_history SET transaction_type = 'BUY', order_id = NULL WHERE id = 2",
@@ -72,7 +72,7 @@ class FirstDryRunTest {
   }
 
   @Test
-  void entryWithoutIdAndTypeDoesNotHideQuestions() throws Exception {
+  void incompleteBalanceEntryDoesNotHideOtherProblems() throws Exception {
     ShopImport shop =
         LampShopFixture.with(
             "INSERT INTO balance_history (id, user_id, amount) VALUES (0, 1, 5)",
@@ -81,7 +81,7 @@ class FirstDryRunTest {
   }
 
   @Test
-  void omittedColumnQuestionSuggestsModelColumns() throws Exception {
+  void mappingIsSuggestedForOmittedColumn() throws Exception {
     String select = "SELECT id, product_id, price, stock%s FROM product_details";
     ShopImport shop =
         LampShopFixture.with("ALTER TABLE product_details ADD lock_stock INT DEFAULT 2");
@@ -94,7 +94,7 @@ class FirstDryRunTest {
   }
 
   @Test
-  void deletedOrderQuestionNamesBothDeletionColumns() throws Exception {
+  void suggestedFixForDeletedOrderIncludesAllDeletionColumns() throws Exception {
     ShopImport shop =
         LampShopFixture.with(
             "ALTER TABLE orders ADD (deleted BOOLEAN, deleted_at DATE)",
@@ -121,7 +121,7 @@ class FirstDryRunTest {
   }
 
   @Test
-  void missingTablesMissingColumnsAndFailingSelectsAreReportedTogether() throws Exception {
+  void allSchemaErrorsAreReportedInOneException() throws Exception {
     ShopImport shop =
         LampShopFixture.with("DROP TABLE coupon", "ALTER TABLE product_details DROP price")
             .select(Table.USERS, "SELECT * FROM no_members")

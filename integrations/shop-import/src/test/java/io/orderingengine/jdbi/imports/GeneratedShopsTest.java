@@ -20,9 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Imports random shops in which amounts often coincide: the coupon discount equals the delivery
- * fee, and payments with points are of a similar size. Every order must be imported with its true
- * amounts.
+ * Imports random shops in which different amounts are often equal by coincidence, such as the
+ * coupon discount and the delivery fee. The import must still determine the correct amounts of
+ * every order.
  */
 @Tag("everything")
 class GeneratedShopsTest {
@@ -137,7 +137,7 @@ class GeneratedShopsTest {
     "POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS, 6",
     "POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS, 7"
   })
-  void ordersWithCoincidingAmountsAreImportedCorrectly(Bookkeeping bookkeeping, long seed) {
+  void ordersAreImportedCorrectlyWhenAmountsAreEqualByChance(Bookkeeping bookkeeping, long seed) {
     var random = new Random(seed);
     List<GeneratedOrder> sold = new ArrayList<>();
     StringBuilder sql = new StringBuilder(TABLES);

@@ -53,7 +53,10 @@ record ImportScenario(List<String> lines) {
         .toList();
   }
 
-  /** Returns this scenario with its answers applied, and with no further questions allowed. */
+  /**
+   * Returns a copy of this scenario with its {@code answered} directives applied. The copy must
+   * import without blocking problems.
+   */
   ImportScenario answered() {
     return new ImportScenario(
         lines.stream()
@@ -64,8 +67,8 @@ record ImportScenario(List<String> lines) {
   }
 
   /**
-   * Returns a pattern that matches the allowed questions, or matches nothing if no question is
-   * allowed.
+   * Returns a pattern that matches the problems listed under {@code may ask about}. The pattern
+   * matches nothing if no problems are listed.
    */
   Pattern openQuestions() {
     String names =

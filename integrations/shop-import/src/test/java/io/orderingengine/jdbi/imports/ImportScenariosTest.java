@@ -56,7 +56,7 @@ class ImportScenariosTest {
     checkCopy(file, store, report);
   }
 
-  /** Asserts that the import stopped with a question that the scenario allows. */
+  /** Asserts that the import was blocked by a problem that the scenario allows. */
   private static void checkQuestion(
       ImportScenario file, ShopImport shop, RuntimeException stopped) {
     String question =

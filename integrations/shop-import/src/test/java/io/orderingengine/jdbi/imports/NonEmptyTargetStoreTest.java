@@ -77,7 +77,7 @@ class NonEmptyTargetStoreTest {
   }
 
   @Test
-  void secondImportAfterNewRegistrationIsRejected() throws Exception {
+  void secondImportIsRejectedAfterNewUserHasRegistered() throws Exception {
     ShopImport shop = LampShopFixture.with();
     shop.copyTo(store);
     try (var engine = OrderingEngine.builder().store(store).build()) {
@@ -96,7 +96,7 @@ class NonEmptyTargetStoreTest {
   }
 
   @Test
-  void usersOnlyImportAllowsExistingCatalog() throws Exception {
+  void usersCanBeImportedIntoStoreThatHasProducts() throws Exception {
     addProduct(900);
     LampShopFixture.with().only(Table.USERS).copyTo(store);
     assertThat(store.queries().chunk(Table.USERS, 0, 9))

@@ -49,7 +49,7 @@ class ShopImportTest {
     Jdbi.create(old).useHandle(handle -> handle.createScript(script).execute());
   }
 
-  /** Returns an import that accepts the default for every question that has one. */
+  /** Returns an import that accepts the default handling of all blocking problems. */
   private ShopImport importAcceptingDefaults() {
     String[] questions =
         Arrays.stream(ImportProblem.values())

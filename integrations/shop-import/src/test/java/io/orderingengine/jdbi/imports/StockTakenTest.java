@@ -28,7 +28,7 @@ class StockTakenTest {
   }
 
   /**
-   * Returns the lamp's stock level after the import, and again after the unpaid order has expired.
+   * Returns two stock levels of the lamp: after the import, and after the unpaid order has expired.
    */
   private static List<StockLevel> lamps(ShopImport shop) {
     OrderingStore store = InMemoryStore.create();
@@ -44,7 +44,7 @@ class StockTakenTest {
   }
 
   @Test
-  void unpaidOrdersCauseWarningAndKeepStockByDefault() throws Exception {
+  void warningIsShownByDefaultWhenShopHasUnpaidOrders() throws Exception {
     ShopImport shop = shopWithLamps(8);
     assertThat(shop.check().toString().lines().limit(5))
         .anyMatch(line -> line.matches("WARNING: .* 2 units .*"))
@@ -53,7 +53,7 @@ class StockTakenTest {
   }
 
   @Test
-  void warningIsOmittedWithoutUnpaidOrdersOrWithExplicitSetting() throws Exception {
+  void warningIsOmittedIfAllOrdersArePaidOrSettingIsExplicit() throws Exception {
     assertThat(LampShopFixture.with().check().toString()).doesNotContain("WARNING");
     ShopImport shop = shopWithLamps(8).stockTaken(StockTaken.AT_ORDER);
     assertThat(shop.check().toString()).doesNotContain("WARNING");
@@ -61,20 +61,20 @@ class StockTakenTest {
   }
 
   @Test
-  void stockTakenAtPaymentExcludesUnpaidUnitsUntilExpiry() throws Exception {
+  void unpaidUnitsAreReservedIfSourceShopSubtractsStockAtPayment() throws Exception {
     assertThat(lamps(shopWithLamps(8).stockTaken(StockTaken.AT_PAYMENT)))
         .extracting(StockLevel::available)
         .containsExactly(7L, 8L);
   }
 
   @Test
-  void stockTakenAtShipmentIsImportedAsStockOnHand() throws Exception {
+  void unshippedUnitsAreReservedIfSourceShopSubtractsStockAtShipment() throws Exception {
     assertThat(lamps(shopWithLamps(8).stockTaken(StockTaken.AT_SHIPMENT)))
         .containsExactly(new StockLevel(LAMP, 8, 3, 5, 0), new StockLevel(LAMP, 8, 2, 6, 0));
   }
 
   @Test
-  void unpaidUnitsExceedingStockBecomeShortage() throws Exception {
+  void shortageIsRecordedWhenUnpaidUnitsExceedStock() throws Exception {
     ShopImport shop = shopWithLamps(0).stockTaken(StockTaken.AT_PAYMENT);
     assertThat(shop.check().findings())
         .filteredOn(finding -> finding.problem().equals(ImportProblem.STOCK_SHORT.of().text()))

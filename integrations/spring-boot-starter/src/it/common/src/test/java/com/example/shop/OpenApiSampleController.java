@@ -34,8 +34,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * A controller for the OpenAPI tests. Covers the uses of the engine's types that the example
- * controller in docs/spring-boot.md does not.
+ * A controller for the OpenAPI tests. It uses the engine's types in ways that the example
+ * controller in docs/spring-boot.md does not cover.
  */
 @RestController
 class OpenApiSampleController {
@@ -48,8 +48,8 @@ class OpenApiSampleController {
       Map<String, Money> byName) {}
 
   /**
-   * Returns an application's own converter. Converters are chained in reverse bean order, so the
-   * highest precedence puts this converter after the starter's converter.
+   * Returns a converter defined by the application. It has the highest precedence, so it runs after
+   * the starter's converter: converters are chained in reverse bean order.
    */
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)

@@ -130,7 +130,7 @@ abstract class OpenApiSuite {
   }
 
   @Test
-  void parametersAreDocumentedAsNumbersAndPageTokens() {
+  void parametersOfEngineTypesAreDocumentedAsScalars() {
     assertThat(parameter(ORDERS, "user").path("format").asText()).isEqualTo("int64");
     assertThat(parameter(ORDERS, "page").path("type").asText()).isEqualTo("string");
     assertThat(parameter(ORDERS, "page").path("default").asText()).isEqualTo("n20");

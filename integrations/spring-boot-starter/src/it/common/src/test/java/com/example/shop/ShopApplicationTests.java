@@ -107,7 +107,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void outcomeReturnedByControllerIsUnwrapped() {
+  void outcomeIsUnwrappedWhenControllerReturnsIt() {
     String cancel = "/orders/" + buy("cart-0", mug, 1).at("$.id") + "/cancel";
     assertThat(http.post(cancel, "", "").at("$.status")).isEqualTo("CANCELLED");
     JsonResponse again = http.post(cancel, "", "");

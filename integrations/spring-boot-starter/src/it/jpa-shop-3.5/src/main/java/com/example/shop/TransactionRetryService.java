@@ -9,7 +9,9 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Retries a transaction after a conflict with Spring Retry, by annotation or by template. */
+/**
+ * Uses Spring Retry to retry a transaction after a conflict, either by annotation or by template.
+ */
 @Service
 @EnableRetry
 public class TransactionRetryService {

@@ -12,8 +12,8 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Retries a transaction after a conflict with Spring's built-in retry support, by annotation or by
- * template.
+ * Uses Spring's built-in retry support to retry a transaction after a conflict, either by
+ * annotation or by template.
  */
 @Service
 @EnableResilientMethods

@@ -113,7 +113,7 @@ abstract class JpaShopSuite {
   }
 
   @Test
-  void concurrentBuyersInTransactionsBuyExactlyTheAvailableStock() throws Exception {
+  void concurrentTransactionsSellExactlyTheAvailableStock() throws Exception {
     long stock = engine.catalog().findOption(mug).orElseThrow().stock();
     engine.catalog().compareAndSetStock(mug, stock, 20).orElseThrow();
     List<Callable<Integer>> buyers =
@@ -200,7 +200,7 @@ abstract class JpaShopSuite {
   }
 
   @Test
-  void repeatedLatePaymentWebhookCreatesOnePendingRefund() throws Exception {
+  void latePaymentIsRefundedOnceWhenWebhookIsRepeated() throws Exception {
     List<Callable<OrderId>> customers = new ArrayList<>();
     for (int i = 0; i < CUSTOMERS; i++) {
       Member customer = registerMember(i);
