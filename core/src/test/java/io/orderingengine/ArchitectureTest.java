@@ -31,7 +31,10 @@ class ArchitectureTest {
   private static final String UNPREDICTABLE_METHODS =
       "java\\..*\\.(now|dateNow|nanoTime|currentTimeMillis|random|randomUUID|shuffle)\\(.*";
 
-  /** Returns a rule that lets a package depend only on the listed packages and the common ones. */
+  /**
+   * Returns a rule that lets a package depend only on the listed packages, the JDK, JSpecify, and
+   * the {@code exception} and {@code check} packages.
+   */
   private static ArchRule mayDependOn(String name, String... dependencies) {
     List<String> allowed =
         new ArrayList<>(
@@ -53,39 +56,55 @@ class ArchitectureTest {
         .resideInAnyPackage(allowed.toArray(String[]::new));
   }
 
-  @ArchTest static final ArchRule exception = mayDependOn("exception");
-  @ArchTest static final ArchRule check = mayDependOn("check");
-  @ArchTest static final ArchRule value = mayDependOn("value");
-  @ArchTest static final ArchRule user = mayDependOn("user", "value");
-  @ArchTest static final ArchRule catalog = mayDependOn("catalog", "value");
-  @ArchTest static final ArchRule coupon = mayDependOn("coupon", "value", "user", "catalog");
+  @ArchTest
+  static final ArchRule exceptionPackageHasOnlyAllowedDependencies = mayDependOn("exception");
+
+  @ArchTest static final ArchRule checkPackageHasOnlyAllowedDependencies = mayDependOn("check");
+  @ArchTest static final ArchRule valuePackageHasOnlyAllowedDependencies = mayDependOn("value");
 
   @ArchTest
-  static final ArchRule balance =
+  static final ArchRule userPackageHasOnlyAllowedDependencies = mayDependOn("user", "value");
+
+  @ArchTest
+  static final ArchRule catalogPackageHasOnlyAllowedDependencies = mayDependOn("catalog", "value");
+
+  @ArchTest
+  static final ArchRule couponPackageHasOnlyAllowedDependencies =
+      mayDependOn("coupon", "value", "user", "catalog");
+
+  @ArchTest
+  static final ArchRule balancePackageHasOnlyAllowedDependencies =
       mayDependOn("balance", "value", "user", "catalog", "coupon", "order");
 
-  @ArchTest static final ArchRule audit = mayDependOn("audit", "value");
-  @ArchTest static final ArchRule monitoring = mayDependOn("monitoring", "value", "user", "order");
+  @ArchTest
+  static final ArchRule auditPackageHasOnlyAllowedDependencies = mayDependOn("audit", "value");
 
   @ArchTest
-  static final ArchRule order = mayDependOn("order", "value", "user", "catalog", "coupon");
-
-  @ArchTest static final ArchRule payment = mayDependOn("payment", "value", "order");
+  static final ArchRule monitoringPackageHasOnlyAllowedDependencies =
+      mayDependOn("monitoring", "value", "user", "order");
 
   @ArchTest
-  static final ArchRule event =
+  static final ArchRule orderPackageHasOnlyAllowedDependencies =
+      mayDependOn("order", "value", "user", "catalog", "coupon");
+
+  @ArchTest
+  static final ArchRule paymentPackageHasOnlyAllowedDependencies =
+      mayDependOn("payment", "value", "order");
+
+  @ArchTest
+  static final ArchRule eventPackageHasOnlyAllowedDependencies =
       mayDependOn("event", "value", "user", "catalog", "coupon", "balance", "order");
 
   @ArchTest
-  static final ArchRule report =
+  static final ArchRule reportPackageHasOnlyAllowedDependencies =
       mayDependOn("report", "value", "catalog", "order", "payment", "event");
 
   @ArchTest
-  static final ArchRule spi =
+  static final ArchRule spiPackageHasOnlyAllowedDependencies =
       mayDependOn("spi", "value", "user", "catalog", "coupon", "balance", "order", "event");
 
   @ArchTest
-  static final ArchRule internal =
+  static final ArchRule internalPackageHasOnlyAllowedDependencies =
       mayDependOn(
           "internal",
           "value",

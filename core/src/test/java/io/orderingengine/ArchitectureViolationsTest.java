@@ -23,34 +23,34 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that each architecture rule fails on a class that violates it. The test compiles those
- * classes at run time, because as test sources they would be published with the contract tests and
- * would fail {@link ContractArchitectureTest}.
+ * Checks that each architecture rule fails on a class that violates it. The violating classes are
+ * compiled at run time. As test sources, they would be published with the contract tests and would
+ * fail {@link ContractArchitectureTest}.
  */
 class ArchitectureViolationsTest {
   /**
-   * One violation per line: the rule's name, a package, and an expression for a generated class in
-   * that package to evaluate. {@code ~} stands for the root package. The generated classes are not
-   * final.
+   * One violation per line: a rule name, a package, and an expression. The test generates a
+   * non-final class in that package that evaluates the expression. {@code ~} stands for the root
+   * package.
    */
   private static final String VIOLATIONS =
       """
-      exception exception ~.value.Money.class
-      check check ~.value.Money.class
-      value value ~.user.User.class
-      value value java.util.List.of(org.junit.jupiter.api.Test.class)
-      user user ~.catalog.Catalog.class
-      catalog catalog ~.user.User.class
-      coupon coupon ~.order.Order.class
-      balance balance ~.payment.Payments.class
-      audit audit ~.order.Order.class
-      monitoring monitoring ~.spi.OrderingStore.class
-      order order ~.payment.Payments.class
-      payment payment ~.spi.OrderingStore.class
-      event event ~.spi.OrderingStore.class
-      report report ~.spi.OrderingStore.class
-      spi spi ~.internal.second.Target.class
-      internal internal.command ~.OrderingEngine.class
+      exceptionPackageHasOnlyAllowedDependencies exception ~.value.Money.class
+      checkPackageHasOnlyAllowedDependencies check ~.value.Money.class
+      valuePackageHasOnlyAllowedDependencies value ~.user.User.class
+      valuePackageHasOnlyAllowedDependencies value java.util.List.of(org.junit.jupiter.api.Test.class)
+      userPackageHasOnlyAllowedDependencies user ~.catalog.Catalog.class
+      catalogPackageHasOnlyAllowedDependencies catalog ~.user.User.class
+      couponPackageHasOnlyAllowedDependencies coupon ~.order.Order.class
+      balancePackageHasOnlyAllowedDependencies balance ~.payment.Payments.class
+      auditPackageHasOnlyAllowedDependencies audit ~.order.Order.class
+      monitoringPackageHasOnlyAllowedDependencies monitoring ~.spi.OrderingStore.class
+      orderPackageHasOnlyAllowedDependencies order ~.payment.Payments.class
+      paymentPackageHasOnlyAllowedDependencies payment ~.spi.OrderingStore.class
+      eventPackageHasOnlyAllowedDependencies event ~.spi.OrderingStore.class
+      reportPackageHasOnlyAllowedDependencies report ~.spi.OrderingStore.class
+      spiPackageHasOnlyAllowedDependencies spi ~.internal.second.Target.class
+      internalPackageHasOnlyAllowedDependencies internal.command ~.OrderingEngine.class
       packagesHaveNoCycles internal.first ~.internal.second.Target.class
       commandsDoNotDependOnStore internal.command.order ~.spi.OrderingStore.class
       commandsUseNoClockOrRandomness internal.command.order java.time.Instant.now()

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class OrderingEngineBuilderTest {
 
   @Test
-  void buildWithoutStoreThrows() {
+  void buildThrowsIfStoreIsMissing() {
     assertThatThrownBy(() -> OrderingEngine.builder().build())
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("store");

@@ -51,7 +51,10 @@ public final class Checkout {
     @Nullable Money fromBalance;
     @Nullable Money expectedPayment;
 
-    /** The options whose charge was increased with {@code addCharge}, as opposed to being set. */
+    /**
+     * The options that received a charge through {@code addCharge} rather than the deprecated
+     * {@code charge} setter.
+     */
     Set<ProductOptionId> addedCharges = Set.of();
 
     @Nullable ProductOptionId droppedCharge;

@@ -180,7 +180,10 @@ public record CouponRow(
     return end != null && micros == microsUntil(end) ? micros + 1 : micros;
   }
 
-  /** Avoids {@code ChronoUnit.MICROS.between}, which overflows after 292 years. */
+  /**
+   * Returns the microseconds from the coupon's creation to {@code time}. Avoids {@code
+   * ChronoUnit.MICROS.between}, which overflows after 292 years.
+   */
   private long microsUntil(Instant time) {
     return TimeUnit.MICROSECONDS.convert(Duration.between(createdAt, time));
   }
@@ -211,8 +214,8 @@ public record CouponRow(
   }
 
   /**
-   * Returns one microsecond before the earliest of the given times. The offset gives each
-   * overlapping change of the coupon's end a distinct value.
+   * Returns the earliest of the given times, minus one microsecond. The subtraction ensures that
+   * concurrent changes of the end date store different values.
    */
   private static Instant justBeforeEarliest(Instant end, @Nullable Instant... others) {
     Instant first = end;

@@ -28,7 +28,7 @@ public record EventDelayRow(
     Instant createdAt,
     @Column(STATE) boolean isBeingTried)
     implements Row {
-  /** The number of leading characters of a failure reason that identify its cause. */
+  /** The length of the message prefix that is used to recognize failures with the same cause. */
   private static final int CAUSE_PREFIX_LENGTH = 200;
 
   /**

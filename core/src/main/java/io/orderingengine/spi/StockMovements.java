@@ -15,8 +15,8 @@ import java.util.Objects;
  */
 public record StockMovements(StockRows stock, long shipped, long adjusted, long writtenOff) {
   /**
-   * Computes the movements by scanning the tables. The caller must check that the stock did not
-   * change during the scan.
+   * Computes the stock movements by scanning the tables. The caller must check that the stock did
+   * not change during the scan.
    */
   static StockMovements scan(StoreQueries queries, StockRows stock, Instant since) {
     long option = stock.option().id();

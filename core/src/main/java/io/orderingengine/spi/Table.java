@@ -150,8 +150,8 @@ public final class Table<R> {
   private final List<TableColumn<R>> keyColumns;
 
   /**
-   * The stored columns without a {@code STATE} guard. Only these need checking if the row has not
-   * changed since it was read.
+   * The stored columns that are not marked {@code STATE}. If a row has not changed since it was
+   * read, an update needs to check only these columns.
    */
   private final List<TableColumn<R>> nonStateColumns;
 

@@ -127,7 +127,7 @@ public final class TableColumn<R> {
   }
 
   /**
-   * Returns whether this column's guard permits applying an update to the current row, which may
+   * Returns whether the update passes this column's optimistic check. The {@code current} row may
    * have changed since {@code before} was read.
    */
   boolean allows(R current, R before, R after) {
@@ -139,8 +139,8 @@ public final class TableColumn<R> {
   }
 
   /**
-   * Returns whether {@code after} already holds this column's final value, assuming that the stored
-   * row still equals {@code before}.
+   * Returns whether this column's value in {@code after} can be stored as it is. Assumes that the
+   * stored row still equals {@code before}.
    */
   boolean hasFinalValue(R before, R after) {
     return switch (guard) {

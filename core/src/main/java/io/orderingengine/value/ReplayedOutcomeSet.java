@@ -7,9 +7,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A weak identity set of the outcomes that are replays of an earlier call. The flag cannot be a
- * component of {@link Outcome.Accepted}, because applications deconstruct that record and compare a
- * retry's outcome with the original. The outcome of a first call is never added. Thread-safe.
+ * A weak identity set of the outcomes that were returned for a repeated idempotency key.
+ * Thread-safe.
+ *
+ * <p>A "replayed" flag in {@link Outcome.Accepted} would break applications, because they
+ * deconstruct that record and compare a retry's outcome with the original.
  */
 final class ReplayedOutcomeSet {
   private static final Set<Member> MEMBERS = ConcurrentHashMap.newKeySet();

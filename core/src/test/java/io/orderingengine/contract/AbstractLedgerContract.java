@@ -92,7 +92,7 @@ abstract class AbstractLedgerContract extends StoreContract {
     return sendRefunds(provider);
   }
 
-  /** Runs the refund task once, and returns the number of refunds that were sent or that failed. */
+  /** Runs the refund task once, and returns the number of refunds attempted. */
   final int sendRefunds(RefundHandler handler) {
     MaintenanceSettings.of(engine.maintenance()).refundHandler(handler);
     MaintenanceReport report = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);

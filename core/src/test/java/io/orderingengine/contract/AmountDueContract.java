@@ -36,7 +36,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   }
 
   @Test
-  void returnBeforeThePaymentLowersTheAmountDue() {
+  void amountDueIsReducedWhenItemsAreReturnedBeforePayment() {
     shipOnInvoice(0);
     long stock = stock(mug);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
@@ -67,7 +67,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   }
 
   @Test
-  void returnAboveAmountDueCreditsBalanceAndMarksOrderPaid() {
+  void orderBecomesPaidWhenReturnedValueExceedsAmountDue() {
     shipOnInvoice(600);
     Refund refund = returnMugs(1);
     assertThat(List.of(refund.deducted(), refund.toBalance()))
@@ -77,7 +77,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   }
 
   @Test
-  void returnAfterPartialPaymentRefundsTheExcess() {
+  void excessIsRefundedWhenItemsAreReturnedAfterPartialPayment() {
     shipOnInvoice(0);
     received("c", 700);
     Refund refund = returnMugs(1);
@@ -88,7 +88,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   }
 
   @Test
-  void returnUnpaidAfterPartialReturnRestoresStockAndBalance() {
+  void returningRestOfUnpaidOrderRestoresStockAndBalance() {
     long stock = stock(mug);
     shipOnInvoice(300);
     returnMugs(1);
@@ -97,14 +97,14 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   }
 
   @Test
-  void unacceptedUnpaidOrderIsNotRefundable() {
+  void unpaidOrderIsNotRefundableBeforeItIsAccepted() {
     assertRejected(
         () -> engine.orders().refund(order, Money.of(1)),
         new NotRefundable(order, OrderStatus.PLACED));
   }
 
   @Test
-  void customerCannotLowerBalancePaymentOfAcceptedOrder() {
+  void customerCannotPayLessFromBalanceAfterOrderIsAccepted() {
     shipOnInvoice(600);
     UserOrders own = engine.orders().forUser(ada);
     assertRejected(
@@ -114,7 +114,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   }
 
   @Test
-  void balanceSettlesAChargebackInOneCall() {
+  void chargebackCanBePaidFromBalanceInOneCall() {
     order = place(200);
     received("c", 800);
     Money due = reversed("dp", 800).toPay();
@@ -129,7 +129,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   }
 
   @Test
-  void refundGoesToBalanceFirstAfterBalanceSettledChargeback() {
+  void refundGoesToBalanceFirstIfChargebackWasPaidFromBalance() {
     received("c", 1_000);
     reversed("dp", 1_000);
     engine.orders().pay(order).orElseThrow();
@@ -142,7 +142,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   }
 
   @Test
-  void amountKeptByShopIsCappedAtItsLineTotal() {
+  void shopCannotKeepMoreThanPriceOfReturnedItem() {
     ProductOptionId socks = option(100, 1);
     OrderId both = engine.orders().checkout(cart(ada, mug, 2).item(socks, 1)).orElseThrow().id();
     List<ReturnedItem> all =

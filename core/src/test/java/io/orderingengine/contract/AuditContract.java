@@ -46,8 +46,8 @@ public abstract class AuditContract {
   private Order paid;
 
   /**
-   * Gives access to the engine and helpers of {@link StoreContract} without its final consistency
-   * check, which these tests would fail.
+   * Provides the engine and helpers of {@link StoreContract}, but skips its consistency check after
+   * each test. These tests corrupt the store on purpose.
    */
   private static final class Shop extends StoreContract {
     private final StoreFixture rows;
@@ -178,7 +178,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void detectsCouponQuantityDecreaseWithoutIssuedCoupon() {
+  void detectsThatCouponQuantityFellAlthoughNoneWasIssued() {
     long other = shop.coupon(1, 5).value();
     assertDrifts(
         updateDirectly(Table.COUPONS, other, row -> row.plus(-1, StoreContract.START)),
@@ -282,7 +282,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void detectsPaidPaymentOnUnpaidOrder() {
+  void detectsCompletedPaymentOfUnpaidOrder() {
     long order = placed.id().value();
     assertDrifts(
         updateDirectly(
@@ -292,7 +292,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void detectsPaidPaymentWithoutPaymentTime() {
+  void detectsCompletedPaymentWithoutTimestamp() {
     assertDrifts(
         updateDirectly(
             Table.PAYMENTS,
@@ -319,8 +319,8 @@ public abstract class AuditContract {
   }
 
   /**
-   * The audit rechecks only a limited number of mismatches in its second pass, and 2,000 broken
-   * users exceed that limit.
+   * The audit rechecks mismatches before it reports them, but only up to a limit. The 2,000 users
+   * without a balance row exceed that limit.
    */
   @Test
   void driftListIsTruncatedWhenManyRowsAreInconsistent() {

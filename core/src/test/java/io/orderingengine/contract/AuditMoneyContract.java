@@ -27,8 +27,8 @@ public abstract class AuditMoneyContract extends StoreContract {
   private Order placed;
 
   /**
-   * The id of an order that costs 15 (a mug for 10 and a fee of 5), of which the balance paid 6 and
-   * a card paid 9.
+   * The id of an order that costs 15: a mug for 10 and a fee of 5. It was paid with 6 from the
+   * balance and 9 by card.
    */
   private long paid;
 
@@ -110,14 +110,17 @@ public abstract class AuditMoneyContract extends StoreContract {
   }
 
   @Test
-  void detectsWrongBalanceAmountOfPlacedOrder() {
+  void detectsWrongAmountPaidFromBalanceInPlacedOrder() {
     assertThat(driftsAfterIncrementing(Table.ORDERS, placed.id().value(), "balance_amount"))
         .containsExactly(drift(SPENT, ada.value(), 10, 11));
   }
 
-  /** The balance appears to have paid more, so the audit expects a larger refund to the balance. */
+  /**
+   * The corrupted row overstates the amount paid from the balance, so the audit expects a larger
+   * refund to the balance.
+   */
   @Test
-  void detectsWrongBalanceAmountOfRefundedOrder() {
+  void detectsWrongAmountPaidFromBalanceInRefundedOrder() {
     assertThat(driftsAfterIncrementing(Table.ORDERS, paid, "balance_amount"))
         .containsExactly(drift("amount refunded to the balance for order", paid, 2, 3));
   }
@@ -132,7 +135,7 @@ public abstract class AuditMoneyContract extends StoreContract {
   }
 
   @Test
-  void detectsWrongBalanceShareOfRefund() {
+  void detectsWrongAmountRefundedToBalance() {
     assertThat(driftsAfterIncrementing(Table.REFUNDS, refund, "balance_amount"))
         .containsExactly(drift("amount refunded to the balance for order", paid, 3, 2));
   }

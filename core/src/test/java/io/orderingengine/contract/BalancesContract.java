@@ -42,7 +42,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
-  void historyEntriesReferenceTheirOrders() {
+  void historyEntriesContainTheOrderId() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 9);
     OrderId checkout = engine.orders().checkout(cart(ada, red, 2)).orElseThrow().id();
@@ -86,7 +86,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
-  void replayedTopUpAppliesOnceAndReturnsCurrentBalance() {
+  void topUpIsAppliedOnceWhenRetriedWithSameKey() {
     UserId user = user(0);
     String key = "topup-1";
     engine.balances().topUp(user, Money.of(10), key).orElseThrow();

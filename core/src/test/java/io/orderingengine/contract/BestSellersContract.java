@@ -75,7 +75,7 @@ public abstract class BestSellersContract extends StoreContract {
    * units.
    */
   @Test
-  void ordersPlacedBeforeCountingWasEnabledAreIgnored() {
+  void ordersAreIgnoredIfPlacedBeforeRankingWasEnabled() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     engine.close();
@@ -122,7 +122,7 @@ public abstract class BestSellersContract extends StoreContract {
 
   /** Both engines start counting sales before the first order is placed. */
   @Test
-  void cancellationByEngineWithFasterClockSubtractsUnits() {
+  void cancelledUnitsAreSubtractedDespiteClockSkew() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     OrderingEngine ahead = engine(store, new ContractClock(START.plusSeconds(5)));
@@ -133,7 +133,10 @@ public abstract class BestSellersContract extends StoreContract {
     assertThat(top(1)).isEmpty();
   }
 
-  /** Returned units are subtracted at the time of their order, not at the time of the return. */
+  /**
+   * A return is subtracted from the period in which the order was placed, not from the current
+   * period.
+   */
   @Test
   void ordersOlderThanTheWindowAreExcluded() {
     UserId ada = user(1_000);
@@ -153,7 +156,7 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   @Test
-  void periodQueryCountsOnlySalesWithinThePeriod() {
+  void salesOutsideTheQueriedPeriodAreExcluded() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     Product cup = product("cup");
@@ -187,11 +190,11 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   /**
-   * The slower engine's merge must fail its guard, because otherwise each unit would be counted
+   * The second merge must fail its optimistic check, because otherwise each unit would be counted
    * twice.
    */
   @Test
-  void concurrentMergesOfSalesRowsCountUnitsOnce() {
+  void unitsAreCountedOnceWhenSalesRowsAreMergedConcurrently() {
     insertSalesRows(30, HOUR, product("mug"));
     var interleaving = new InterleavingStore(store);
     OrderingEngine slow = engine(interleaving, clock);
@@ -207,7 +210,7 @@ public abstract class BestSellersContract extends StoreContract {
    * orders.
    */
   @Test
-  void mergingSalesRowsDuringCheckoutsKeepsTheTotal() {
+  void totalStaysCorrectWhenSalesRowsAreMergedDuringCheckouts() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     insertSalesRows(3_000, HOUR, mug);

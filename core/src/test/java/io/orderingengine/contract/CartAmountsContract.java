@@ -38,7 +38,7 @@ public abstract class CartAmountsContract extends StoreContract {
   }
 
   @Test
-  void checkoutIsRejectedIfFromBalanceIsBelowTotal() {
+  void checkoutIsRejectedIfOnlyPartIsPaidFromBalance() {
     for (long part : new long[] {500, 3_999, 0}) {
       Checkout fromBalance = cart.fromBalance(Money.of(part));
       assertThat(engine.orders().checkout(fromBalance).rejection())
@@ -77,7 +77,7 @@ public abstract class CartAmountsContract extends StoreContract {
 
   @Test
   @SuppressWarnings("deprecation")
-  void deprecatedChargeSetterCannotOverwriteLineCharge() {
+  void deprecatedSetterCannotOverwriteChargeOfCartItem() {
     Checkout engraved = Checkout.by(ada).item(mug, 1, ENGRAVING).charge(mug, TAX);
     assertBadArgument(() -> buy(engraved), "charge", "addCharge");
     assertBadArgument(
@@ -105,12 +105,12 @@ public abstract class CartAmountsContract extends StoreContract {
   }
 
   /**
-   * Older versions accepted such a cart, ignored its conflicting amounts, and stored the
-   * idempotency key for the cart without them.
+   * Older versions accepted a cart with conflicting amounts and ignored some of them. The stored
+   * idempotency key therefore matches the cart without the ignored amounts.
    */
   @Test
   @SuppressWarnings("deprecation")
-  void retryOfCartAcceptedByOlderVersionReturnsItsOrder() {
+  void retryReturnsOriginalOrderIfOlderVersionAcceptedTheCart() {
     IssuedCouponId dropped = issued(ada, 5);
     IssuedCouponId used = issued(ada, 7);
     Order order = engine.orders().checkout(cart.charge(mug, TAX).coupon(used), "k").orElseThrow();
@@ -125,7 +125,7 @@ public abstract class CartAmountsContract extends StoreContract {
   }
 
   @Test
-  void expectPaymentComparesAfterDiscounts() {
+  void expectedPaymentIsComparedWithDiscountedTotal() {
     Checkout cheaper = cart.coupon(issued(ada, 300)).addDiscount(Money.of(200)).addFee(TAX);
     Money shown = Money.of(3_820);
     Money gross = Money.of(4_320);

@@ -212,7 +212,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void stockAdjustmentIsAppliedOnlyWithinRange() {
+  void stockAdjustmentIsRejectedIfResultIsOutOfRange() {
     ProductOptionId red = mug().options().get(0).id();
     assertThat(engine.catalog().adjustStock(red, 7).orElseThrow().stock()).isEqualTo(12);
     assertThat(engine.catalog().adjustStock(red, -12).orElseThrow().stock()).isZero();
@@ -226,7 +226,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void optionsOffSaleCannotBeOrdered() {
+  void optionCannotBeOrderedWhenNotOnSale() {
     ProductOptionId red = option(10, 5);
     assertThat(engine.catalog().setForSale(red, false).orElseThrow().forSale()).isFalse();
     reopen();
@@ -239,7 +239,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void keyedCatalogChangesApplyOnce() {
+  void catalogChangeIsAppliedOnceWhenRetriedWithSameKey() {
     ProductOptionId red = option(10, 5);
     String key = "delivery-9";
     engine.catalog().adjustStock(red, 3, key).orElseThrow();

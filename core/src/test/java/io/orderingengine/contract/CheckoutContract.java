@@ -110,7 +110,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void linesForOneOptionAreMerged() {
+  void linesWithSameProductOptionAreMerged() {
     ProductOptionId red = option(10, 5);
     ProductOptionId blue = option(1, 5);
     UserId ada = user(99);
@@ -157,8 +157,8 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   /**
-   * The application's discount is added to the coupon's discount, and is spread over the units in
-   * the same way when they are refunded.
+   * The application's discount is added to the coupon's discount. For refunds, both discounts are
+   * spread over the units in the same way.
    */
   @Test
   void applicationDiscountIsAddedToCouponDiscount() {
@@ -204,7 +204,7 @@ public abstract class CheckoutContract extends StoreContract {
 
   @Test
   @SuppressWarnings("deprecation")
-  void checkoutIsRejectedForLowBalanceChangedTotalOrOverflow() {
+  void checkoutIsRejectedIfBalanceIsTooLowOrTotalIsInvalid() {
     UserId ada = user(100);
     ProductOptionId red = option(60, 5);
     assertRejected(
@@ -223,7 +223,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void checkoutIsRejectedForUnknownUsedOrExpiredCoupon() {
+  void checkoutIsRejectedIfCouponIsUnusable() {
     UserId ada = user(100);
     UserId bob = user(100);
     ProductOptionId red = option(10, 5);
@@ -316,7 +316,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void interruptedCallerGetsOrderAndKeepsInterruptFlag() {
+  void checkoutSucceedsAndKeepsInterruptFlagWhenInterrupted() {
     Checkout cart = cart(user(100), option(10, 5), 1);
     Thread.currentThread().interrupt();
     boolean accepted = engine.orders().checkout(cart).isAccepted();

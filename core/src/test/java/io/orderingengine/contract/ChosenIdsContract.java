@@ -92,9 +92,9 @@ public abstract class ChosenIdsContract extends StoreContract {
         () -> engine.users().register(ada.id(UserId.of(18)), "form-1"), new KeyReused("form-1"));
   }
 
-  /** The application registers the 60 ids that the engine would generate next. */
+  /** The application takes the next 60 ids before the engine can generate them. */
   @Test
-  void generatedIdsSkipIdsAssignedByApplication() {
+  void engineDoesNotGenerateIdsThatApplicationHasUsed() {
     long next = user(0).value() + 1;
     LongStream.range(next, next + 60)
         .mapToObj(id -> NewUser.named("Ada").id(UserId.of(id)))

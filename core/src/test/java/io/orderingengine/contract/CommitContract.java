@@ -101,7 +101,7 @@ public abstract class CommitContract extends StoreContract {
 
   /** Another thread must be able to update the row after this thread's read and failed commit. */
   @Test
-  void readAndFailedCommitLeaveNoLocks() {
+  void noLocksRemainAfterReadOrFailedCommit() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     store.read(RowKeys.builder().row(Table.PRODUCT_OPTIONS, red.value()).build());
@@ -185,7 +185,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void insertOfSecondIssuedCouponForSameUserFails() {
+  void insertFailsIfUserAlreadyHasTheCoupon() {
     UserId ada = user(0);
     CouponId coupon = coupon(1, 5);
     engine.coupons().issue(coupon, ada).orElseThrow();
@@ -202,7 +202,8 @@ public abstract class CommitContract extends StoreContract {
   }
 
   /**
-   * Inserts rows into every table, and sets their optional unique keys. Returns the id of the user.
+   * Inserts rows into every table, with all optional unique keys set. Returns the id of the
+   * inserted user.
    */
   private UserId fillAllTables() {
     UserId ada = engine.users().register(NewUser.named("Ada").externalId("u")).orElseThrow().id();
@@ -267,7 +268,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void readOfIssuedCouponIncludesItsCampaign() {
+  void readingAnIssuedCouponAlsoLoadsTheCampaign() {
     long issued = issued(user(0), 3).value();
     Rows rows = store.read(RowKeys.builder().row(Table.ISSUED_COUPONS, issued).build());
     long coupon = rows.find(Table.ISSUED_COUPONS, issued).couponId();

@@ -60,7 +60,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
   }
 
   @Test
-  void secondPaymentAndSentRefundChangeTheVersion() {
+  void versionIncreasesWhenPaymentArrivesOrRefundIsSent() {
     long paid = received("c", 1_000).version();
     long twice = received("d", 1_000).version();
     assertThat(twice).isGreaterThan(paid);
@@ -72,7 +72,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
   }
 
   @Test
-  void concurrentPaymentRejectsConditionalCancellation() {
+  void conditionalCancellationIsRejectedAfterConcurrentPayment() {
     var interleaving = new InterleavingStore(store);
     interleaving.beforeNextCommit(() -> received("c", 1_000));
     assertThat(engine(interleaving, clock).orders().ifVersion(1).cancel(order))
@@ -80,7 +80,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
   }
 
   @Test
-  void concurrentRefundsOnSameVersionCreateOneRefund() {
+  void onlyOneConcurrentRefundSucceedsForSameOrderVersion() {
     Orders shown = engine.orders().ifVersion(engine.orders().pay(order).orElseThrow().version());
     List<Outcome<Refund>> outcomes =
         ConcurrentCallers.run(8, i -> shown.refund(order, Money.of(10)));
@@ -90,7 +90,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
   }
 
   @Test
-  void reasonsAreStoredWithTheirChanges() {
+  void reasonIsStoredWithEachOrderChange() {
     Orders byKim = engine.orders().withReason("김 <kim>");
     order = byKim.place(cart(ada, mug, 2).coupon(issued(ada, 100))).orElseThrow().id();
     byKim.acceptUnpaid(order).orElseThrow();
@@ -119,7 +119,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
   }
 
   @Test
-  void compareAndSetPriceIsRejectedAfterConcurrentChange() {
+  void conditionalPriceUpdateIsRejectedAfterConcurrentChange() {
     Money seen = Money.of(500);
     var interleaving = new InterleavingStore(store);
     interleaving.beforeNextCommit(
@@ -130,7 +130,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
   }
 
   @Test
-  void compareAndSetStockIsRejectedAfterConcurrentChange() {
+  void conditionalStockUpdateIsRejectedAfterConcurrentChange() {
     ProductOptionId cup = option(1, 10);
     var interleaving = new InterleavingStore(store);
     Catalog slow = engine(interleaving, clock).catalog();

@@ -39,10 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that the engine handles rows imported from an existing shop, in forms that the engine
- * itself never writes.
- */
+/** Tests that the engine handles imported rows that differ from the rows it would write itself. */
 public abstract class CopiedRowsContract extends StoreContract {
   /** A store that splits each new order item into one row per unit. */
   private final class ItemSplittingStore extends ForwardingStore {
@@ -95,7 +92,7 @@ public abstract class CopiedRowsContract extends StoreContract {
     assertThat(stock(red)).as("units in stock").isEqualTo(4);
   }
 
-  /** The largest value is the size of the Snowflake ids that some shops use. */
+  /** The largest id is as large as the Snowflake ids that some shops use. */
   @ParameterizedTest
   @ValueSource(longs = {3, 1_000_000, 1L << 61})
   void importedRowsInDifferentTablesCanShareAnId(long id) {
@@ -143,7 +140,7 @@ public abstract class CopiedRowsContract extends StoreContract {
   }
 
   @Test
-  void failedUserEventDoesNotBlockOtherSubjectsWithSameId() {
+  void failedEventOfUserDoesNotBlockProductOrOrderWithSameId() {
     List<EventType> types =
         List.of(EventType.USER_REGISTERED, EventType.PRODUCT_ADDED, EventType.ORDER_PAID);
     Changes.Builder copied = Changes.builder();

@@ -62,7 +62,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void changedCouponGivesSameAmountsAsPlacingWithIt() {
+  void amountsAreTheSameWhetherCouponIsAppliedAtPlacementOrLater() {
     ProductOptionId plate = option(333, 1_000);
     var random = new Random(73);
     for (int round = 0; round < 6; round++) {
@@ -111,7 +111,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void couponRefundsExcessBalancePaymentAndMarksOrderPaid() {
+  void excessIsReturnedToBalanceWhenCouponLowersThePrice() {
     order = place(900);
     IssuedCouponId coupon = issued(ada, 300);
 
@@ -125,7 +125,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void storedBalanceAmountIsCappedAtDiscountedPrice() {
+  void amountPaidFromBalanceIsCappedAtDiscountedPrice() {
     order = place(900);
 
     apply(issued(ada, 300));
@@ -136,7 +136,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void paymentOfTheOldAmountIsAnOverpayment() {
+  void payingTheUndiscountedPriceIsAnOverpayment() {
     apply(issued(ada, 300));
 
     assertThat(received("c", 1_000).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
@@ -144,7 +144,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void couponChangeIsRejectedForPartlyPaidAcceptedOrOverdueOrder() {
+  void couponCannotBeChangedIfOrderIsPartlyPaidOrAcceptedOrOverdue() {
     IssuedCouponId coupon = issued(ada, 100);
     Supplier<Outcome<Order>> change = () -> engine.orders().applyCoupon(order, coupon);
 
@@ -159,7 +159,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void rejectedChangeKeepsPreviousCoupon() {
+  void previousCouponIsKeptWhenChangeIsRejected() {
     apply(issued(ada, 100));
     UserId bob = user(0);
     IssuedCouponId foreign = issued(bob, 500);
@@ -171,7 +171,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void orderFromOlderVersionCanChangeCouponOnlyWithoutDiscount() {
+  void couponOfLegacyOrderCannotBeChangedIfOrderHasDiscount() {
     IssuedCouponId coupon = issued(ada, 100);
     clearOwnDiscountColumn();
     assertThat(apply(coupon).toPay()).isEqualTo(Money.of(900));
@@ -200,7 +200,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void twoOrdersRacingForOneCouponHaveOneWinner() {
+  void onlyOneOrderGetsCouponWhenAppliedConcurrently() {
     for (int round = 0; round < 5; round++) {
       IssuedCouponId coupon = issued(ada, 100);
       order = place(0);
@@ -214,7 +214,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void couponChangeRacingWithPaymentRefundsDiscountIfApplied() {
+  void discountIsRefundedIfCouponIsAppliedDuringPayment() {
     for (int round = 0; round < 5; round++) {
       IssuedCouponId coupon = issued(ada, 100);
       order = place(0);
@@ -232,7 +232,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void couponChangeRacingWithExpiryReleasesBothCoupons() {
+  void oldAndNewCouponAreReleasedIfOrderExpiresDuringChange() {
     var later = new ContractClock(START.plus(UNPAID_FOR));
     try (OrderingEngine other = anotherEngine().clock(later).build()) {
       for (int round = 0; round < 5; round++) {

@@ -61,11 +61,11 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   /**
-   * A validity that equals the campaign's length is stored with one extra microsecond, which must
-   * not show in the expiry time.
+   * If a coupon is valid for exactly as long as its campaign lasts, the engine stores one extra
+   * microsecond as a marker. The expiry time must not include that microsecond.
    */
   @Test
-  void validityEqualToCampaignLengthStaysExactWhenClockIsBehind() {
+  void expiryIsExactWhenValidityEqualsCampaignLength() {
     clock.set(day(1));
     CouponId sale = created(SALE.validFor(Duration.ofDays(9)).usableUntil(day(10)));
     clock.set(day(0));
@@ -131,7 +131,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void validityPeriodSurvivesEndDateChanges() {
+  void validityPeriodIsKeptWhenEndDateChanges() {
     for (int firstEnd : new int[] {10, 30, 40}) {
       CouponId sale = created(SALE.validFor(Duration.ofDays(30)).usableUntil(day(firstEnd)));
       IssuedCouponId first = issue(sale);
@@ -145,11 +145,11 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   /**
-   * Older versions capped the stored validity at the campaign's length, so the intended validity is
-   * unknown.
+   * Older versions shortened a coupon's validity period to the campaign's length. The original
+   * period is lost, so the coupon stays valid until the campaign ends.
    */
   @Test
-  void legacyValidityEqualToCampaignLengthFollowsNewEndDate() {
+  void legacyCouponGetsNewEndDateIfValidityEqualsCampaignLength() {
     long id = store.reserveIds(1);
     long tenDays = Duration.ofDays(10).toMillis() * 1_000;
     var row =
@@ -180,7 +180,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void issueDeadlineIsKeptUnlessNewEndIsEarlier() {
+  void deadlineForIssuingIsKeptUnlessNewEndDateIsEarlier() {
     CouponId sale = created(SALE.issueUntil(day(4)).usableUntil(day(10)));
     assertThat(engine.coupons().changeEnd(sale, day(20)).orElseThrow().issueUntil())
         .isEqualTo(day(4));
@@ -190,7 +190,7 @@ public abstract class CouponEndsContract extends StoreContract {
 
   /** Issued coupons that were imported from another shop can have their own expiry time. */
   @Test
-  void individualExpiryIsShortenedButNeverExtended() {
+  void customExpiryOfIssuedCouponCanBeShortenedButNotExtended() {
     CouponId sale = created(SALE.usableUntil(day(10)));
     var copied =
         new IssuedCouponRow(
@@ -214,7 +214,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void futureEndDateReopensStoppedCampaign() {
+  void stoppedCampaignIsReopenedByFutureEndDate() {
     CouponId sale = created(SALE.validFor(Duration.ofDays(5)));
     IssuedCouponId first = issue(sale);
     clock.set(day(1));
@@ -260,7 +260,7 @@ public abstract class CouponEndsContract extends StoreContract {
 
   /** The last change must win, both for the campaign and for its issued coupons. */
   @Test
-  void lastOfTwoInterleavedEndDateChangesWins() {
+  void lastChangeWinsWhenEndDateIsChangedConcurrently() {
     CouponId sale = created(SALE.usableUntil(day(10)));
     IssuedCouponId first = issue(sale);
     var interleaving = new InterleavingStore(store);
@@ -274,7 +274,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void nextEndDateChangeRecoversFromCrashedChange() {
+  void endDateCanBeChangedAfterPreviousChangeCrashed() {
     CouponId sale = created(SALE.usableUntil(day(10)));
     IssuedCouponId first = issue(sale);
     engine.coupons().changeEnd(sale, day(5)).orElseThrow();

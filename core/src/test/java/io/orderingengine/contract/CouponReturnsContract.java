@@ -97,7 +97,7 @@ public abstract class CouponReturnsContract extends StoreContract {
   }
 
   @Test
-  void couponReturnRequiresShippedAndFullyRefundedOrder() {
+  void couponIsReturnedOnlyIfOrderIsShippedAndFullyRefunded() {
     OrderId order = checkout();
     assertRejected(() -> engine.orders().returnCoupon(order), new NotReturned(order, null, 2));
     engine.orders().ship(order).orElseThrow();
@@ -120,7 +120,7 @@ public abstract class CouponReturnsContract extends StoreContract {
   }
 
   @Test
-  void returnCouponLeavesOrderWithoutCouponUnchanged() {
+  void returningCouponDoesNothingIfOrderHasNoCoupon() {
     OrderId order = engine.orders().checkout(cart(ada, red, 1)).orElseThrow().id();
     engine.orders().ship(order).orElseThrow();
     refund(order, 1);
@@ -133,7 +133,7 @@ public abstract class CouponReturnsContract extends StoreContract {
    * shipped order.
    */
   @Test
-  void returnCouponOnCancelledOrderDoesNotReleaseReusedCoupon() {
+  void cancelledOrderCannotReleaseCouponThatWasUsedAgain() {
     OrderId order = returnedOrder();
     OrderRow shipped = store.queries().find(Table.ORDERS, order.value());
     IssuedCouponRow used = store.queries().find(Table.ISSUED_COUPONS, coupon.value());
@@ -161,11 +161,11 @@ public abstract class CouponReturnsContract extends StoreContract {
   }
 
   /**
-   * After the slow caller has read the order, another caller returns the coupon and the user spends
-   * it again.
+   * The slow caller reads the order. Before it commits, another caller returns the coupon and the
+   * user spends the coupon again.
    */
   @Test
-  void staleReturnDoesNotReleaseReusedCoupon() {
+  void slowCallerCannotReleaseCouponThatWasUsedAgain() {
     OrderId order = returnedOrder();
     var interleaving = new InterleavingStore(store);
     interleaving.beforeNextCommit(
@@ -180,7 +180,7 @@ public abstract class CouponReturnsContract extends StoreContract {
 
   /** Four callers return the coupon while four other callers try to spend it. */
   @Test
-  void concurrentReturnsReleaseCouponOnce() {
+  void couponIsReleasedOnceWhenReturnedConcurrently() {
     for (int i = 0; i < 10; i++) {
       OrderId order = returnedOrder();
       List<Outcome<Order>> outcomes =

@@ -114,11 +114,11 @@ public abstract class CouponTermsContract extends StoreContract {
   }
 
   /**
-   * Older versions read only the discount price. It is stored as zero, so that they grant no
-   * discount under terms that they cannot check.
+   * Older versions ignore percentages and minimum order amounts, and read only the fixed discount.
+   * Such coupons store a fixed discount of zero, so that older versions grant no wrong discount.
    */
   @Test
-  void couponWithTermsStoresZeroDiscountForOlderVersions() {
+  void olderVersionsSeeZeroDiscountIfCouponHasPercentageOrMinimum() {
     for (NewCoupon coupon :
         new NewCoupon[] {
           NewCoupon.percent(20, 5), NewCoupon.of(Money.of(5), 1).minimumOrder(Money.of(9))
@@ -147,7 +147,7 @@ public abstract class CouponTermsContract extends StoreContract {
   }
 
   @Test
-  void addQuantityRaisesAndLowersRemainingCoupons() {
+  void remainingQuantityCanBeRaisedAndLowered() {
     CouponId coupon = coupon(5, 1);
     engine.coupons().issue(coupon, user(0)).orElseThrow();
     Coupon more = engine.coupons().addQuantity(coupon, 3, "k").orElseThrow();

@@ -113,7 +113,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void issueIsRejectedForUnknownCouponOrUser() {
+  void issuingIsRejectedForUnknownCouponOrUser() {
     CouponId unknown = CouponId.of(Long.MAX_VALUE);
     UserId unknownUser = UserId.of(Long.MAX_VALUE);
     assertRejected(() -> engine.coupons().issue(unknown, unknownUser), new CouponNotFound(unknown));
@@ -166,7 +166,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void sameKeyIssuesOneCoupon() {
+  void couponIsIssuedOnceWhenRetriedWithSameKey() {
     CouponId coupon = coupon(1, 5);
     UserId user = user(0);
     String key = "k";
@@ -192,8 +192,8 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   /**
-   * Every lookup must return the campaign's name and terms. For a page, that may cost only one
-   * additional query.
+   * Every query for issued coupons must return the campaign's name and terms. Loading them may take
+   * only one extra query per page.
    */
   @Test
   void issuedCouponIncludesCampaignNameAndTerms() {

@@ -83,7 +83,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void limitedOptionCanBeTakenOffSaleAndBack() {
+  void optionWithLimitCanBeTakenOffSaleAndPutOnSaleAgain() {
     UserId ada = user(1_000);
     ProductOptionId red = limited(2);
     ProductOption option = engine.catalog().findOption(red).orElseThrow();
@@ -96,13 +96,10 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void limitCanBeSetChangedAndLifted() {
+  void limitCanBeChangedAndRemoved() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 100);
-    engine
-        .orders()
-        .checkout(cart(ada, red, 5))
-        .orElseThrow(); // bought before the limit, so not counted
+    engine.orders().checkout(cart(ada, red, 5)).orElseThrow(); // bought before the limit was set
     assertThat(engine.catalog().limitPerCustomer(List.of(red), 2).orElseThrow())
         .extracting(ProductOption::perCustomer, ProductOption::forSale)
         .containsExactly(tuple(2L, true));
@@ -144,7 +141,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void changingLimitKeepsOptionOffSale() {
+  void changingTheLimitDoesNotPutOptionBackOnSale() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 5);
     engine.catalog().setForSale(red, false).orElseThrow();

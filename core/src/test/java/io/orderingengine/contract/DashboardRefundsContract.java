@@ -56,7 +56,7 @@ public abstract class DashboardRefundsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void fullDashboardRefundMarksOrderRefunded() {
+  void orderIsMarkedRefundedAfterFullDashboardRefund() {
     received("c", 1_000);
 
     Order after = dashboardRefund(1_000);
@@ -67,7 +67,7 @@ public abstract class DashboardRefundsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void orderPartlyPaidFromBalanceStillShipsAfterFullCardRefund() {
+  void orderCanShipAfterFullCardRefundIfPartlyPaidFromBalance() {
     order = place(600);
     received("c", 400);
 
@@ -106,7 +106,7 @@ public abstract class DashboardRefundsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void earlyChargebackTakesEffectWhenItsPaymentArrives() {
+  void chargebackIsAppliedEvenIfReportedBeforeThePayment() {
     assertThat(describe(reversed("dp", 1_000))).isEqualTo("AWAITING_PAYMENT 1000");
     assertThat(describe(received("c", 1_000))).isEqualTo("PAYMENT_REVERSED 1000");
 
@@ -115,7 +115,7 @@ public abstract class DashboardRefundsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void paymentEventsGiveSameStateInAnySequence() {
+  void finalStateDoesNotDependOnSequenceOfPaymentEvents() {
     for (int seed = 1; seed <= Integer.getInteger("ledger.seeds", 12); seed++) {
       var random = new Random(seed);
       long[] amounts = random.longs(5, 1, 5).map(steps -> 250 * steps).toArray();
@@ -144,7 +144,7 @@ public abstract class DashboardRefundsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void paymentIdEndingInOrderIdIsNotTruncated() {
+  void paymentIdIsNotTruncatedIfItEndsWithOrderId() {
     receive(engine, place(0), "Invoice", 1_000);
     String id = "Invoice #" + order;
     received(id, 400);
@@ -161,7 +161,7 @@ public abstract class DashboardRefundsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void raisingBalanceAmountByAmountDuePaysOrder() {
+  void remainingAmountDueCanBePaidFromBalance() {
     order = place(600);
     Order unpaid = received("c", 100);
 

@@ -31,7 +31,7 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
 
   /** Payment providers may send the same webhook more than once. */
   @Test
-  void paymentReferencePaysOnlyOneOrderOnce() {
+  void paymentReferenceCanBeUsedOnlyOnce() {
     UserId ada = user(0);
     ProductOptionId red = option(10, 5);
     OrderId order = placed(ada, red, 1);
@@ -47,7 +47,7 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
   }
 
   @Test
-  void latePaymentIsRejectedWithAmountToRefund() {
+  void rejectionOfLatePaymentContainsAmountToRefund() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId unknown = OrderId.of(Long.MAX_VALUE);
@@ -85,7 +85,7 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
   }
 
   @Test
-  void cancellationReportsAmountThatApplicationMustRefund() {
+  void cancelledOrderContainsAmountThatApplicationMustRefund() {
     UserId ada = user(5);
     ProductOptionId red = option(10, 5);
     OrderId order = placed(ada, red, 3);
@@ -104,7 +104,7 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
 
   /** A late card payment must be refunded even if the caller does not pass its amount. */
   @Test
-  void paymentForAcceptedThenCancelledOrderMustBeRefunded() {
+  void latePaymentMustBeRefundedIfAcceptedOrderWasCancelled() {
     OrderId order = placed(user(0), option(10, 5), 2);
     engine.orders().acceptUnpaid(order).orElseThrow();
     engine.orders().cancel(order).orElseThrow();

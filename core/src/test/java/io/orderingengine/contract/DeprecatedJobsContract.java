@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the deprecated methods that cancel unpaid orders and delete idempotency keys. */
 abstract class DeprecatedJobsContract extends StoreContract {
   @Test
-  void cancelUnpaidRejectsPaidCancelledAndShippedOrders() {
+  void cancellingAsUnpaidIsRejectedIfOrderIsPaidOrCancelledOrShipped() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId unpaid = engine.orders().place(cart(ada, red, 2)).orElseThrow().id();
@@ -40,7 +40,7 @@ abstract class DeprecatedJobsContract extends StoreContract {
   }
 
   @Test
-  void payRacingWithCancelUnpaidHasOneWinner() {
+  void concurrentPaymentAndCancellationCannotBothSucceed() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 100);
     for (int i = 0; i < 20; i++) {

@@ -19,7 +19,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   private static final Duration HOUR = Duration.ofHours(1);
 
   @Test
-  void cancellationWithoutTrackingStillQueuesRefundOfPartialPayment() {
+  void partialPaymentIsRefundedOnCancellationEvenIfTrackingIsOff() {
     received("c", 600);
     try (OrderingEngine off = anotherEngine().repayments(false).build()) {
       assertThat(off.orders().cancel(order).orElseThrow().toReturn()).isEqualTo(Money.ZERO);
@@ -28,7 +28,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void sendRefundsEnablesTrackingInNewShop() {
+  void sendingRefundsEnablesRefundTrackingInNewShop() {
     engine.payments().sendRefunds(provider, 1);
     engine.orders().confirmPayment(order, "c").orElseThrow();
     assertThat(cancel().toReturn()).isEqualTo(Money.ZERO);
@@ -53,7 +53,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void proportionalRefundsWithoutTrackingReturnFullCardAmount() {
+  void proportionalRefundsAddUpToCardPaymentWhenTrackingIsOff() {
     try (OrderingEngine shared = anotherEngine().sharedRefunds(true).build()) {
       OrderId id =
           shared.orders().place(cart(ada, mug, 2).fromBalance(Money.of(500))).orElseThrow().id();
@@ -73,7 +73,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void toReturnIsZeroWhenEngineInheritsTrackingFromShop() {
+  void amountToReturnIsZeroIfAnotherEngineEnabledRefundTracking() {
     try (OrderingEngine second = anotherEngine().build()) {
       received("c", 1_000);
       Refund refund = second.orders().refund(order, Money.of(100)).orElseThrow();
@@ -83,7 +83,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void sendRefundsReturnsTheNumberOfAttempts() {
+  void sendingRefundsReturnsTheNumberOfAttempts() {
     long paid = received("c", 1_000).version();
     assertThatThrownBy(() -> engine.payments().ifVersion(paid).sendRefunds(provider, 1))
         .hasMessageContaining("ifVersion");
@@ -108,7 +108,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void legacyClaimBlocksSendingButNotManualRefund() {
+  void claimedRefundIsNotSentButCanBePaidManually() {
     received("c", 1_000);
     refund(300);
     long id = pending().get(0).id();
@@ -128,7 +128,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void refundWithLostResponseIsNotMistakenForEarlierManualRefund() {
+  void refundIsNotMistakenForEarlierRefundWhenResponseIsLost() {
     received("c", 1_000);
     refundWithoutAnId(300);
     refund(300);
@@ -142,7 +142,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void webhookForEarlierRefundDuringAttemptIsCountedOnce() {
+  void refundIsCountedOnceIfWebhookArrivesDuringNextRefund() {
     received("c", 1_000);
     provider.supportsListing = false;
     refundWithoutAnId(300);
@@ -155,7 +155,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void attemptWithLostResponseMatchesOnlyOneWebhook() {
+  void refundIsMatchedToOnlyOneWebhookWhenResponseIsLost() {
     received("c", 1_000);
     provider.supportsListing = false;
     refundWithoutAnId(300);
@@ -169,7 +169,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void refundWithEarlyWebhookIsNotMistakenForEarlierManualRefund() {
+  void refundIsNotMistakenForEarlierRefundWhenWebhookPrecedesResponse() {
     received("c", 1_000);
     refundWithoutAnId(300);
     refund(300);

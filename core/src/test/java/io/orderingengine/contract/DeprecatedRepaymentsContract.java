@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContractBase {
 
   @Test
-  void refundReportedBeforeDoneIsCountedOnce() {
+  void refundIsCountedOnceIfWebhookArrivesBeforeItIsMarkedDone() {
     pay("c", PRICE);
     refund(300);
     Repayment sent = owed().get(0);
@@ -71,7 +71,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   @Test
-  void partialManualRefundReducesRepaymentAndChangesItsKey() {
+  void repaymentIsReducedAndGetsNewKeyAfterPartialManualRefund() {
     pay("c", PRICE);
     cancel();
     String key = owed().get(0).key();
@@ -99,7 +99,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   @Test
-  void manualRefundDuringInFlightRefundReducesLaterRepayments() {
+  void laterRepaymentsAreReducedWhenManualRefundOverlapsSentRefund() {
     pay("c", PRICE);
     refund(300);
     Repayment inFlight = owed().get(0);
@@ -115,7 +115,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   @Test
-  void partlyWonDisputeLeavesRemainderDue() {
+  void remainderStaysDueWhenDisputeIsPartlyWon() {
     pay("c", PRICE);
     refund(300);
     send();
@@ -126,7 +126,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   @Test
-  void disputeRecordedThroughOldAndNewApiIsCountedOnce() {
+  void disputeIsCountedOnceWhenRecordedThroughOldAndNewApi() {
     pay("c", PRICE);
     failed("dp", 300);
     assertThat(returned("dp", 1_000).toPay()).isEqualTo(Money.of(700));
@@ -140,11 +140,11 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   /**
-   * The second refund is created by a process with a slower clock and lower ids, so it sorts before
-   * the refund that was sent.
+   * The second refund sorts before the first, because another process with a slower clock and lower
+   * ids creates it. The webhook must still match the first refund.
    */
   @Test
-  void webhookAfterLostResponseMatchesTheSentRefund() {
+  void webhookIsMatchedToSentRefundWhenResponseIsLost() {
     pay("c", PRICE);
     refund(300);
     Repayment sent = owed().get(0);
@@ -188,7 +188,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   @Test
-  void racingPartialAndFullConfirmationsEitherPayOrRefundInFull() {
+  void paymentIsFullyKeptOrFullyRefundedWhenConfirmationsRace() {
     for (int i = 0; i < 20; i++) {
       OrderId one = placed();
       String reference = "c" + i;
@@ -207,17 +207,18 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   /**
-   * The order's amount due was zero, so a confirmation without an amount leaves nothing to refund.
+   * The balance paid for the whole order. A confirmation without an amount therefore counts as a
+   * payment of zero, which needs no refund.
    */
   @Test
-  void confirmingOrderPaidFromBalanceCreatesNoRepayment() {
+  void confirmationCreatesNoRepaymentIfOrderWasPaidFromBalance() {
     Order paid = shop.orders().checkout(cart(ada, shoes, 1)).orElseThrow();
     assertThat(shop.orders().confirmPayment(paid.id(), "c").isAccepted()).isFalse();
     assertThat(due()).isEmpty();
   }
 
   @Test
-  void paymentReportedConcurrentlyForTwoOrdersPaysOnlyOne() {
+  void onlyOneOrderIsPaidWhenPaymentIsReportedForTwoConcurrently() {
     for (int i = 0; i < 20; i++) {
       List<OrderId> both = List.of(placed(), placed());
       String reference = "c" + i;
@@ -269,7 +270,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   @Test
-  void paymentQueuedForRefundCannotPayOrder() {
+  void paymentCannotBeUsedAfterItIsQueuedForRefund() {
     assertThat(shop.orders().confirmPayment(order, "c", Money.of(1)).rejection())
         .contains(new WrongPaymentAmount(order, Money.of(PRICE), Money.of(1)));
     assertThat(shop.orders().confirmPayment(order, "c", Money.of(PRICE)).rejection())
@@ -294,7 +295,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   @Test
-  void toReturnIsTheProviderShareOfRefund() {
+  void amountToReturnExcludesThePartRefundedToBalance() {
     order = shop.orders().place(cart(ada, shoes, 1).fromBalance(Money.of(300))).orElseThrow().id();
     assertThat(shop.orders().confirmPayment(order, "wrong", Money.of(PRICE)).rejection())
         .contains(new WrongPaymentAmount(order, Money.of(700), Money.of(PRICE)));

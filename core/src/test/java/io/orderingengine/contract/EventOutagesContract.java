@@ -59,7 +59,7 @@ public abstract class EventOutagesContract extends StoreContract {
   }
 
   @Test
-  void successfulNewEventEndsBackoffOfDelayedEvents() {
+  void delayedEventsAreRetriedImmediatelyWhenNewEventSucceeds() {
     register();
     failUntilBackoffIsLong();
     user(100);
@@ -68,7 +68,7 @@ public abstract class EventOutagesContract extends StoreContract {
   }
 
   @Test
-  void successfulRetryEndsBackoffOfOtherDelayedEvents() {
+  void delayedEventsAreRetriedImmediatelyWhenOneRetrySucceeds() {
     register();
     failUntilBackoffIsLong();
     assertThat(engine.events().retry(delayed().get(0))).isTrue();
@@ -76,11 +76,11 @@ public abstract class EventOutagesContract extends StoreContract {
   }
 
   /**
-   * When only one event fails, the event itself may be the cause, so other successful deliveries
-   * must not end its backoff.
+   * A single failing event does not indicate an outage. Its backoff must therefore continue when
+   * other events are delivered.
    */
   @Test
-  void isolatedFailureKeepsItsBackoff() {
+  void backoffContinuesWhenOnlyOneEventFails() {
     UserId bad = user(100);
     Delivery refusing =
         Delivery.to(
@@ -115,7 +115,7 @@ public abstract class EventOutagesContract extends StoreContract {
   }
 
   @Test
-  void retryAllRequeuesEveryDeadLetter() {
+  void allDeadLettersCanBeRequeuedAtOnce() {
     register();
     engine.events().deliver(unreachable.attempts(1));
     assertThat(delayed()).hasSize(USERS).allMatch(DelayedEvents::isSetAside, "is set aside");

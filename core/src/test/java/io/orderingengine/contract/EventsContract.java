@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that events are committed with the change that they describe, and are delivered at least
- * once and in sequence for each order.
+ * Tests that each event is committed together with the change that it describes. Also tests that an
+ * order's events are delivered at least once and in sequence.
  */
 public abstract class EventsContract extends StoreContract {
   private static final PageRequest ALL = PageRequest.oldestFirst(100);
@@ -125,7 +125,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
-  void engineWithEventsDisabledWritesNoEvents() {
+  void noEventsAreWrittenWhenEventsAreDisabled() {
     OrderingEngine silent = OrderingEngine.builder().store(store).clock(clock).build();
     silent.users().register(NewUser.named("Ada")).orElseThrow();
     assertThat(store.queries().chunk(Table.EVENTS, 0, 9)).isEmpty();
@@ -332,7 +332,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
-  void closedEngineThrowsOnRelayAndDeliver() {
+  void deliveringEventsThrowsWhenEngineIsClosed() {
     var events = engine.events();
     engine.close();
     assertThatThrownBy(() -> events.relay(Delivery.to(received::add)))

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that, however a {@code RefundHandler} fails, each refund is either sent exactly once or
- * flagged for an operator.
+ * Tests the ways in which a {@code RefundHandler} can fail. Each refund must be either sent exactly
+ * once or flagged for an operator.
  */
 public abstract class FailingHandlersContract extends AbstractLedgerContract {
   private final List<RefundRequest> requests = new ArrayList<>();
@@ -75,7 +75,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void duplicateRefundIdFromHandlerNeedsOperatorImmediately() {
+  void refundIsFlaggedImmediatelyWhenHandlerReturnsDuplicateId() {
     received("c", 1_000);
     refund(100);
     refund(100);
@@ -88,7 +88,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void handlerReturningDashboardRefundIdNeedsOperator() {
+  void refundIsFlaggedWhenHandlerReturnsIdOfDashboardRefund() {
     received("c", 1_000);
     refund(100);
     refund(100);
@@ -101,7 +101,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void listingOneRefundUnderSeveralKeysCausesNoExtraRefund() {
+  void noExtraRefundIsSentWhenProviderListsOneRefundUnderSeveralKeys() {
     received("c", 1_000);
     refund(100);
     refund(100);
@@ -124,7 +124,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void failedListingsCountTowardsAttemptLimit() {
+  void attemptLimitIsReachedWhenProviderLookupKeepsFailing() {
     received("c", 1_000);
     refund(100);
     RefundHandler listingFails =
@@ -142,7 +142,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void listingsSlowerThanLeaseCountTowardsAttemptLimit() {
+  void attemptLimitIsReachedWhenProviderLookupOutlastsTheLease() {
     received("c", 1_000);
     refund(100);
 
@@ -159,7 +159,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void listedEventOfUnrelatedPaymentIsNotRecorded() {
+  void eventFromProviderIsIgnoredIfItBelongsToAnotherPayment() {
     received("c", 1_000);
     refund(100);
     var foreign = PaymentEvent.received("foreign", Money.of(9_000));
@@ -171,7 +171,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void unknownOutcomeKeepsTheHandlersError() {
+  void handlerErrorIsKeptWhenOutcomeIsUnknown() {
     received("c", 1_000);
     refund(100);
 
@@ -201,7 +201,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void unknownPaymentNeedsOperatorWhileOtherPaymentIsRefunded() {
+  void refundOfUnknownPaymentIsFlaggedWithoutBlockingOtherRefunds() {
     Listing listing =
         paymentId -> {
           if (!paymentId.equals("c")) {
@@ -246,7 +246,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void refusalsCountTowardsAttemptLimit() {
+  void attemptLimitIsReachedWhenProviderKeepsRefusing() {
     received("c", 1_000);
     refund(100);
 
@@ -262,7 +262,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void refusalAfterAnUnknownOutcomeKeepsTheKey() {
+  void refusedRequestKeepsItsKeyIfEarlierOutcomeIsUnknown() {
     received("c", 1_000);
     refund(100);
 
@@ -280,7 +280,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void historyMarksAManualRefund() {
+  void manualRefundIsMarkedAsManualInHistory() {
     received("c", 1_000);
     refund(100);
     engine.payments().recordManualRefund(pending().get(0).id()).orElseThrow();

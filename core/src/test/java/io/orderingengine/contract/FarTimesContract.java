@@ -59,7 +59,7 @@ public abstract class FarTimesContract extends StoreContract {
   }
 
   @Test
-  void centuryLongDurationsCanEndAtLatestInstant() {
+  void durationOfOneCenturyCanEndAtLatestSupportedInstant() {
     clock.set(LAST.minus(CENTURY));
     CouponId coupon = engine.coupons().create(SALE.validFor(CENTURY)).orElseThrow().id();
     assertThat(issue(coupon).expiresAt()).isEqualTo(LAST);

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * Base class for group commit tests. Adds a second engine on the same data, in which the test
- * controls which commands form a group.
+ * Base class for group commit tests. Adds a second engine on the same data, and lets the test
+ * control how that engine groups commands.
  */
 public abstract class GroupContract extends StoreContract {
   static final Grouping ONE_COMMIT_THREAD = Grouping.of(1, 1_000);
@@ -125,8 +125,8 @@ public abstract class GroupContract extends StoreContract {
   }
 
   /**
-   * Returns whether any of the futures completes within 50 ms, which is long enough for a call that
-   * is not blocked.
+   * Returns whether any of the futures completes within 50 ms. A call that is not blocked finishes
+   * in that time.
    */
   static boolean anyCompletesQuickly(Stream<? extends CompletableFuture<?>> futures) {
     CompletableFuture<?> first =

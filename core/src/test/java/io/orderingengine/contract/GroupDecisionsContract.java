@@ -101,7 +101,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void groupIssuesCouponOncePerUser() {
+  void couponIsIssuedOncePerUserWithinGroup() {
     CouponId coupon = coupon(1, 2);
     UserId ada = user(0);
     Supplier<Outcome<?>> ask = () -> engine().coupons().issue(coupon, ada);
@@ -186,7 +186,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
    * user again.
    */
   @Test
-  void couponReleasedByCancellationIsReusableInSameGroup() {
+  void couponCanBeReusedInSameGroupAfterCancellation() {
     UserId ada = user(100);
     CouponId coupon = coupon(3, 1);
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
@@ -223,7 +223,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void takingOptionOffSaleRejectsLaterCheckoutsInGroup() {
+  void laterCheckoutsInGroupAreRejectedAfterOptionIsTakenOffSale() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     List<Outcome<?>> outcomes =
@@ -254,7 +254,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void payAndCancelInOneGroupWriteEventsInSequence() {
+  void eventsStayInSequenceWhenOneGroupPaysAndCancelsAnOrder() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().place(cart(ada, red, 2)).orElseThrow().id();

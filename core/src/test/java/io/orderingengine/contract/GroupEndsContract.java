@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests closing the engine, and commands that never run because they time out in the queue, arrive
- * after {@code close()}, or are called from inside another command.
+ * Tests {@code close()} and the commands that never run: commands that time out in the queue,
+ * commands on a closed engine, and reentrant commands.
  */
 public abstract class GroupEndsContract extends GroupContract {
   private static final Duration SHORT = Duration.ofSeconds(1);
@@ -34,7 +34,7 @@ public abstract class GroupEndsContract extends GroupContract {
   }
 
   @Test
-  void closeFinishesRunningGroupAndFailsQueuedAndNewCommands() {
+  void onlyTheRunningGroupCompletesWhenEngineIsClosed() {
     harness =
         open(ONE_COMMIT_THREAD, builder -> builder.executor(task -> new Thread(task).start()));
     List<UserId> users = users(4);
@@ -68,7 +68,7 @@ public abstract class GroupEndsContract extends GroupContract {
 
   /** {@code close()} must return even if the store hangs. */
   @Test
-  void closeStopsWaitingAfterCommandTimeout() {
+  void closingWaitsNoLongerThanCommandTimeout() {
     harness = open(ONE_COMMIT_THREAD, builder -> builder.commandTimeout(SHORT));
     CommitThreadGate read = harness.blockAt(Step.READ);
     harness.start(topUp(user(0)));
@@ -80,7 +80,7 @@ public abstract class GroupEndsContract extends GroupContract {
 
   /** An interrupted thread must block in {@code close()} rather than busy-wait. */
   @Test
-  void closeOnInterruptedThreadWaitsWithoutSpinning() {
+  void closingDoesNotBusyWaitWhenThreadIsInterrupted() {
     harness = open(ONE_COMMIT_THREAD, builder -> builder.commandTimeout(SHORT));
     CommitThreadGate read = harness.blockAt(Step.READ);
     harness.start(topUp(user(0)));
@@ -99,7 +99,7 @@ public abstract class GroupEndsContract extends GroupContract {
   }
 
   @Test
-  void commandThatTimesOutInQueueNeverRuns() {
+  void commandNeverRunsAfterTimingOutInQueue() {
     harness = open(ONE_COMMIT_THREAD, builder -> builder.commandTimeout(SHORT));
     UserId ada = user(10);
     ProductOptionId red = option(1, 5);
@@ -165,7 +165,7 @@ public abstract class GroupEndsContract extends GroupContract {
    * running on.
    */
   @Test
-  void reentrantCommandFromStoreThrows() {
+  void commandThrowsWhenCalledFromInsideTheStore() {
     Queue<Throwable> refusals = new ConcurrentLinkedQueue<>();
     UserId ada = user(0);
     harness.store().at(Step.COMMIT, any -> callReentrantly(harness.engine(), ada, refusals));

@@ -40,8 +40,8 @@ public abstract class GroupFailuresContract extends GroupContract {
   private static final int MAX_RUNS = 100;
 
   /**
-   * The expected sequence of group sizes when the member at index 5 fails every group that contains
-   * it: the whole group is split into pairs, and the third pair into single commands.
+   * The expected group sizes, in order, if the command at index 5 always fails. The whole group is
+   * split into pairs, and then the third pair is split into single commands.
    */
   private static final Integer[] SIZES_WHEN_INDEX_5_FAILS = {16, 2, 2, 2, 1, 1, 2, 2, 2, 2, 2};
 
@@ -69,9 +69,7 @@ public abstract class GroupFailuresContract extends GroupContract {
     return calls;
   }
 
-  /**
-   * Returns a fault that throws the first {@code times} times that the whole, unsplit group runs.
-   */
+  /** Returns a fault that makes the unsplit group fail on its first {@code times} attempts. */
   private static Consumer<ObservedGroup> failing(int times, Supplier<? extends Throwable> failure) {
     Consumer<ObservedGroup> failing = GroupInterceptingStore.failing(times, failure);
     return group -> {
@@ -110,7 +108,7 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void conflictRetriesWholeGroup() {
+  void wholeGroupIsRetriedAfterConflict() {
     assertRunAgain(Step.READ);
     assertRunAgain(Step.COMMIT);
   }
@@ -119,12 +117,12 @@ public abstract class GroupFailuresContract extends GroupContract {
    * The first accepted command makes the engine reserve ids while the group is still being decided.
    */
   @Test
-  void conflictDuringIdReservationRetriesWholeGroup() {
+  void wholeGroupIsRetriedAfterConflictInIdReservation() {
     assertRunAgain(Step.RESERVE);
   }
 
   @Test
-  void failedIdReservationFailsCommandsWithStoreException() {
+  void commandsThrowStoreExceptionWhenIdReservationFails() {
     List<BackgroundCall<Outcome<?>>> calls =
         topUpWithFault(
             Step.RESERVE,
@@ -135,7 +133,7 @@ public abstract class GroupFailuresContract extends GroupContract {
 
   /** The top-up has committed. If it were reported as failed, the caller would repeat it. */
   @Test
-  void failedResultReadAfterCommitGivesUnknownOutcome() {
+  void outcomeIsUnknownWhenResultCannotBeReadAfterCommit() {
     for (Grouping grouping : List.of(ONE_COMMIT_THREAD, Grouping.none())) {
       harness = open(grouping, builder -> builder);
       UserId user = user(0);
@@ -151,8 +149,7 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   /**
-   * Returns {@code failure} after unparking the current thread, so that the backoff before the
-   * retry ends immediately.
+   * Unparks the current thread, so that the next retry skips its backoff. Returns {@code failure}.
    */
   private static Throwable skipBackoff(Throwable failure) {
     LockSupport.unpark(Thread.currentThread());
@@ -169,8 +166,8 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   /**
-   * Injects a fault at {@code step} into every group that contains the member. Asserts that only
-   * this member fails, and that the groups had the given sizes.
+   * Injects a fault at {@code step} into every group that contains the command at index {@code
+   * member}. Asserts that only this command fails, and that the groups had the given sizes.
    */
   private void assertOneFails(
       Step step, int member, Supplier<? extends Throwable> failure, Integer... sizes) {
@@ -208,11 +205,11 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   /**
-   * A group that contains the failing member is tried twice before it is split. The member then
-   * runs alone up to the retry limit, like any command whose guard keeps failing.
+   * Each group that contains the failing command is tried twice and then split. Once the command
+   * runs alone, it is retried up to the normal retry limit.
    */
   @Test
-  void splittingIsolatesCommandWhoseGuardAlwaysFails() {
+  void splittingIsolatesCommandWhoseOptimisticCheckAlwaysFails() {
     Stream<Integer> groups = Stream.of(16, 16, 2, 2, 2, 2, 2, 2, 2, 2, 2, 1);
     Stream<Integer> alone = Stream.generate(() -> 1).limit(MAX_RUNS);
     assertOneFails(
@@ -230,16 +227,16 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   /**
-   * A failed guard means that another transaction committed first, so the group reads and decides
-   * again.
+   * A failed optimistic check means that another transaction committed first, so the group rereads
+   * its rows and runs again.
    */
   @Test
-  void firstGuardFailureRetriesWholeGroup() {
+  void wholeGroupIsRetriedWhenOptimisticCheckFailsOnce() {
     assertGuardFails(1, MEMBERS, MEMBERS);
   }
 
   @Test
-  void secondGuardFailureSplitsGroup() {
+  void groupIsSplitWhenOptimisticCheckFailsTwice() {
     assertGuardFails(2, 16, 16, 2, 2, 2, 2, 2, 2, 2, 2);
   }
 
@@ -251,7 +248,7 @@ public abstract class GroupFailuresContract extends GroupContract {
 
   /** The timeout does not identify a row, so any member could be the cause. */
   @Test
-  void commitTimeoutSplitsGroup() {
+  void groupIsSplitWhenCommitTimesOut() {
     List<BackgroundCall<Outcome<?>>> calls =
         topUpWithFault(Step.COMMIT, failing(1, () -> new StoreTimeoutException("planted")));
     assertToppedUp(calls);
@@ -262,7 +259,7 @@ public abstract class GroupFailuresContract extends GroupContract {
    * Simulates waiting for a unique key that another transaction has inserted but not yet committed.
    */
   @Test
-  void commandBlockedByUnidentifiedLockIsRetriedAlone() {
+  void commandIsRetriedAloneWhenBlockedByUnknownLock() {
     List<UserId> members = users(MEMBERS);
     long blockedUser = members.get(5).value();
     Consumer<ObservedGroup> timeouts =
@@ -350,14 +347,17 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void errorThrownByStoreGivesUnknownOutcome() {
+  void outcomeIsUnknownWhenStoreThrowsError() {
     assertErrorLeavesTheOutcomeUnknown(Step.READ);
     assertErrorLeavesTheOutcomeUnknown(Step.COMMIT);
   }
 
-  /** After a split, the commands in parts that have already committed must still report success. */
+  /**
+   * After a split, some subgroups commit before the error occurs. Their commands must still report
+   * success.
+   */
   @Test
-  void errorAfterSplitDoesNotAffectCommittedParts() {
+  void committedSubgroupsAreUnaffectedByLaterError() {
     harness
         .store()
         .at(
@@ -386,8 +386,8 @@ public abstract class GroupFailuresContract extends GroupContract {
   private static final int FAULTS = 60;
 
   /**
-   * Returns a fault injector that fails half of all groups at random, until the shared budget
-   * {@code left} is used up.
+   * Returns a fault injector that fails half of all groups at random. It stops when {@code left},
+   * the number of remaining faults, reaches zero.
    */
   private static Consumer<ObservedGroup> randomFaults(
       long seed, AtomicInteger left, List<Supplier<? extends Throwable>> faults) {
@@ -493,7 +493,7 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void eachCallerGetsOwnExceptionWithItsStackTrace() {
+  void eachCallerGetsSeparateExceptionWithOwnStackTrace() {
     var cause = new IllegalStateException("the disk is full");
     var shared = new StoreException("the commit failed", cause);
     List<Throwable> failures =

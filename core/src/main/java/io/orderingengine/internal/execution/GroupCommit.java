@@ -16,14 +16,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a group of commands in one transaction. Reads the rows of all members, decides the members
- * in order on shared {@link UncommittedRowOverlay}, and commits all changes together. Thread-safe.
+ * Runs a group of commands in one transaction. Reads the rows of all commands, decides the commands
+ * in order on a shared {@link UncommittedRowOverlay}, and commits all changes together.
+ * Thread-safe.
  *
- * <p>The group is retried after a conflict, a lost connection or the first failed guard. If other
- * transactions have locked some of its rows, the group continues without the members that need
- * those rows. After a second failed guard, a timeout that cannot be traced to a locked row, or any
- * other store error, the group is split until the failing command runs alone. Each split makes
- * eight parts instead of two, because every failing part may cost a timeout.
+ * <p>A conflict, a lost connection or the first failed optimistic check causes a retry. Commands
+ * that need a row locked by another transaction are deferred, and the others continue. Any other
+ * store failure splits the group until the failing command runs alone. This includes a second
+ * failed check and a timeout with no known cause. A split makes eight parts instead of two, because
+ * every failing part may cost a timeout.
  */
 final class GroupCommit {
   private static final int PARTS = 8;
@@ -33,7 +34,7 @@ final class GroupCommit {
   private final CompositeListener listeners;
   private final RowCache rowCache;
 
-  /** The failure of the last attempt if the store was unreachable, otherwise null. */
+  /** The most recent connection failure, or null. Cleared when an attempt succeeds. */
   private volatile @Nullable StoreUnavailableException unreachable;
 
   GroupCommit(
@@ -91,7 +92,7 @@ final class GroupCommit {
     /** The members that are neither completed nor deferred. */
     private List<QueuedCommand<?>> members;
 
-    /** The rows that were known to be locked when the members were last decided. */
+    /** The known locked rows at the start of the latest attempt. */
     private RowKeys knownLockedRows = locked.rows();
 
     private int guardFailures;
@@ -109,8 +110,8 @@ final class GroupCommit {
     }
 
     /**
-     * Returns whether to retry the group without splitting it. A group with several members is not
-     * retried after its second failed guard, because one member could make every attempt fail.
+     * Returns whether to retry the group without splitting it. A group of several commands is split
+     * after its second failed optimistic check, because one command could make every attempt fail.
      */
     boolean shouldRetry(StoreException failure) {
       if (failure instanceof StoreTimeoutException timeout) {
@@ -180,7 +181,8 @@ final class GroupCommit {
     }
 
     /**
-     * Runs the only member on cached rows. Returns false if the rows must be read from the store.
+     * Runs a group of one command on cached rows. Returns false if the rows must be read from the
+     * store.
      */
     private boolean tryRunFromCache() {
       RowKeys keys = keys();
@@ -201,7 +203,7 @@ final class GroupCommit {
           throw failure;
         }
       } catch (StoreException missing) {
-        // The commit needs a row that does not exist, such as an unknown user's balance.
+        // A required row does not exist, such as an unknown user's balance. Read from the store.
       }
       rowCache.remove(keys);
       return false;

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class IdAllocator {
   /**
-   * The random half of each {@link #key}, so that keys differ between shops and after a backup is
-   * restored.
+   * The random first half of each {@link #key}. It keeps keys unique when ids repeat, as in another
+   * shop or after a backup is restored.
    */
   private final long keyPrefix = UUID.randomUUID().getMostSignificantBits();
 

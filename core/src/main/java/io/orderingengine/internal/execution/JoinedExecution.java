@@ -17,20 +17,19 @@ import java.util.function.Supplier;
 /**
  * Runs one call in the application's transaction. Not thread-safe.
  *
- * <p>The transaction may read from a snapshot that was taken long before the call. A command is
- * first decided on that snapshot, which is safe because the commit checks everything that an
- * accepted decision depends on. If a guard fails, or if the decision has no changes and therefore
- * no guards, the command is decided again on rows from {@link LockingReads}, if the store supports
- * them.
+ * <p>The transaction may read from an old snapshot. A command is first decided on that snapshot.
+ * This is safe because the commit's optimistic checks verify every row that the decision relied on.
+ * If a check fails, the command is decided again on rows from {@link LockingReads}, if the store
+ * supports them. The same applies to a decision without changes, because no commit verifies it.
  *
  * <p>Rows that are requested by id are locked first. Unique keys are locked last, and only if
- * necessary, because two transactions would deadlock if both took the gap lock for a missing key
- * and then inserted into that gap.
+ * necessary, because reading a missing key takes a gap lock. Two transactions deadlock if both lock
+ * a gap and then insert into it.
  */
 public final class JoinedExecution extends DirectExecution {
   private final TransactionSnapshot snapshot;
 
-  /** Whether lookups, results and rows must come from locking reads. */
+  /** Whether all reads must be locking reads, which see the latest rows instead of the snapshot. */
   private boolean readsLatest;
 
   public JoinedExecution(
@@ -51,8 +50,8 @@ public final class JoinedExecution extends DirectExecution {
   }
 
   /**
-   * Runs the work with lock waits limited by the deadline. Aborts the application's transaction if
-   * the work throws {@link HostTransactionLostException}.
+   * Runs the work, and waits for locks only until the deadline. Aborts the application's
+   * transaction if the work throws {@link HostTransactionLostException}.
    */
   private <R> R call(Deadline deadline, Supplier<R> work) {
     try {
@@ -95,9 +94,11 @@ public final class JoinedExecution extends DirectExecution {
   }
 
   /**
-   * Returns whether a decision without changes is also valid for the latest rows. Missing unique
-   * keys are locked only if the snapshot may be stale: an earlier attempt of the same command,
-   * committed after the snapshot, would also have changed one of the existing rows.
+   * Returns whether a decision without changes is still valid for the latest rows.
+   *
+   * <p>Missing unique keys are locked only if the snapshot may be stale. This still detects a
+   * duplicate of the command that committed after the snapshot, because the duplicate would also
+   * have changed an existing row.
    */
   private boolean isConfirmed(Decision<?> decision, RefreshableRows rows) {
     if (decision instanceof Decision.NeedsRows && !readsLatest) {
@@ -115,8 +116,8 @@ public final class JoinedExecution extends DirectExecution {
   }
 
   /**
-   * Commits a decision and returns true. If a guard fails because of stale rows, refreshes those
-   * rows and returns false.
+   * Commits a decision and returns true. If an optimistic check fails, refreshes the stale rows and
+   * returns false.
    */
   private boolean commit(Decision<?> decision, RefreshableRows rows) {
     Changes changes = decision.changes();
@@ -126,7 +127,7 @@ public final class JoinedExecution extends DirectExecution {
     }
     try {
       context.commit(changes);
-      readsLatest |= !writesAnything(changes); // guards do not refresh the snapshot
+      readsLatest |= !writesAnything(changes); // only writes refresh the snapshot
       return true;
     } catch (StoreGuardException changed) {
       if (rows.refreshUpdated(changes) || rows.refreshUniqueKeys()) {
@@ -137,7 +138,8 @@ public final class JoinedExecution extends DirectExecution {
   }
 
   /**
-   * Returns whether the changes insert, delete or modify a row, as opposed to only guarding rows.
+   * Returns whether the changes insert, delete or modify a row. An update that only checks a row
+   * does not count.
    */
   private static boolean writesAnything(Changes changes) {
     return !changes.inserted().isEmpty()

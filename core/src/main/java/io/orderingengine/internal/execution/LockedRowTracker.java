@@ -39,8 +39,8 @@ final class LockedRowTracker {
   }
 
   /**
-   * Returns the rows that are known to be locked. The instance changes only when the set of rows
-   * does, so callers can compare by identity.
+   * Returns the rows that are known to be locked. Returns the same instance until the set changes,
+   * so callers can compare by identity.
    */
   RowKeys rows() {
     return lockedRows;

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A decorator that measures a command's waiting time, duration and attempts, and reports them to
- * the listeners and to Flight Recorder. Needs no lock, because only one thread at a time decides
- * the command, and completing the command publishes the fields.
+ * the listeners and to Flight Recorder. The fields need no lock: only one thread at a time runs the
+ * command, and its completion safely publishes them.
  */
 public final class MonitoredCommand<T> implements Command<T> {
   private final Command<T> command;

@@ -31,10 +31,7 @@ final class QueuedCommand<T> {
   private @Nullable Decision<T> decision;
   private @Nullable Throwable failure;
 
-  /**
-   * Whether {@code failure} was thrown by this command's decision, as opposed to being shared by
-   * the whole group.
-   */
+  /** True if this command's decision threw {@code failure}, false if the whole group failed. */
   private boolean isOwnFailure;
 
   private @Nullable StoreTimeoutException deferralReason;
@@ -64,19 +61,19 @@ final class QueuedCommand<T> {
   }
 
   /**
-   * Returns the number of rows that the command reads and may write. Returns {@code
-   * Integer.MAX_VALUE} if the command must run alone, so that it fits into no group.
+   * Returns the command's estimated row count, which limits the size of a group. Returns {@code
+   * Integer.MAX_VALUE} if the command must run alone.
    */
   int rows() {
     return soloAttempts == 0 ? rows : Integer.MAX_VALUE;
   }
 
   /**
-   * Decides the command. An exception from the decision fails only this command. A {@link
-   * StoreException}, which means that ids could not be reserved, is rethrown for the group to
-   * handle like any other store failure.
+   * Decides the command and returns the changes to write. If the decision throws, only this command
+   * fails.
    *
-   * @return the changes to write
+   * <p>A {@link StoreException} is rethrown instead. It means that ids could not be reserved, which
+   * affects the whole group.
    */
   Changes decide(DecisionContext context) {
     decision = null;
@@ -98,7 +95,7 @@ final class QueuedCommand<T> {
     return command.needsFreshRows();
   }
 
-  /** Returns whether the decision asks for another lookup, after which a follow-up command runs. */
+  /** Returns whether the command needs more rows, which a follow-up command will read. */
   boolean needsAnotherLookup() {
     return decision instanceof Decision.NeedsRows;
   }
@@ -111,9 +108,9 @@ final class QueuedCommand<T> {
   }
 
   /**
-   * Excludes the command from groups, so that it delays few other commands, and schedules its next
-   * attempt with exponential backoff. The delay has jitter, so that two commands that timed out
-   * together do not collide again.
+   * Schedules a retry in which the command runs alone, so that it delays few other commands. The
+   * backoff is exponential and has jitter, so that two commands that timed out together do not
+   * collide again.
    */
   void scheduleSoloAttempt() {
     long pause = BACKOFF.delay(++soloAttempts).toNanos();
@@ -151,8 +148,8 @@ final class QueuedCommand<T> {
   }
 
   /**
-   * Returns the committed decision, or throws the failure with the calling thread's frames added to
-   * its stack trace.
+   * Returns the committed decision, or throws the command's failure. Adds the caller's stack frames
+   * to the exception.
    */
   Decision<T> decisionForCaller() {
     if (decision == null && failure instanceof RuntimeException thrown) {

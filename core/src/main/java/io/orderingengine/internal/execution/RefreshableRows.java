@@ -17,13 +17,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command's rows, first read from a transaction's snapshot and then replaced by locking reads as
- * needed. Each refresh method skips rows that are already locked, and returns whether any row has
- * changed. Not thread-safe.
+ * The rows that a command reads. They come from the transaction's snapshot at first, and can be
+ * refreshed with locking reads. Each refresh method skips rows that are already locked, and returns
+ * whether any row has changed. Not thread-safe.
  *
- * <p>Users, settings and the parent coupon of an issued coupon are usually only referenced, not
- * updated. They are locked only if the snapshot is known to be wrong about them, because locking
- * them after a product option would reverse the lock order of other transactions.
+ * <p>Commands rarely update users, settings or coupon campaigns, so these rows are locked only if
+ * they are known to be stale. Locking them after a product option would reverse the lock order of
+ * other transactions.
  */
 final class RefreshableRows implements Rows {
   private static final Set<Table<?>> READ_ONLY_TABLES = Set.of(Table.USERS, Table.SETTINGS);
@@ -32,7 +32,10 @@ final class RefreshableRows implements Rows {
   private final RowKeys keys;
   private final Rows snapshotRows;
 
-  /** The results that replace the snapshot's rows, keyed by {@link Id} or {@link UniqueKey}. */
+  /**
+   * The refreshed rows, keyed by {@link Id} or {@link UniqueKey}. They take precedence over the
+   * snapshot.
+   */
   private final Map<Object, Rows> refreshed = new HashMap<>(0);
 
   private record Id(Table<?> table, long id) {}
@@ -62,10 +65,7 @@ final class RefreshableRows implements Rows {
     return !refreshed.isEmpty();
   }
 
-  /**
-   * Refreshes the rows that are requested by id, and the rows that are requested by unique key and
-   * exist in the snapshot.
-   */
+  /** Refreshes the requested rows, but skips unique keys that have no row in the snapshot. */
   boolean refreshKnown() {
     RowKeys.Builder wanted = RowKeys.builder();
     keys.uniqueKeys().stream().filter(key -> find(key) != null).forEach(key -> add(key, wanted));
@@ -153,9 +153,8 @@ final class RefreshableRows implements Rows {
   }
 
   /**
-   * Reads the parent coupon of an issued coupon that has changed. Uses a locking read only if the
-   * snapshot's coupon is evidently stale: it is missing, or it ends before the issued coupon
-   * expires.
+   * Reads the campaign of an issued coupon. Uses a locking read only if the snapshot is clearly
+   * stale: the campaign is missing, or the campaign ends before the issued coupon expires.
    */
   private void readCoupon(IssuedCouponRow issued, LockingReads reads) {
     RowKeys key = RowKeys.builder().row(Table.COUPONS, issued.couponId()).build();

@@ -62,8 +62,8 @@ public final class RetryPolicy {
   }
 
   /**
-   * Runs a command with retries. Lock timeouts are also retried, except in the application's
-   * transaction.
+   * Runs a command with retries. Also retries lock timeouts, unless the command runs in the
+   * application's transaction.
    */
   <R> R runCommand(Deadline deadline, Supplier<R> command) {
     return run(
@@ -76,8 +76,8 @@ public final class RetryPolicy {
   }
 
   /**
-   * Commits precomputed changes with retries. A failed guard is not retried, because the same
-   * changes would fail again.
+   * Commits precomputed changes with retries. A failed optimistic check is not retried, because the
+   * same changes would fail again.
    */
   public void commit(Runnable commit) {
     run(
@@ -140,8 +140,8 @@ public final class RetryPolicy {
   }
 
   /**
-   * Sleeps for a random backoff, and returns the intended duration in nanoseconds. The sleep can
-   * end early: test stores that inject faults unpark the thread to skip it.
+   * Sleeps for a random backoff, and returns the intended duration in nanoseconds. Tests can end
+   * the sleep early by unparking the thread.
    */
   private static long pause(int attempt) {
     long maxNanos = BACKOFF.delay(attempt).toNanos();

@@ -134,8 +134,9 @@ final class RowCache {
   }
 
   /**
-   * Evicts all rows after a store failure, so that the next commands begin with a read. A failed
-   * read has certainly changed nothing, whereas the outcome of a failed commit may remain unknown.
+   * Empties the cache after a store failure, so that the next commands begin with a read instead of
+   * a commit. If the store is still down, a failed read is harmless, but a failed commit may have
+   * an unknown outcome.
    */
   void clear() {
     tables.values().forEach(BoundedRowMap::clear);

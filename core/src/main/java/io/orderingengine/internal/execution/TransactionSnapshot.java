@@ -60,8 +60,9 @@ final class TransactionSnapshot {
   }
 
   /**
-   * Returns whether a stale row was found, or whether the transaction's own writes could be hiding
-   * that the snapshot is stale.
+   * Returns whether the snapshot may be stale. This is true once a stale row has been found. It is
+   * also true once the transaction may have written rows, because its own writes can hide stale
+   * rows.
    */
   boolean mayBeStale() {
     return isStale || (lockingReads != null && lockingReads.mayHaveWritten());
@@ -69,8 +70,8 @@ final class TransactionSnapshot {
 
   /**
    * Returns whether an order has changed since the snapshot was taken. The transaction must not
-   * write to such an order, because its next command would see the latest order row together with
-   * stale payments and refunds, and no guard would fail.
+   * write to such an order. Otherwise its next command would see the latest order row with stale
+   * payments and refunds, and the optimistic checks would not detect that.
    */
   boolean hasStaleOrder() {
     return hasStaleOrder;

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a group commit, overlaid with the uncommitted changes of the commands decided so far.
- * Inserted rows are visible only by unique key, because no other command can have their ids yet.
+ * A view of a group's rows that includes the uncommitted changes of earlier commands in the group.
+ * Inserted rows can be found only by unique key, because no other command can have their ids yet.
  * Not thread-safe.
  */
 final class UncommittedRowOverlay implements Rows {
@@ -56,6 +56,8 @@ final class UncommittedRowOverlay implements Rows {
     if (updated == null) {
       return row;
     }
-    return key.equals(key.table().keyOf(updated)) ? updated : null; // null if the key was erased
+    return key.equals(key.table().keyOf(updated))
+        ? updated
+        : null; // null if the update cleared the key
   }
 }

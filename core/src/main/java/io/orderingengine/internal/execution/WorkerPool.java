@@ -12,12 +12,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small pool of daemon threads that all run the same work function. Threads start on demand, and
- * end after an idle timeout, or as soon as they are idle after {@link #close}. Thread-safe.
+ * A small pool of daemon threads that all run the same work function. Threads start on demand and
+ * end after an idle timeout. After {@link #close}, they end as soon as they are idle. Thread-safe.
  *
- * <p>Waking a worker takes no lock, because a lock could deadlock on Java 21 to 23: a virtual
- * thread that is next in line for the lock cannot run while all carrier threads are pinned by
- * callers that wait for the worker.
+ * <p>Waking a worker takes no lock, because a lock could deadlock on Java 21 to 23. Callers that
+ * wait for a worker can pin all carrier threads. A virtual thread that is next in line for the lock
+ * could then never run.
  */
 final class WorkerPool {
   /** The value that the work function returns when there is nothing to do. */
@@ -47,7 +47,8 @@ final class WorkerPool {
   private final ThrottledLogger logger =
       new ThrottledLogger(System.getLogger("io.orderingengine.execution"));
 
-  // Built in advance, because the logged failure may be an OutOfMemoryError.
+  // The log message for a failed task. It is built in advance, because the failure may be an
+  // OutOfMemoryError.
   private final String taskFailedMessage;
   private final String startFailedMessage;
 
@@ -102,7 +103,7 @@ final class WorkerPool {
     return hasThread;
   }
 
-  /** Returns whether any worker within the current limit is not working. */
+  /** Returns whether a worker is available. Workers above the concurrency limit do not count. */
   boolean hasFreeWorker() {
     int maxThreads = limit.getAsInt();
     for (int i = 0; i < maxThreads; i++) {
@@ -216,11 +217,9 @@ final class WorkerPool {
     }
 
     /**
-     * Parks the worker until there is work. Checks the wake-up count first, because a wake-up that
-     * arrived while the worker was busy would otherwise be lost. A worker above the limit wakes
-     * another worker instead.
-     *
-     * @return false if the worker's thread must end
+     * Parks the worker until there is work. Checks the wake-up count first, so that a wake-up that
+     * arrived while the worker was busy is not lost. A worker above the concurrency limit passes
+     * the wake-up on to another worker. @return false if the worker's thread must end
      */
     private boolean park(long seenWakeUps, long pause) {
       boolean isAboveLimit = index >= limit.getAsInt();

@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Merges an order's balance entries into its history steps. A debit becomes a separate step, and a
- * credit is attached to the step that caused it. Missing entries are derived from the order's
- * amounts; an entry is missing if it was not read, or if an earlier version stored it without the
- * order id.
+ * credit is attached to the step that caused it.
+ *
+ * <p>Entries can be missing, because some queries skip them and earlier versions stored them
+ * without an order id. Missing entries are derived from the order's amounts.
  */
 record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
   /** Returns {@code others} merged with the balance steps, sorted by recording time. */
@@ -48,8 +49,8 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Returns the non-zero balance entries, or none if the balance never paid for the order. The
-   * import treats a credit for such an order as a provider refund.
+   * Returns the order's non-zero balance entries. Returns none if the order was never paid from the
+   * balance, because the import treats credits for such orders as provider refunds.
    */
   private Stream<BalanceHistoryRow> entries() {
     List<BalanceHistoryRow> rows = source.balanceEntries();
@@ -68,9 +69,9 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Returns the latest step with the credit's timestamp that could have caused the credit, or null.
-   * This is not always the preceding step, because a step that updates a row sorts by that row's
-   * older id.
+   * Returns the step that caused a balance credit, or null. Searches all earlier steps with the
+   * same timestamp, because the cause may not be directly before the credit: a step that updates an
+   * old row is sorted by that row's id.
    */
   private @Nullable HistoryStep causeOf(HistoryStep credit, List<HistoryStep> earlier) {
     return earlier.stream()
@@ -81,8 +82,8 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Returns whether {@code step} could have caused {@code credit}. A payment event causes a credit
-   * only if the balance has covered a chargeback.
+   * Returns whether {@code step} could have caused {@code credit}. A payment event can cause a
+   * credit only after a chargeback was paid from the customer's balance.
    */
   private boolean canCause(HistoryStep step, HistoryStep credit, List<HistoryStep> earlier) {
     return switch (step.type) {
@@ -126,8 +127,8 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Derives the credits that have no balance entry. Each refund gets the balance's share of its
-   * amount, and the cancellation gets the rest.
+   * Adds the balance credits that have no stored entry. Each refund step gets the part of its
+   * amount that went to the balance. The cancellation step gets any remainder.
    */
   private void addMissingCredits(List<HistoryStep> steps) {
     long missing =

@@ -9,17 +9,16 @@ import io.orderingengine.spi.OrderReasonRow;
 import java.util.List;
 
 /**
- * Attaches each stored reason to the history step that the same command wrote. A reason without
- * such a step becomes a separate step.
+ * Attaches the reason given for an order change to the history step of that change. A reason with
+ * no matching step becomes a separate step.
  */
 final class HistoryReasons {
   private HistoryReasons() {}
 
   /**
-   * Attaches the reasons. A command writes its reason last, so a reason's id is greater than its
-   * step's id.
-   *
-   * @param steps the steps in recording order, which this method preserves
+   * Attaches each reason to its step. A reason's id is greater than its step's id, because a
+   * command writes the reason last. @param steps the steps in recording order, which this method
+   * preserves
    */
   static void add(List<OrderReasonRow> reasons, List<HistoryStep> steps) {
     for (OrderReasonRow reason : reasons) {
@@ -43,8 +42,8 @@ final class HistoryReasons {
   }
 
   /**
-   * Returns whether the step is the sending of an owed refund. Such a step has the id of the
-   * pending refund's row, so it can look like part of the command that created the row.
+   * Returns whether the step sends a pending refund. Such a step reuses the id of the pending
+   * refund, so it can be mistaken for a step of the command that created the refund.
    */
   private static boolean isSentByEngine(HistoryStep step) {
     return step.wasOwed && step.is(OrderHistoryType.REFUND_SENT);

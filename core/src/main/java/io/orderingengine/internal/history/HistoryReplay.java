@@ -21,16 +21,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays an order's steps and produces a history entry with the amounts after each step.
- * Single-use; not thread-safe.
+ * Replays an order's steps to build its history entries. Single-use; not thread-safe.
  *
- * <pre>
- * from providers = min(net amount of the payments, price - refunds - from balance)
- * </pre>
- *
- * <p>This is the rule of {@code OrderSettlement}: any excess is immediately owed to the customer.
- * Pending refunds therefore do not affect the history, and orders from before refund tracking get
- * the same entries.
+ * <p>After each step, the provider payments count only up to the price that remains after refunds
+ * and balance payments. Any excess is immediately owed to the customer, as in {@code
+ * OrderSettlement}. Pending refunds therefore do not affect the history, and orders get the same
+ * entries with or without refund tracking.
  *
  * <p>Steps are applied in order of time and id. A step is deferred while its preconditions are not
  * met, because clocks differ between processes and webhooks arrive out of order.
@@ -42,12 +38,12 @@ final class HistoryReplay {
   private final List<OrderHistoryEntry> entries = new ArrayList<>();
 
   /**
-   * When the order became paid. Null if it was never paid, or once the replay has applied the
-   * payment.
+   * The time at which the order was paid, or null if it was never paid. Cleared when the replay
+   * marks the order as paid.
    */
   private @Nullable Instant paidAt;
 
-  /** The payment amount minus the refunds replayed so far. */
+  /** The order's price minus the refunds replayed so far. */
   private long price;
 
   private long fromBalance;
@@ -105,8 +101,8 @@ final class HistoryReplay {
   }
 
   /**
-   * Returns whether the replay can mark the order as paid: the payment is not yet applied, and no
-   * step that must precede it is dated after it because of clock skew.
+   * Returns whether the replay can mark the order as paid now. A coupon change or an acceptance
+   * must be replayed first, even if clock skew has dated it after the payment.
    */
   private boolean isPayable() {
     return paidAt != null
@@ -115,8 +111,8 @@ final class HistoryReplay {
   }
 
   /**
-   * Returns whether a refund step must wait for the step that made the refund owed. A command
-   * writes the refund's row before its own row, so the refund sorts first.
+   * Returns whether a refund step must wait for its cause, such as a cancellation. The refund sorts
+   * before its cause, because a command writes the refund row first.
    */
   private boolean awaitsItsCause(HistoryStep step) {
     return step.wasOwed
@@ -144,8 +140,8 @@ final class HistoryReplay {
   }
 
   /**
-   * Returns the net amount of the payments minus what the shop is entitled to; negative for a
-   * shortfall.
+   * Returns the amount by which the provider payments exceed the remaining price. Negative if the
+   * order is underpaid.
    */
   private long excess() {
     return payments.values().stream().mapToLong(ReplayedPayment::held).sum() - entitled();
@@ -186,8 +182,8 @@ final class HistoryReplay {
   }
 
   /**
-   * Adds entries for refunds that were never owed, such as imported refunds, and an {@code
-   * UNEXPLAINED} entry for any remaining difference.
+   * Adds entries for the refunds that no step has caused, such as imported refunds. Then adds an
+   * {@code UNEXPLAINED} entry if the replayed amounts differ from the stored amounts.
    */
   private void finish() {
     payments.forEach(

@@ -34,8 +34,8 @@ record HistoryRows(
     List<BalanceHistoryRow> balanceEntries,
     List<OrderReasonRow> reasons) {
   /**
-   * How long before its order a balance entry may be dated, because clocks differ between
-   * processes.
+   * The margin for clock skew between processes: a balance entry may be dated this much earlier
+   * than its order.
    */
   private static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
@@ -64,8 +64,8 @@ record HistoryRows(
   }
 
   /**
-   * Reads, for several orders, only the rows needed to derive the amounts after payment. The rows
-   * of an order that changes concurrently may be inconsistent.
+   * Reads the history rows of several orders. Skips the rows that do not affect an order's amounts
+   * after it was paid. If an order changes concurrently, its rows may be inconsistent.
    */
   static List<HistoryRows> readMoney(RowIds ids, StoreQueries queries) {
     List<PrefetchedOrder> orders = PrefetchedOrder.withLedgers(queries.orders(ids), queries);
@@ -88,8 +88,8 @@ record HistoryRows(
   }
 
   /**
-   * Returns whether the balance may have covered a chargeback. All other balance changes after
-   * payment can be derived from the refunds.
+   * Returns whether a chargeback may have been paid from the customer's balance. If not, the
+   * balance changes of a paid order can be derived from its refunds.
    */
   private static boolean mayHaveSettled(PrefetchedOrder known) {
     return known.rows().order().settledAmount() != null

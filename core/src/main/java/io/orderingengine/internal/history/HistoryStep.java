@@ -48,8 +48,8 @@ final class HistoryStep {
   long balanceChange;
 
   /**
-   * The part of a provider refund that was not already recorded as an unidentified refund; negative
-   * if the refund failed.
+   * The amount that this step refunds through the provider. Excludes any part that was recorded
+   * earlier without a refund id. Negative for a failed refund.
    */
   long sent;
 
@@ -57,8 +57,7 @@ final class HistoryStep {
   boolean followsPayment;
 
   /**
-   * Whether the step is a refund that the order owed when the refund was created, unlike a refund
-   * made directly at the provider.
+   * True for a refund that the engine created, false for a refund made directly at the provider.
    */
   boolean wasOwed;
 
@@ -104,8 +103,8 @@ final class HistoryStep {
   }
 
   /**
-   * Returns whether the step is a refund, chargeback or other event that must come after its
-   * payment's receipt.
+   * Returns whether the step is an event of an already received payment, such as a refund or a
+   * chargeback.
    */
   boolean followsReceipt() {
     return paymentId != null && !is(PAYMENT_RECEIVED);

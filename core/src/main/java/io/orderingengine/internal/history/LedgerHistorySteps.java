@@ -69,8 +69,9 @@ final class LedgerHistorySteps {
   }
 
   /**
-   * Returns the receipt time of a payment whose increases were not stored, as in earlier versions.
-   * If the total rose after the order was paid, returns the order's payment time.
+   * Estimates when a payment was received in full, because earlier versions did not store its
+   * instalments. Uses the row's last modification time. If the row existed when the order was paid
+   * and changed later, uses the time at which the order was paid.
    */
   private Instant timeOfTotal(OutsidePaymentRow row) {
     Instant paidAt = source.rows().payment().paidAt();
@@ -102,8 +103,8 @@ final class LedgerHistorySteps {
   }
 
   /**
-   * Adds the steps of a sent or failed refund. A refund made without refund tracking gets no step,
-   * because it counts as sent as soon as it is owed.
+   * Adds the steps of a sent or failed refund. A refund made while refund tracking was off gets no
+   * step, because the replay treats it as sent immediately.
    */
   private void addRefund(ProviderRefund refund, ReplayedPayment payment) {
     Instant sentAt = Objects.requireNonNull(refund.progress().closedAt());

@@ -41,8 +41,8 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Returns the first step. It is dated no later than the payment, because an imported order's
-   * creation time may be after its payment time.
+   * Returns the step that places the order. Uses the payment time if that is earlier than the
+   * creation time, which can happen in imported orders.
    */
   private HistoryStep placed() {
     Instant paidAt = source.rows().payment().paidAt();
@@ -102,8 +102,8 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Creates the step for a shipment. A whole-order shipment has the order's id, so its step sorts
-   * by the id of the change row instead.
+   * Creates the step for a shipment. A shipment of the whole order has no id of its own, so its
+   * step uses the id of the {@code SHIPPED} change row.
    */
   private HistoryStep step(OrderHistoryType type, Instant time, Shipment shipment) {
     long id = shipment.id() == order().id() ? idOf(OrderChangeRow.Kind.SHIPPED) : shipment.id();
@@ -140,8 +140,9 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Returns a refund's units. If this is the only refund without stored units, it gets all units
-   * that the other refunds do not account for; if there are several, returns 0.
+   * Returns the number of units in a refund. If exactly one refund has no stored number, its number
+   * is derived from the order's total of refunded units. If several refunds have none, returns 0
+   * for them.
    */
   private long unitsOf(RefundRow refund) {
     if (refund.units() != null) {
@@ -155,9 +156,9 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Infers the cancellation time, which is normally the last modification of the payment row.
-   * Cancelling a fully refunded order does not modify that row, so the order's modification time is
-   * used instead.
+   * Infers the cancellation time from the modification time of the payment row. For a fully
+   * refunded order, uses the modification time of the order, because cancelling such an order
+   * leaves the payment row unchanged.
    */
   private Instant timeOfCancellation() {
     Instant time = source.rows().payment().modifiedAt();

@@ -8,8 +8,8 @@ final class ReplayedPayment {
   private long reversed;
 
   /**
-   * The sum of the refunds that have no timestamp and are not yet applied. They are applied as soon
-   * as a step makes them owed.
+   * The total of the refunds that have no recorded sending time and are not yet replayed. The
+   * replay treats them as sent as soon as the shop owes the money.
    */
   long sentWhenOwed;
 
@@ -35,8 +35,8 @@ final class ReplayedPayment {
   }
 
   /**
-   * Applies up to {@code owed} of the refunds that have no timestamp. For a refused payment,
-   * applies all of them.
+   * Replays the refunds that have no recorded sending time, up to the amount {@code owed}. That
+   * limit does not apply if the shop refused the payment.
    */
   void send(long owed) {
     long amount = isReceived() ? Math.min(sentWhenOwed, isRefused ? sentWhenOwed : owed) : 0;

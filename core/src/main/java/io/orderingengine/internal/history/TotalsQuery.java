@@ -26,9 +26,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Calculates the totals of a period. The store sums the sales, which never change. All other totals
- * are derived from the histories of the orders with refunds or chargebacks, so totals and histories
- * always agree. Single-use; not thread-safe.
+ * Calculates the shop's totals for a period. The store sums the sales, which never change. Refunds
+ * and chargebacks are derived from the order histories, so that totals and histories always agree.
+ * Single-use; not thread-safe.
  */
 public final class TotalsQuery {
   private static final int BATCH = 1_000;
@@ -110,8 +110,8 @@ public final class TotalsQuery {
   }
 
   /**
-   * Adds an order's refunds and chargebacks to the daily totals. Before the order is paid, its
-   * payments are not revenue, so only a negative provider amount counts.
+   * Adds an order's refunds and chargebacks to the daily totals. Payments for an unpaid order are
+   * not revenue yet, so they count only if their net amount is negative.
    */
   private void add(OrderFacts order, List<OrderHistoryEntry> history, Map<Integer, Totals> days) {
     Amounts held = Amounts.ZERO;

@@ -68,8 +68,10 @@ public record LegacyConfirmations(OrderGateway calls) implements PaymentConfirma
 
   /**
    * Accepts a new payment only if it equals the amount due. Any other payment is permanently
-   * refused and must be refunded. Without refund tracking, a wrong amount for an unpaid order is
-   * not stored, so that the correct amount can still be confirmed.
+   * refused and must be refunded.
+   *
+   * <p>If refund tracking is off and the order is unpaid, the refusal is not stored. The caller can
+   * then confirm the payment again with the correct amount.
    */
   private static Decision<Order> confirm(
       OrderUpdate update, String reference, @Nullable Money amount) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An event reported through the deprecated {@code returned} or {@code failed} method. These methods
- * do not distinguish refunds from chargebacks, so the event stays untyped until a partial failure
- * or a typed event reveals its type.
+ * do not distinguish refunds from chargebacks, so the event is stored without a type. A later event
+ * may reveal the type.
  */
 record LegacyPaymentEvent(String paymentId, String id, Money amount) {
   LegacyPaymentEvent {
@@ -63,8 +63,8 @@ record LegacyPaymentEvent(String paymentId, String id, Money amount) {
   }
 
   /**
-   * Returns whether this failure covers only part of an untyped entry. The entry must then be a
-   * chargeback, because a refund cannot fail partially.
+   * Returns whether this failure shows that a ledger entry of unknown type is a chargeback. That is
+   * the case if only part of the amount failed, because a refund cannot fail partially.
    */
   private boolean isPartOfChargeback(ProviderRefund known) {
     return known.match().isUntyped() && known.is(State.SENT) && amount.amount() < known.amount();

@@ -8,14 +8,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund request that the application sends itself, through the deprecated {@code whileSending}.
- *
- * @param claimedUntil the end of the claim to restore if the request fails, or null
+ * A refund request that the application sends itself, through the deprecated {@code
+ * whileSending}. @param claimedUntil the expiry of the refund's previous lease, or null. That lease
+ * is restored if the request fails.
  */
 record LegacyRefundAttempt(Instant until, @Nullable Instant claimedUntil) {
   /**
-   * Leases a pending refund for the request, which blocks operator actions. Returns empty if the
-   * refund is not pending.
+   * Leases a pending refund, so that operators cannot change it during the request. Returns empty
+   * if the refund is not pending.
    */
   static Optional<LegacyRefundAttempt> begin(ProviderRefund refund, Instant now, Duration time) {
     if (!refund.isPending()) {

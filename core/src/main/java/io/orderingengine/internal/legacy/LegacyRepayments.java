@@ -58,7 +58,7 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
               Instant now = update.order().ledger().now();
               boolean isFree = refund.isPending() && !refund.isLeased(now);
               if (isFree) {
-                // A claim does not count as a running attempt, because its holder never reports
+                // Do not mark the refund as being sent, because callers of claim() never report
                 // failures.
                 refund.attempts().claim(now.plus(time));
               }
@@ -110,8 +110,9 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
   }
 
   /**
-   * Returns whether the provider has already reported a refund that was withdrawn while a job was
-   * sending it. If not, the refund is recorded as sent when the job calls {@link #done}.
+   * Returns whether a provider event has already recorded this withdrawn refund. A refund can be
+   * withdrawn while a job is sending it. If no event has recorded the refund, {@link #done} marks
+   * it as sent.
    */
   private static boolean wasReported(PaymentLedger ledger, ProviderRefund withdrawn) {
     return ledger

@@ -61,7 +61,7 @@ public record LegacyMaintenanceWork(
     try {
       var unused = catalog.get().bestSellers(Duration.ofHours(1), 1);
     } catch (IllegalStateException off) {
-      // Best sellers are disabled. The public API has no other way to detect that.
+      // Best sellers are disabled. This exception is the only way to detect that.
     }
     return false;
   }

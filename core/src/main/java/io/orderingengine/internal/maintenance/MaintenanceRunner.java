@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts and stops the background threads of maintenance. Events are delivered by a relay, and
- * every other task runs in its own {@link TaskLoop}, so a blocked task does not delay the others.
- * Tasks need no coordination between threads or processes, because their commits are guarded.
+ * Starts and stops the maintenance threads. An event relay delivers the events. Every other task
+ * runs in its own {@link TaskLoop}, so a blocked task does not delay the others. Tasks need no
+ * coordination between threads or processes, because their commits use optimistic checks.
  *
  * <p>Thread-safe. The monitor guards all fields. It is never held while waiting for a thread,
  * because a handler on that thread may call {@link #stop}.
@@ -92,8 +92,8 @@ public final class MaintenanceRunner {
   }
 
   /**
-   * Closes the relay and waits for the stopped threads to end, so that a refund that the provider
-   * has just accepted is still recorded.
+   * Closes the event relay and waits for the stopped threads to end. The wait lets a thread record
+   * a refund that the provider has just accepted.
    */
   private static void await(List<TaskLoop> stopped, Runnable closeRelay, Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();

@@ -8,7 +8,8 @@ import java.util.function.Supplier;
 
 /**
  * The engine operations that maintenance tasks call. Each method that takes a {@link TaskRun}
- * processes one batch, adds its size to the run's count, and returns whether more work may remain.
+ * processes one batch, counts the processed items in the run, and returns whether more work may
+ * remain.
  */
 public interface MaintenanceWork {
   int ORDER_BATCH_SIZE = 1_000;
@@ -18,7 +19,10 @@ public interface MaintenanceWork {
 
   boolean expireOrders(TaskRun run);
 
-  /** Expires overdue orders, but skips orders with open payments even after their grace period. */
+  /**
+   * Expires overdue orders, except those with a payment in progress. Such orders are skipped even
+   * after their grace period.
+   */
   default boolean expireOrdersWithoutOpenPayments(TaskRun run) {
     return expireOrders(run);
   }
@@ -42,7 +46,8 @@ public interface MaintenanceWork {
   Runnable startRelay(Delivery delivery);
 
   /**
-   * Runs a call, or throws if the engine is closed or the calling thread has a transaction open.
+   * Runs a call. Throws instead if the engine is closed or if the calling thread is in a
+   * transaction.
    */
   <R> R outsideTransaction(Supplier<R> call);
 }

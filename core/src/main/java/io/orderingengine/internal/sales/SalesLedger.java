@@ -19,17 +19,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and maintains the units sold per product and 15-minute period. Sums the units, merges a
- * period's many small rows into a few full rows, and deletes rows older than the longest query
- * window. Thread-safe.
+ * Reads and compacts the rows that hold the units sold per product in each 15-minute period.
+ * Compaction merges small rows, and deletes rows older than the longest query window. Thread-safe.
  *
- * <p>Rows from before schema version 5 may cover a whole hour and are dated at its start. A return
- * of those units is recorded in a different period of that hour, so returns are netted per hour.
+ * <p>Returns are subtracted from sales per hour instead of per period. This is because a row from
+ * before schema version 5 may hold a whole hour's sales, while their returns are stored in
+ * 15-minute periods.
  */
 public final class SalesLedger {
   /**
-   * The longest query window. It is long enough to query a calendar month until the end of the
-   * following month.
+   * The longest query window. Two months, so that all of last month can be queried on any day of
+   * this month.
    */
   public static final Duration MAX_WINDOW = Duration.ofDays(62);
 
@@ -63,10 +63,9 @@ public final class SalesLedger {
   public record Sales(int rows, List<Map.Entry<Long, Long>> top) {}
 
   /**
-   * Returns the best sellers between two times, which must be 15-minute period boundaries.
-   *
-   * @param compactAt the current time to also merge rows and delete expired rows, or null to only
-   *     read. Only one thread compacts at a time.
+   * Returns the best sellers between two times, which must be boundaries of 15-minute
+   * periods. @param compactAt the current time if this call should also compact the rows, or null
+   * for a read-only call. Only one thread compacts at a time.
    */
   public Sales between(
       Instant from, Instant until, int limit, StoreQueries queries, @Nullable Instant compactAt) {
@@ -82,11 +81,9 @@ public final class SalesLedger {
   }
 
   /**
-   * Deletes expired rows, and merges the rows dated from one hour before the previous call. Does
-   * nothing while another thread is compacting.
-   *
-   * @param removed receives the net number of rows removed
-   * @return whether more expired rows may remain
+   * Deletes expired rows and merges recent rows. Merging starts one hour before the previous
+   * compaction. Does nothing while another thread is compacting. @param removed receives the net
+   * number of rows removed @return whether more expired rows may remain
    */
   public boolean compact(Instant now, StoreQueries queries, IntConsumer removed) {
     if (!compacting.compareAndSet(false, true)) {
@@ -140,8 +137,8 @@ public final class SalesLedger {
   }
 
   /**
-   * Adds the rows to {@code sum} hour by hour, and merges fragmented periods if allowed. Returns
-   * whether any rows were merged.
+   * Adds the rows to {@code sum} hour by hour. If {@code mayMerge} is true, also merges small rows
+   * in the store. Returns whether any rows were merged.
    */
   private boolean add(List<SalesRow> rows, SalesTally sum, boolean mayMerge) {
     Map<Instant, Map<Instant, List<SalesRow>>> hours =
@@ -172,8 +169,8 @@ public final class SalesLedger {
   }
 
   /**
-   * Merges the rows into fewer rows if possible. Each old row is guarded, so only one of two
-   * concurrent merges succeeds.
+   * Merges the rows into fewer rows if possible. The commit checks that each old row still exists,
+   * so only one of two concurrent merges succeeds.
    */
   private boolean replace(List<SalesRow> rows) {
     List<String> texts = SalesTally.of(rows).texts();

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the units that a commit sells or returns, for the best-seller ranking. Inserts one or two
- * new rows per group commit, because per-product counters would be the most contended rows in the
- * store.
+ * Records the units that a commit sells or returns, for the best-seller ranking. Each group commit
+ * inserts one or two new rows. Per-product counters are avoided, because they would be the most
+ * contended rows in the store.
  */
 public final class SalesRecorder {
   private static final Instant FOREVER = Instant.parse("9999-12-31T00:00:00Z");
@@ -31,8 +31,8 @@ public final class SalesRecorder {
   private final Instant started;
 
   /**
-   * When sales recording began: at this engine's start, or the epoch if the store already had sales
-   * rows. Returns of earlier orders are ignored.
+   * The time at which sales recording began. Returns are ignored for orders placed before this
+   * time. It is the engine's start time, or the epoch if the store already had sales rows.
    */
   private final AtomicReference<@Nullable Instant> since = new AtomicReference<>();
 
@@ -40,7 +40,7 @@ public final class SalesRecorder {
     this.started = started;
   }
 
-  /** Merges a commit's sales rows by the 15-minute period in which their orders were placed. */
+  /** Merges a commit's sales rows. Rows are grouped by order time into 15-minute periods. */
   public Changes merge(Changes changes, StoreQueries queries, LongSupplier ids) {
     List<SalesRow> counts = changes.inserts(Table.SALES);
     Instant begin = since(changes, queries);
@@ -66,7 +66,7 @@ public final class SalesRecorder {
       boolean isFirst = queries.sales(Instant.EPOCH, FOREVER, 1).isEmpty();
       since.compareAndSet(null, isFirst ? started.minus(MAX_CLOCK_SKEW) : Instant.EPOCH);
     }
-    // Move the start back if a new order predates it, which happens if the clock was set back.
+    // If the clock was set back, a new order can predate the recording start. Use its time then.
     Instant earliest =
         changes.inserts(Table.ORDER_ITEMS).stream()
             .map(OrderItemRow::createdAt)

@@ -15,10 +15,7 @@ final class SalesTally {
 
   private final Map<Long, Long> units = new HashMap<>();
 
-  /**
-   * The number of rows parsed. With the next two counters, it estimates how well the rows would
-   * merge.
-   */
+  /** The number of rows parsed. Used to estimate whether merging the rows is worthwhile. */
   private long rows;
 
   private long characters;
@@ -55,8 +52,8 @@ final class SalesTally {
   }
 
   /**
-   * Adds one hour's net sales. A negative total counts as zero, because it comes from returns of
-   * units sold before recording began.
+   * Adds one hour's sales, net of returns. A negative total counts as zero. It occurs when the
+   * returned units were sold before recording began.
    */
   void addSold(SalesTally hour) {
     hour.units.forEach((product, sum) -> add(product, Math.max(0, sum)));
@@ -69,7 +66,10 @@ final class SalesTally {
     return rows > 0 && rows >= 2 * needed;
   }
 
-  /** Encodes the tally as {@code product:units} pairs, packed into as few row texts as possible. */
+  /**
+   * Encodes the tally as {@code product:units} pairs, packed into as few strings as possible. Each
+   * string fits into one row.
+   */
   List<String> texts() {
     List<String> texts = new ArrayList<>();
     var text = new StringBuilder();
