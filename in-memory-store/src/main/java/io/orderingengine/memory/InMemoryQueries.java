@@ -207,7 +207,9 @@ final class InMemoryQueries implements StoreQueries {
                 .toList());
   }
 
-  /** Runs all queries of the default implementation on one snapshot. */
+  /**
+   * Runs the default implementation under one read lock, so that all its queries see the same data.
+   */
   @Override
   public @Nullable StockRows stock(long optionId) {
     return isolation.<@Nullable StockRows>read(

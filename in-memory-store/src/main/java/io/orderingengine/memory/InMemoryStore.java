@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InMemoryStore implements OrderingStore {
   /**
-   * The memory per order that the class comment states, plus a margin for other JVMs. {@code
-   * MemoryPerOrderTest} checks this limit.
+   * The upper limit for the memory that one order uses: the figure in the class Javadoc, plus a
+   * margin for other JVMs. {@code MemoryPerOrderTest} checks this limit.
    */
   static final int BYTES_PER_ORDER = 1_200;
 

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * therefore never sees a partial commit.
  */
 final class InMemoryTables implements ReadIsolation {
-  /** The id of the shop-wide timeline, which lists all products and coupons. */
+  /** The key of the shop-wide timeline, an index of all products and coupons by creation time. */
   static final long SHOP_TIMELINE = 0;
 
   /**
@@ -50,7 +50,7 @@ final class InMemoryTables implements ReadIsolation {
   /** The rows that track failed event deliveries, by id. */
   final Map<Long, EventDelayRow> delays = new TreeMap<>();
 
-  /** The sales rows for best sellers, sorted by time. */
+  /** The sales records from which the best sellers are computed, sorted by time. */
   final TreeSet<SalesRow> sales =
       new TreeSet<>(Comparator.comparing(SalesRow::createdAt).thenComparingLong(SalesRow::id));
 
@@ -59,8 +59,8 @@ final class InMemoryTables implements ReadIsolation {
   private final PagedIdMap<TimelineIndex> timelines = new PagedIdMap<>();
 
   /**
-   * The unique keys in use. Each entry is its own map key, and is looked up with a {@link
-   * LookupKey}.
+   * The index of the unique keys in use. Each entry is stored as both key and value, and is looked
+   * up with a {@link LookupKey}.
    */
   private final Map<Object, UniqueKeyEntry<?>> keys = new ConcurrentHashMap<>();
 
@@ -110,7 +110,8 @@ final class InMemoryTables implements ReadIsolation {
   }
 
   /**
-   * Returns the rows of the idempotency keys, which have no ids and so are only in the key index.
+   * Returns the rows that store idempotency keys. These rows have no ids, so they exist only in the
+   * unique-key index.
    */
   Stream<CommandKeyRow> keyRows() {
     return keys.values().stream()
@@ -141,7 +142,10 @@ final class InMemoryTables implements ReadIsolation {
     }
   }
 
-  /** Returns the timeline of a user, product, option or order, or the shop-wide timeline. */
+  /**
+   * Returns the time-ordered index of the rows that belong to a user, product, option or order, or
+   * to the shop itself.
+   */
   TimelineIndex timeline(long owner) {
     return Objects.requireNonNullElse(timelines.get(owner), TimelineIndex.EMPTY);
   }

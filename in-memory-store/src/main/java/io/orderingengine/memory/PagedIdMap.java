@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A map from ids to values, implemented as a paged array so that a lookup needs neither hashing nor
  * boxing. Pages are allocated on demand, and each id in a page costs 4 bytes, even if unused. Ids
- * too distant for the array are kept in a sorted map; only ids chosen by the application can be
- * that distant.
+ * that are too far from the other ids to fit in the array are kept in a sorted map. This happens
+ * only with ids that the application chose.
  *
  * <p>Any thread can read, but only one thread at a time can write. Values are safely published.
  */
@@ -120,7 +120,7 @@ final class PagedIdMap<V> {
     }
   }
 
-  @SuppressWarnings("NullAway") // null is also the value of an element that was never set
+  @SuppressWarnings("NullAway") // storing null is safe: unset elements are null too
   void put(long id, @Nullable V value) {
     AtomicReferenceArray<V> page = page(id >> PAGE_BITS);
     if (page != null) {
@@ -132,7 +132,10 @@ final class PagedIdMap<V> {
     }
   }
 
-  /** Returns a page, allocating it if needed, or null if the page is too distant for the array. */
+  /**
+   * Returns a page, allocating it if needed. Returns null if the page is too far from the existing
+   * pages to fit in the array.
+   */
   private @Nullable AtomicReferenceArray<V> page(long number) {
     AtomicReferenceArray<V> page = nearby.get(number);
     PageRange<V> pages = page == null ? nearby.including(number) : null;

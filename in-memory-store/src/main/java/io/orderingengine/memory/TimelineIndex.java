@@ -97,8 +97,8 @@ final class TimelineIndex {
   }
 
   /**
-   * Returns the index at which a page starts. Skips all rows at the keyset's position, because rows
-   * from different tables can have the same time and id.
+   * Returns the index at which a page starts. Skips every row that has the same time and id as the
+   * page cursor. There can be several such rows, from different tables.
    */
   private int start(Keyset keyset, RowsById rows) {
     Position after = keyset.after();

@@ -15,7 +15,10 @@ final class UndeliveredEvents {
   private final SortedSet<EventRow> sorted = new TreeSet<>(UndeliveredEvents::inDeliveryOrder);
   private final List<EventRow> unsorted = new ArrayList<>();
 
-  /** Orders events by bucket, subject id, version and event id. */
+  /**
+   * Compares events by delivery partition ({@code bucket}), then by the id of the changed entity,
+   * the version and the event id.
+   */
   private static int inDeliveryOrder(EventRow one, EventRow other) {
     int order = Long.compare(one.bucket(), other.bucket());
     order = order != 0 ? order : Long.compare(one.subjectId(), other.subjectId());

@@ -5,8 +5,8 @@ import io.orderingengine.spi.UniqueKey;
 import java.util.Objects;
 
 /**
- * An entry of the unique-key index. The entry derives the key's values from the row instead of
- * storing them, to save memory, because every command adds an entry.
+ * An entry of the unique-key index. Every command adds an entry, so entries must be small. An entry
+ * therefore reads the key's values from the row instead of storing a copy.
  *
  * @param hash the hash code of the {@link UniqueKey}
  * @param row the row as it was inserted; updates do not change its key
@@ -32,7 +32,9 @@ record UniqueKeyEntry<R>(int hash, Table<R> table, R row) {
     return hash;
   }
 
-  /** A lookup key that is equal to the index entry with the same {@link UniqueKey}. */
+  /**
+   * Wraps a {@link UniqueKey} for an index lookup. The wrapper equals the index entry for that key.
+   */
   record LookupKey(UniqueKey<?> key) {
     @Override
     public boolean equals(Object other) {

@@ -38,8 +38,9 @@ public final class OrderingEngineExtension
   private static final Namespace NAMESPACE = Namespace.create(OrderingEngineExtension.class);
 
   /**
-   * Holds the shop passed to a test class's constructor until the test starts on the same thread.
-   * This is needed because JUnit does not expose which test an instance is constructed for.
+   * Holds the shop that was passed to a test class's constructor, until the test starts on the same
+   * thread. This is needed because JUnit does not expose the upcoming test while it calls the
+   * constructor.
    */
   private static final ThreadLocal<@Nullable TestShop> CONSTRUCTED = new ThreadLocal<>();
 

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Verifies after a race that the stored orders or coupons match those returned to the buyers.
+ * Verifies the result of a concurrency test: the stored orders or coupons must match those that the
+ * buyers received.
  *
  * @param returnedOrders the orders that were returned to the buyers
  */
@@ -28,7 +29,8 @@ record RaceVerifier(OrderingEngine engine, List<User> buyers, List<Order> return
   private static final int MAX_SHOWN = 20;
 
   /**
-   * Checks that the audit is clean and that the buyers have exactly the returned orders.
+   * Checks that the audit is clean, and that the buyers' stored orders match {@code
+   * returnedOrders}.
    *
    * @throws AssertionError if a check fails
    */
@@ -40,7 +42,7 @@ record RaceVerifier(OrderingEngine engine, List<User> buyers, List<Order> return
   }
 
   /**
-   * Checks that the audit is clean and that the users hold exactly the returned coupons.
+   * Checks that the audit is clean, and that the users' stored coupons match {@code returned}.
    *
    * @throws AssertionError if a check fails
    */
@@ -99,8 +101,8 @@ record RaceVerifier(OrderingEngine engine, List<User> buyers, List<Order> return
   }
 
   /**
-   * Compares a returned order with the stored order. If the order was updated after it was
-   * returned, compares only its immutable fields.
+   * Compares an order that a buyer received with the stored order. If the stored order has been
+   * updated since, compares only the immutable fields.
    */
   private static boolean isSame(Order order, Order stored) {
     return stored.version() > order.version()

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * A refund handler with up to three kinds of fault, chosen by the seed. A slow call runs the other
- * actors before it returns, so the test needs only one thread and is deterministic. Not
- * thread-safe.
+ * A refund handler that injects up to three kinds of fault, chosen by the random seed. To simulate
+ * a slow call, the handler runs the scenario's concurrent actions before it returns. The test
+ * therefore needs only one thread and is deterministic. Not thread-safe.
  */
 final class FaultyRefundHandler implements RefundHandler {
   private static final RefundHandlerFault[] FAULTS = RefundHandlerFault.values();
@@ -32,12 +32,14 @@ final class FaultyRefundHandler implements RefundHandler {
   private final boolean listsKeys;
 
   /**
-   * For each idempotency key, the events that the engine had recorded when it first used the key.
+   * Maps each idempotency key to the payment events that the engine had recorded before it first
+   * used that key.
    */
   private final Map<String, List<PaymentEvent>> knownAtFirstUse = new HashMap<>();
 
   /**
-   * The wrong refund ids that the handler returned and that the engine could not detect as wrong.
+   * The wrong refund ids that this handler returned, limited to those that the engine cannot
+   * recognize as wrong.
    */
   final Set<String> undetectedWrongIds = new HashSet<>();
 
@@ -73,8 +75,9 @@ final class FaultyRefundHandler implements RefundHandler {
         random.nextInt(100) < faultPercent
             ? faults.get(random.nextInt(faults.size()))
             : RefundHandlerFault.NONE;
-    // A request that outlasts its lease is harmless only if the provider has stored a result for
-    // its key by then, so the refusal must be stored while such a request is in flight.
+    // While a slow request is in flight, the provider must store every refusal under its
+    // idempotency key. Otherwise, the slow request could still refund the money after its lease has
+    // expired.
     return hasRequestInFlight && fault == RefundHandlerFault.REFUSED_UNSEEN
         ? RefundHandlerFault.REFUSED
         : fault;

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A fake card provider that replays the result of an idempotency key for one day. Not thread-safe.
+ * A fake card provider. It stores each result for one day, and returns the stored result if the
+ * idempotency key is reused. Not thread-safe.
  */
 final class IdempotentCardProvider {
   static final Duration KEY_LIFETIME = Duration.ofDays(1);

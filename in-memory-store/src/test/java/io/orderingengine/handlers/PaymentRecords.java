@@ -10,13 +10,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The true record of one order's payments and refunds, kept independently of the engine. Not
+ * The source of truth for one order's payments and refunds, kept independently of the engine. Not
  * thread-safe.
  */
 final class PaymentRecords {
   static final long PRICE = 1_000;
 
-  /** The id of a bank transfer, which the refund handler rejects as an unknown payment. */
+  /** The payment id of a bank transfer. The refund handler rejects this id as unknown. */
   static final String TRANSFER = "transfer";
 
   /** All payment events so far. A refund has an idempotency key only if the engine requested it. */
@@ -66,8 +66,8 @@ final class PaymentRecords {
   }
 
   /**
-   * Returns how much more the shop holds than it is entitled to, deducting only the outflows that
-   * match {@code counts}.
+   * Returns the amount that the shop holds beyond what it may keep. A refund or chargeback is
+   * deducted only if it matches the predicate.
    */
   long excess(Predicate<PaymentEvent> counts) {
     return sum(all(PaymentEvent.Type.RECEIVED))
@@ -77,8 +77,9 @@ final class PaymentRecords {
   }
 
   /**
-   * Returns the total of the reinstated chargebacks whose own webhook has not been delivered. Until
-   * that webhook arrives, the engine may offset the reinstatement against another chargeback.
+   * Returns the total of the chargebacks that were reinstated before their chargeback webhook was
+   * delivered. Until that webhook arrives, the engine may apply the reinstatement to a different
+   * chargeback.
    */
   long earlyReinstatements() {
     return sum(all(PaymentEvent.Type.REVERSED).filter(event -> !delivered.contains(event)))

@@ -12,7 +12,8 @@ enum RefundHandlerFault {
   /** The provider refuses the refund, and the response is lost. */
   REFUSAL_LOST,
   /**
-   * The provider refuses before it checks the idempotency key, as it does for invalid credentials.
+   * The provider refuses the request without checking the idempotency key, as happens with invalid
+   * credentials.
    */
   REFUSED_UNSEEN,
   /** The handler reports an existing payment as unknown. */
@@ -22,16 +23,22 @@ enum RefundHandlerFault {
   /** The handler returns the same refund id as on its previous call. */
   REPEATED_ID,
   /**
-   * The handler returns the id of a random refund of the order, which may be a dashboard refund or
-   * belong to another payment.
+   * The handler returns the id of a random refund of the same order. That refund may have been made
+   * in the provider's dashboard, or for another payment.
    */
   FOREIGN_ID,
   INVENTED_ID,
-  /** Other actors run between the refund and the response, but the lease does not expire. */
+  /**
+   * Concurrent actions run after the provider makes the refund and before the response arrives. The
+   * lease does not expire.
+   */
   OVERTAKEN,
-  /** The response arrives after the lease has expired, and other actors run in the meantime. */
+  /** The response arrives after the lease has expired. Concurrent actions run in the meantime. */
   SLOW_RESPONSE,
-  /** The request reaches the provider after the lease has expired and the other engine has run. */
+  /**
+   * The request is delayed. Before it reaches the provider, the lease expires and a second engine
+   * runs its refund task.
+   */
   SLOW_REQUEST,
   LISTING_THROWS,
   LISTING_ERROR,

@@ -22,14 +22,16 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * A seeded random scenario for the refunds of one order on two engines. It has three phases. First,
- * random actions and faults occur. Next, only maintenance runs, and must eventually stop sending.
- * Finally, the handler is repaired, an operator resolves stuck refunds, and all webhooks arrive.
+ * A seeded random scenario in which two engines send the refunds of one order. It has three phases.
+ * First, random actions and faults occur. Next, only maintenance runs, and must eventually stop
+ * sending refunds. Finally, the handler is repaired, an operator resolves stuck refunds, and all
+ * webhooks arrive.
  *
- * <p>The engine cannot detect a wrong refund id if the payment's ledger did not contain that id
- * before the request. The refund is then counted under the wrong id, and again when its webhook
- * brings the right id, so the customer may get too little. Such scenarios are checked only for
- * termination, for a clean audit, and for requests above the amount that the shop has granted.
+ * <p>The handler may return a wrong refund id. The engine detects this only if the payment's ledger
+ * contained that id before the request. Otherwise, the engine counts the refund twice: under the
+ * wrong id, and under the right id from the webhook. The customer may then get too little. Such a
+ * scenario is checked only for three things: it terminates, the audit is clean, and no request
+ * exceeds the amount that the shop has granted.
  */
 final class RefundScenario implements AutoCloseable {
   private static final Duration LONGEST_BACKOFF = Duration.ofHours(9);
@@ -210,7 +212,10 @@ final class RefundScenario implements AutoCloseable {
     }
   }
 
-  /** Simulates a slow handler call: advances the clock and runs the other engine. */
+  /**
+   * Simulates a slow handler call. Advances the clock, and runs a second engine while the first
+   * engine waits.
+   */
   void duringCall(Duration time, boolean othersAct) {
     boolean wasQuiet = isQuiet;
     isQuiet |= !othersAct;
@@ -228,9 +233,9 @@ final class RefundScenario implements AutoCloseable {
   }
 
   /**
-   * Runs the refund task until no refund is waiting, and reports a violation if that takes too many
-   * runs. The limit allows one extra refund per undelivered event, because listing the provider's
-   * events can reveal such refunds.
+   * Runs the refund task until no refund is waiting. Reports a violation if that takes too many
+   * runs. The limit grows with the number of undelivered webhooks, because the engine may find
+   * those events at the provider and create a refund for each.
    */
   private void sendUntilNothingWaits() {
     int refunds =
@@ -248,8 +253,9 @@ final class RefundScenario implements AutoCloseable {
   }
 
   /**
-   * Lets the operator resolve all stuck refunds. After an undetected wrong id, the operator pays
-   * manually, because the provider's events may conflict with the ledger on every retry.
+   * Lets the operator resolve all stuck refunds. If the engine has accepted a wrong refund id, the
+   * operator pays manually, because every retry may find a conflict between the provider's events
+   * and the ledger.
    */
   private void resolveAll() {
     for (int round = 0; round < OPERATOR_ROUNDS; round++) {
@@ -279,8 +285,8 @@ final class RefundScenario implements AutoCloseable {
   }
 
   /**
-   * Returns whether an undetected wrong id belongs to a failed refund. In that case, the engine is
-   * right to send the money again.
+   * Returns whether the engine has accepted a wrong refund id that is the id of a failed refund. In
+   * that case, the engine is right to send the money again.
    */
   private boolean wrongIdBelongsToFailedRefund() {
     return books

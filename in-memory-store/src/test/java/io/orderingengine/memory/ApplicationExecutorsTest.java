@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that async calls complete with any executor that the application provides, and that a
- * callback can call the engine and block. Some executors never run their tasks, so those cases last
- * until the engine's timeout for the executor.
+ * callback can call the engine and block. Some test cases are slow, because their executor never
+ * runs a task and the engine must time out.
  */
 @Tag("everything")
 @Execution(ExecutionMode.CONCURRENT)

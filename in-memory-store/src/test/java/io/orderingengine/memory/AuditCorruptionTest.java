@@ -33,9 +33,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Corrupts each money and stock column of each row in turn, and checks that the audit reports the
- * corruption. The columns come from {@link Table}, so a new column fails this test until {@link
- * AuditFixture} fills it and the audit checks it, or until it is exempted below.
+ * Corrupts each money or stock value in the store, one at a time, and checks that the audit reports
+ * the corruption. The columns come from {@link Table}, so a new column fails this test. To fix
+ * that, either fill the column in {@link AuditFixture} and check it in the audit, or exempt it
+ * below.
  */
 class AuditCorruptionTest {
   private static final Set<Table<?>> WITHOUT_MONEY_OR_STOCK =
@@ -202,7 +203,7 @@ class AuditCorruptionTest {
   }
 
   @Test
-  void erasedStockShortageIsReportedEvenAfterWriteOff() {
+  void missingShortageValueIsReportedEvenAfterStockIsWrittenOff() {
     assertThat(
             corruptions()
                 .filter(corruption -> corruption.column().equals("product_details.shortage")))
@@ -213,7 +214,7 @@ class AuditCorruptionTest {
   }
 
   @Test
-  void shipmentWithWrongOrderItemOrOptionIdIsReported() {
+  void shipmentWithWrongForeignKeyIsReported() {
     ShipmentItemRow row = rows(Table.SHIPMENT_ITEMS).get(0);
 
     assertThat(Table.SHIPMENT_ITEMS.columns())

@@ -55,7 +55,7 @@ class BestSellersCacheTest {
   }
 
   @Test
-  void rankingFromFewRowsIsNotCached() {
+  void rankingIsNotCachedWhenThereAreFewSalesRows() {
     sold(1_000, NOW);
     assertThat(units()).isEqualTo(1_000);
     sold(1, NOW);
@@ -63,7 +63,7 @@ class BestSellersCacheTest {
   }
 
   @Test
-  void rankingFromManyRowsIsCachedAndRefreshedAfter30Seconds() {
+  void rankingIsCachedWhenThereAreManySalesRows() {
     sold(1_001, NOW);
     assertThat(units()).isEqualTo(1_001);
     sold(1_500, NOW);
@@ -73,7 +73,7 @@ class BestSellersCacheTest {
   }
 
   @Test
-  void queryMergesSalesRowsAndDeletesOldRows() {
+  void salesRowsAreCompactedDuringQuery() {
     sold(5_000, NOW);
     sold(9, NOW.minus(Duration.ofHours(1)));
     sold(3, NOW.minus(Duration.ofDays(64)));

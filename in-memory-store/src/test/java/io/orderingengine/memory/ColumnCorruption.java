@@ -21,8 +21,8 @@ record ColumnCorruption<R extends Row>(
   private static final Instant LATER = Instant.parse("2027-01-01T00:00:00Z");
 
   /**
-   * Returns whether a column may hold money or stock, or determines whether its row counts toward a
-   * total.
+   * Returns whether a column should be corrupted. This applies to columns that may hold money or
+   * stock, and to status columns that affect a total.
    */
   static boolean appliesTo(TableColumn<?> column) {
     boolean isId = column.name().equals("id") || column.name().endsWith("_id");

@@ -28,7 +28,10 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Tests a command queue that is long enough to overflow the stack, and a queue that is full. */
+/**
+ * Tests two overloads of the command queue: a queue so long that recursion would overflow the
+ * stack, and a full queue.
+ */
 class CommandQueueOverloadTest {
   private static final int MAX_WAITING = 100_000;
   private static final int TIMEOUT_SECONDS = 120;
@@ -81,7 +84,10 @@ class CommandQueueOverloadTest {
         .build();
   }
 
-  /** Blocks the commit thread with a command that is rejected once the clock is released. */
+  /**
+   * Submits a command that blocks the commit thread until the test releases the clock. The command
+   * is then rejected.
+   */
   private CompletableFuture<Outcome<?>> blockCommitThread(OrderingEngine engine) {
     var held = new CompletableFuture<Outcome<?>>();
     new Thread(() -> held.complete(engine.balances().topUp(UNKNOWN_USER, Money.of(1)))).start();
@@ -108,7 +114,7 @@ class CommandQueueOverloadTest {
     assertThat(outcomes).containsExactly(rejected);
   }
 
-  /** Each command forms its own group, and the executor runs tasks on the submitting thread. */
+  /** Each command is committed separately, and the executor runs tasks on the submitting thread. */
   @Test
   void longQueueDoesNotOverflowStack() throws Exception {
     OrderingEngine engine = engine(Grouping.of(1, 1), Runnable::run);

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that application callbacks run with the context class loader of the thread that built the
- * engine or started the event delivery.
+ * Checks the context class loader of application callbacks. It must come from the thread that built
+ * the engine or started the event delivery.
  */
 class ContextClassLoaderTest {
   private final Thread thread = Thread.currentThread();
@@ -43,11 +43,12 @@ class ContextClassLoaderTest {
   }
 
   /**
-   * Observes the class loader through the clock, which is called on the thread that runs commands.
+   * A test clock records the class loader, because the engine calls the clock on the thread that
+   * runs commands.
    */
   @ParameterizedTest
   @MethodSource("groupings")
-  void commandsUseClassLoaderFromEngineCreation(Grouping grouping) throws Exception {
+  void commandRunsWithClassLoaderOfThreadThatBuiltEngine(Grouping grouping) throws Exception {
     Clock clock =
         clockWithCallback(() -> observed.add(Thread.currentThread().getContextClassLoader()));
     thread.setContextClassLoader(application);
@@ -69,7 +70,7 @@ class ContextClassLoaderTest {
   }
 
   @Test
-  void eventHandlerUsesCallersClassLoader() {
+  void eventHandlerRunsWithClassLoaderOfCaller() {
     try (OrderingEngine engine =
         OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {
       ShopFixtures.over(engine).user("Ada", 100);

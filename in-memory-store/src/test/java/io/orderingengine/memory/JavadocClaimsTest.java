@@ -86,7 +86,7 @@ final class JavadocClaimsTest {
   }
 
   @Test
-  void secondReturnUnpaidCallIsRejected() {
+  void unpaidOrderCannotBeReturnedTwice() {
     OrderId order = orders.acceptUnpaid(place()).orElseThrow().id();
     orders.ship(order).orElseThrow();
     orders.returnUnpaid(order).orElseThrow();
@@ -94,7 +94,7 @@ final class JavadocClaimsTest {
   }
 
   @Test
-  void payDebitsFullPriceButPayFromBalanceDebitsAmountDue() {
+  void partlyPaidOrderIsChargedFullPriceOrRemainderDependingOnMethod() {
     OrderId whole = partlyPaid("first");
     assertThat(orders.findByPaymentReference("first").orElseThrow().toPay())
         .isEqualTo(Money.of(700));
@@ -110,7 +110,7 @@ final class JavadocClaimsTest {
   }
 
   @Test
-  void findByPaymentReferenceCoversLatePaymentsAndEarlyRefunds() {
+  void orderIsFoundByReferenceOfLatePaymentOrEarlyRefund() {
     OrderId order = orders.cancel(place()).orElseThrow().id();
     engine.payments().record(order, PaymentEvent.received("late", Money.of(1_000))).orElseThrow();
     engine.payments().record(order, PaymentEvent.refunded("early", "r", Money.of(1))).orElseThrow();

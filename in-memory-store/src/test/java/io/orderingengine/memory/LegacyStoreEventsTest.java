@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests event delivery with a custom store that was written for the engine's first release. */
 class LegacyStoreEventsTest {
-  /** More events than one delivery batch holds. */
+  /** A number of events that exceeds one delivery batch. */
   private static final int MANY = 1_100;
 
   private final OrderingEngine engine =
@@ -48,7 +48,10 @@ class LegacyStoreEventsTest {
     engine.close();
   }
 
-  /** A store that looks up failed deliveries by the plain subject id, as the first release did. */
+  /**
+   * A store that looks up failed deliveries by the entity id alone, as stores did in the first
+   * release.
+   */
   private static final class LegacyStore extends ForwardingStore {
     LegacyStore(OrderingStore store) {
       super(store);

@@ -36,9 +36,9 @@ import org.junit.jupiter.api.Test;
 @Tag("alone")
 class LinearizabilityTest {
   /**
-   * Returns options that run each random scenario 100 times. The count is low because Lincheck's
-   * threads busy-wait, which is slow on a loaded machine, and because extra scenarios find more
-   * bugs than extra repetitions.
+   * Returns options that run each random scenario only 100 times. Lincheck's threads busy-wait, so
+   * repetitions are slow on a loaded machine. Extra scenarios also find more bugs than extra
+   * repetitions.
    */
   private static StressOptions scenarios(int count) {
     return new StressOptions().iterations(count).invocationsPerIteration(100);
@@ -57,7 +57,8 @@ class LinearizabilityTest {
   }
 
   /**
-   * The operations for Lincheck. They cover all shared state: rows, unique keys, ids and timelines.
+   * The operations that Lincheck calls. They cover all shared state: rows, unique keys, ids and
+   * time-ordered indexes.
    */
   @Param(name = "few", gen = IntGen.class, conf = "1:3")
   public static class StoreOperations {
@@ -103,7 +104,7 @@ class LinearizabilityTest {
               .update(Table.PRODUCT_OPTIONS, BLUE, BLUE.plus(units, Instant.EPOCH)));
     }
 
-    /** Updates a guarded state column. */
+    /** Updates the price with an optimistic check of the old price. */
     @Operation
     public boolean raisePrice(@Param(name = "few") int seen) {
       ProductOptionRow before = RED.withPrice(seen, Instant.EPOCH);
@@ -123,7 +124,7 @@ class LinearizabilityTest {
       return List.of(red.stock(), red.price(), rows.find(Table.PRODUCT_OPTIONS, BLUE.id()).stock());
     }
 
-    /** Inserts a unique key and appends a row to a timeline. */
+    /** Inserts a unique key, and appends a row to the user's time-ordered index. */
     @Operation
     public boolean topUp(@Param(name = "few") int request) {
       var key = new CommandKeyRow(USER, "top-up", "" + request, "", request, Instant.EPOCH);

@@ -4,7 +4,10 @@ import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.contract.model.ModelContract;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the model-based test with 40 times as many random sequences as on a database. */
+/**
+ * Runs the model-based test in memory, with 40 times as many random sequences as the database tests
+ * use.
+ */
 @Tag("everything")
 class LongModelTest extends ModelContract {
   @Override

@@ -80,7 +80,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void singleRunExecutesAllTasksAndDeliversResultingEvents() {
+  void allTasksAreExecutedInOneRun() {
     settings.refundHandler(PROVIDER).forgetKeysAfter(DAY).eventDelivery(Delivery.to(event -> {}));
     createPendingRefund();
     engine.orders().place(cart, "cart-1").orElseThrow();
@@ -107,7 +107,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void onlyRequestedTasksRunAndDisabledTaskThrows() {
+  void onlyRequestedTasksAreExecuted() {
     settings.refundHandler(PROVIDER);
     createPendingRefund();
     placed();
@@ -120,7 +120,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void runStopsAtLimitAndReportsRemainingWork() {
+  void remainingWorkIsReportedWhenRunReachesLimit() {
     for (int i = 0; i < 10_001; i++) {
       placed();
     }
@@ -132,7 +132,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void refundHandlerErrorIsStoredAndDoesNotDelayOtherRefunds() {
+  void otherRefundsAreSentWhenHandlerThrowsError() {
     var missing = new NoClassDefFoundError("com/example/Gateway");
     var calls = new AtomicInteger();
     settings.refundHandler(
@@ -173,7 +173,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void eventHandlerExceedingTimeoutIsReported() {
+  void failureIsReportedWhenEventHandlerTimesOut() {
     var end = new CompletableFuture<Boolean>();
     settings.eventDelivery(Delivery.to(event -> end.join()).timeout(Duration.ofMillis(1)));
     List<Failure> failures = maintenance.runOnce(EVENTS).failures();
@@ -218,7 +218,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void keyPurgeReadsNoMoreKeysThanItDeletes() {
+  void purgingKeysDoesNotReadMoreKeysThanItDeletes() {
     OrderingStore real = InMemoryStore.create();
     List<Object> read = new ArrayList<>();
     StoreQueries queries =
@@ -277,7 +277,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void closingEngineStopsMaintenanceEvenIfStartedTwice() throws InterruptedException {
+  void maintenanceStartedTwiceIsStoppedWhenEngineCloses() throws InterruptedException {
     BlockingQueue<Thread> senders = new LinkedBlockingQueue<>();
     settings.refundHandler(
         request -> {
@@ -295,7 +295,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void retryRefundWakesRefundTask() throws InterruptedException {
+  void refundIsSentPromptlyAfterManualRetry() throws InterruptedException {
     BlockingQueue<String> sent = new LinkedBlockingQueue<>();
     settings.refundHandler(
         request -> {
@@ -333,7 +333,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void closingEngineInterruptsStuckHandler() throws InterruptedException {
+  void stuckHandlerIsInterruptedWhenEngineCloses() throws InterruptedException {
     BlockingQueue<Thread> senders = new LinkedBlockingQueue<>();
     RefundHandler stuck =
         request -> {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the memory per order that the Javadoc of {@link InMemoryStore} states. Takes about a
- * second, because it creates many orders.
+ * Checks that an order uses as much memory as the Javadoc of {@link InMemoryStore} states. The test
+ * takes about a second, because it creates many orders.
  */
 @Tag("alone")
 @Tag("everything")

@@ -82,7 +82,7 @@ class MessageTruncationTest {
   }
 
   @Test
-  void apiErrorMessagesTruncateHugeArguments() throws IllegalAccessException {
+  void hugeArgumentsAreTruncatedInExceptionMessages() throws IllegalAccessException {
     Map<Class<?>, Object> arguments =
         new HashMap<>(Map.of(String.class, "a", long.class, 1L, int.class, 1));
     arguments.put(Instant.class, Instant.EPOCH);
@@ -136,7 +136,7 @@ class MessageTruncationTest {
   }
 
   @Test
-  void rejectionMessagesTruncateHugeValues() {
+  void hugeValuesAreTruncatedInRejectionMessages() {
     PaymentEvent event = PaymentEvent.received("card", Money.of(1)).withRefundKey(HUGE);
     List<Rejection> rejections =
         List.of(
@@ -152,7 +152,7 @@ class MessageTruncationTest {
   }
 
   @Test
-  void truncationKeeps255CharactersAndWholeSurrogatePairs() {
+  void textIsCutAt255CharactersWithoutSplittingSurrogatePairs() {
     String longest = "x".repeat(255);
     assertThatThrownBy(() -> PageRequest.of(longest)).hasMessageEndingWith("'" + longest + "'");
     assertThatThrownBy(() -> PageRequest.of(longest + "x")).hasMessageEndingWith(longest + "…'");

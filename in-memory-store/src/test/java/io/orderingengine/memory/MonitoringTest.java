@@ -146,7 +146,7 @@ final class MonitoringTest {
   }
 
   @Test
-  void flightRecorderRecordsCommandsAndGroups(@TempDir Path folder) throws IOException {
+  void commandsAndGroupCommitsAreRecordedByJfr(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("shop.jfr");
     try (var recording = new Recording();
         OrderingEngine engine =

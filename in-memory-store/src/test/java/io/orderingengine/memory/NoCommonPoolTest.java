@@ -35,7 +35,10 @@ class NoCommonPoolTest {
     }
   }
 
-  /** Makes one async call, and times out before the engine would give up on a stuck executor. */
+  /**
+   * Makes one async call. The wait is shorter than the engine's timeout for a stuck executor, so
+   * that timeout cannot hide a failure.
+   */
   static final class CallerMain {
     private CallerMain() {}
 

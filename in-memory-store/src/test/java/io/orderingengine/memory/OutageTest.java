@@ -42,12 +42,12 @@ class OutageTest {
   private static final Duration OUTAGE = Duration.ofMillis(2_100);
   private static final Duration UNPAID_FOR = Duration.ofMinutes(30);
 
-  /** The most queries that one command makes. The test fails each query in turn. */
+  /** The maximum number of queries per command. The test makes each query fail in turn. */
   private static final int MAX_QUERIES = 3;
 
   /**
-   * The calls that run a lookup before their command. Each predicate returns whether its call
-   * succeeded.
+   * The API calls that query the database before they run their command. Each predicate makes one
+   * call and returns whether it succeeded.
    */
   private static final Map<String, Predicate<Fixture>> CALLS =
       Map.ofEntries(
@@ -83,10 +83,7 @@ class OutageTest {
     callers.shutdownNow();
   }
 
-  /**
-   * A store that fails one query after a delay, like a pool that times out waiting for a
-   * connection.
-   */
+  /** A store in which one query fails after a delay, as if a connection pool had timed out. */
   private static final class UnavailableStore extends ForwardingStore {
     private final AtomicInteger left = new AtomicInteger();
 
@@ -169,7 +166,7 @@ class OutageTest {
 
   /** Runs all cases concurrently, because each case takes seconds. */
   @Test
-  void commandsRetryLookupsAfterOutage() {
+  void commandSucceedsWhenDatabaseRecoversFromOutage() {
     Map<String, CompletableFuture<Boolean>> calls = new LinkedHashMap<>();
     for (Grouping grouping : List.of(Grouping.none(), Grouping.of(1, 100))) {
       for (int query = 1; query <= MAX_QUERIES; query++) {

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a commit that fails after writing some of its rows, as can happen when memory runs out. */
 class PartialCommitTest {
-  /** A row whose null time makes the insert into the sorted sales index throw. */
+  /**
+   * A sales row with a null timestamp. Inserting this row into the sorted index throws an
+   * exception.
+   */
   private static final SalesRow WITHOUT_TIME = new SalesRow(2, "1:1", null);
 
   private static final CustomerLimitRow WRITTEN =

@@ -28,7 +28,7 @@ class RandomPaymentsTest {
   private static final long BALANCE = 5_000;
 
   @Test
-  void cancellationRefundsEveryPaymentToItsSource() {
+  void everyPaymentIsRefundedToItsSourceAfterCancellation() {
     for (int seed = 0; seed < SEEDS; seed++) {
       boolean isShared = seed % 2 == 0;
       try (TestShop shop =
@@ -93,7 +93,10 @@ class RandomPaymentsTest {
       return soFar;
     }
 
-    /** Returns the amount of the payment's only dispute, which is fixed by the first call. */
+    /**
+     * Returns the disputed amount of a payment. A payment has only one dispute, so later calls
+     * return the amount from the first call.
+     */
     private Money dispute(String card, Money amount) {
       return disputed.computeIfAbsent(card, first -> amount);
     }

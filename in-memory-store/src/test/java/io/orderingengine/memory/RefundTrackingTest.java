@@ -26,7 +26,10 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Tests when refunds are tracked, so that an unsent refund never counts as sent. */
+/**
+ * Tests the conditions under which the engine tracks refunds. An unsent refund must never count as
+ * sent.
+ */
 @Isolated // installs a filter on the engine's logger
 @SuppressWarnings("deprecation") // only deprecated calls leave refunds untracked
 class RefundTrackingTest {
@@ -66,7 +69,7 @@ class RefundTrackingTest {
   }
 
   @Test
-  void refundHandlerEnablesTrackingForAllEngines() {
+  void allEnginesTrackRefundsWhenOneEngineHasHandler() {
     OrderId first = paidWithoutTracking();
     OrderId second = paidWithoutTracking();
 
@@ -78,7 +81,7 @@ class RefundTrackingTest {
   }
 
   @Test
-  void settingHandlerLaterEnablesTrackingInExistingViews() {
+  void trackingIsEnabledInExistingViewsWhenHandlerIsSetLater() {
     OrderId order = paidWithoutTracking();
     Orders view = plain.orders().withReason("ticket");
 
@@ -89,7 +92,7 @@ class RefundTrackingTest {
   }
 
   @Test
-  void explicitlyDisabledTrackingOverridesHandler() {
+  void refundsAreNotTrackedWhenDisabledEvenWithHandler() {
     OrderId order = paidWithoutTracking();
 
     OrderingEngine engine = builder().repayments(false).refundHandler(HANDLER).build();
@@ -100,7 +103,7 @@ class RefundTrackingTest {
   }
 
   @Test
-  void tracksRefundsReflectsCurrentMode() {
+  void engineExposesWhetherRefundsAreCurrentlyTracked() {
     assertThat(plain.payments().tracksRefunds()).isTrue();
     paidWithoutTracking();
     assertThat(plain.payments().tracksRefunds()).isFalse();

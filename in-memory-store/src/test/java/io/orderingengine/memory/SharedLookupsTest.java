@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that concurrent commands on existing orders share their lookups, and that a stuck or
- * failed lookup does not affect the other callers.
+ * Checks that concurrent commands look up their orders in one shared query. A stuck or failed query
+ * must not affect the other callers.
  */
 @Timeout(60)
 class SharedLookupsTest {
@@ -107,7 +107,10 @@ class SharedLookupsTest {
     return call;
   }
 
-  /** Blocks one payment's lookup, starts more payments, and returns their futures by order id. */
+  /**
+   * Starts a payment whose order lookup blocks, and then starts more payments. Returns the futures
+   * of the later payments, by order id.
+   */
   private Map<OrderId, Future<Order>> payBehindAStuckLookup() throws InterruptedException {
     List<OrderId> orders =
         Stream.generate(() -> engine.orders().place(cart).orElseThrow().id())
@@ -131,7 +134,7 @@ class SharedLookupsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void waitingCallersShareOneQueryAndRecoverIfItFails(boolean fails) throws InterruptedException {
+  void callersSucceedWhetherOrNotSharedQueryFails(boolean fails) throws InterruptedException {
     // Repeats until a query is shared, because on a busy machine the callers may stop waiting
     // before the first lookup continues.
     while (batches.stream().noneMatch(size -> size > 1)) {
@@ -150,7 +153,7 @@ class SharedLookupsTest {
   }
 
   @Test
-  void stuckLookupDoesNotBlockOthers() throws InterruptedException {
+  void stuckLookupDoesNotBlockOtherCallers() throws InterruptedException {
     assertPaid(payBehindAStuckLookup());
     assertThat(batches).containsExactly(1);
   }

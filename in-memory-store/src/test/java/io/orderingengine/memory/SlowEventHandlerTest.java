@@ -19,7 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests event handlers that take longer than the 500 ms that a delivery round waits for them. */
+/**
+ * Tests slow event handlers. A delivery round waits 500 ms for a handler, and these handlers take
+ * longer.
+ */
 class SlowEventHandlerTest {
   private static final Duration SLOW = Duration.ofMillis(600);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -49,7 +52,7 @@ class SlowEventHandlerTest {
   }
 
   @Test
-  void deliverWaitsUntilSlowHandlerHasProcessedAllEvents() {
+  void deliveryDoesNotReturnUntilSlowHandlerHasProcessedAllEvents() {
     Delivery slow = Delivery.to(event -> Thread.sleep(SLOW.toMillis())).threads(2);
     assertThat(engine.events().deliver(slow)).isEqualTo(3);
     assertThat(undeliveredCount()).isZero();
@@ -59,7 +62,7 @@ class SlowEventHandlerTest {
    * Events handled before the interrupt are deleted, and the rest are left for a later delivery.
    */
   @Test
-  void interruptStopsDelivery() {
+  void deliveryEndsWhenThreadIsInterrupted() {
     var handled = new AtomicInteger();
     Thread caller = Thread.currentThread();
     Delivery interrupting =
@@ -103,7 +106,7 @@ class SlowEventHandlerTest {
   }
 
   @Test
-  void handlerCanCloseItsOwnRelay() {
+  void eventRelayCanBeClosedFromInsideHandler() {
     var closed = new CompletableFuture<EventRelay>();
     var relay = new CompletableFuture<EventRelay>();
     relay.complete(

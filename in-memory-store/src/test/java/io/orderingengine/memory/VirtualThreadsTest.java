@@ -65,8 +65,8 @@ class VirtualThreadsTest {
       UserId ada = engine.users().register(rich).orElseThrow().id();
       NewProduct mug = NewProduct.of("Acme", "Mug").option("red", Money.of(1), CALLERS / 2);
       ProductOptionId red = engine.catalog().add(mug).orElseThrow().options().get(0).id();
-      // Warms up under a recording, because class loading pins threads, and the engine loads some
-      // classes only while JFR is recording.
+      // Warm up first, because class loading pins threads. JFR must record during the warm-up,
+      // because the engine loads some classes only then.
       Checkout tooMany = Checkout.by(ada).item(red, CALLERS);
       pinnedDuring(
           folder.resolve("warm-up.jfr"),
@@ -131,7 +131,8 @@ class VirtualThreadsTest {
   }
 
   /**
-   * Checks out from virtual threads that hold monitors while they wait, and from a platform thread.
+   * Runs checkouts on a platform thread and on virtual threads. Each virtual thread holds a monitor
+   * while it waits.
    */
   static final class PinnedMain {
     static final String DONE = "all are answered";
@@ -172,7 +173,7 @@ class VirtualThreadsTest {
 
   /** Verifies that the pinning check works, using a thread that parks in a class initializer. */
   @Test
-  void recordingDetectsPinnedThread(@TempDir Path folder) throws Exception {
+  void pinnedThreadIsDetectedByJfr(@TempDir Path folder) throws Exception {
     List<RecordedEvent> pinned =
         pinnedDuring(
             folder.resolve("pinned.jfr"),

@@ -110,8 +110,8 @@ public final class DeterministicScheduler {
   }
 
   /**
-   * Makes every later thread start fail with an {@link OutOfMemoryError}. Runs {@code first} just
-   * before the first failure.
+   * Makes all later attempts to start a thread fail with an {@link OutOfMemoryError}. The given
+   * callback runs just before the first failure.
    */
   void failThreadStarts(Runnable first) {
     beforeStartFailure = first;
@@ -142,7 +142,7 @@ public final class DeterministicScheduler {
     try {
       task.thread.run();
     } catch (ProcessKilledError expected) {
-      // the thread ends with its process
+      // the simulated process was killed, so this thread ends
     } catch (RuntimeException | Error e) {
       failure = failure == null ? e : failure;
     }

@@ -82,8 +82,8 @@ final class RefundChecker {
   }
 
   /**
-   * Returns the largest net amount that the engine could assume for a payment. The engine may
-   * ignore the payment's refunds and chargebacks until it has recorded the receipt.
+   * Returns the largest amount of a payment that the engine could consider still held by the shop.
+   * The engine may ignore refunds and chargebacks until it has recorded the payment itself.
    */
   private static long maxHeld(List<PaymentEvent> events, Set<PaymentEvent> known) {
     boolean isReceived = ofType(events, PaymentEvent.Type.RECEIVED).anyMatch(known::contains);
@@ -117,8 +117,8 @@ final class RefundChecker {
   }
 
   /**
-   * Returns the expected amount due. Once an order is paid, only chargebacks make an amount due
-   * again.
+   * Returns the amount that the customer should still owe. After an order is paid, only a
+   * chargeback can make the customer owe money again.
    */
   private static long due(Order order, long shortfall, List<PaymentEvent> events) {
     long reversed =
@@ -150,7 +150,7 @@ final class RefundChecker {
 
   /**
    * Checks an order after all webhooks and refunds are complete. The shop must hold exactly the
-   * amount that it is entitled to, unless a dashboard refund or a chargeback left it with less.
+   * amount that it may keep. It may hold less only after a dashboard refund or a chargeback.
    */
   void checkAtEnd(OrderId id) {
     Order order = order(id);
@@ -175,8 +175,8 @@ final class RefundChecker {
   }
 
   /**
-   * Normalizes events for comparison. Drops the idempotency keys, and drops the receipts because
-   * the engine's history keeps only the largest total.
+   * Normalizes events for comparison by removing their idempotency keys. Also omits {@code
+   * RECEIVED} events, because the engine's history keeps only the one with the largest total.
    */
   private static Set<PaymentEvent> comparable(Stream<PaymentEvent> events) {
     return events

@@ -50,7 +50,10 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
   /** The application mistakes that the simulation must detect. */
   enum Mistake {
     NONE,
-    /** The handler does not list events, and overstates the lifetime of idempotency keys. */
+    /**
+     * The handler cannot list the provider's events, and declares too long a lifetime for
+     * idempotency keys.
+     */
     HIDES_LISTING,
     /** The handler returns an empty list of events for every payment. */
     LISTS_NOTHING,
@@ -158,8 +161,8 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
     }
 
     /**
-     * Sleeps for a random time from milliseconds to minutes, so that the next step can overlap with
-     * a short call or with a long lease.
+     * Sleeps for a random time, from milliseconds to minutes. The range is wide so that the next
+     * step can fall within a short call or within a long lease.
      */
     private void pause() {
       DeterministicScheduler.sleep(
@@ -285,8 +288,8 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
     }
 
     /**
-     * Records the order's events from the provider's dashboard, and retries the refund a few
-     * seconds later.
+     * Resolves a stuck refund as an operator would. Copies the order's events from the provider's
+     * dashboard into the engine, and retries the refund a few seconds later.
      */
     private void resolve(PendingRefund refund) {
       servers.history.log("operator looks up " + refund);

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 
 /**
  * A simulated payment provider with its own records. It makes one refund per idempotency key until
- * the key expires, and never refunds more than remains of a payment. Used by one simulated thread
- * at a time.
+ * the key expires. A refund never exceeds the payment's remaining amount. Used by one simulated
+ * thread at a time.
  */
 final class SimulatedCardProvider {
   /** The kinds of provider that can be simulated. */
@@ -26,7 +26,8 @@ final class SimulatedCardProvider {
     /** Can list a payment's events, but may discard an idempotency key at any time. */
     FORGETS_KEYS,
     /**
-     * Keeps idempotency keys for exactly their lifetime, but shows events only in its dashboard.
+     * Cannot list a payment's events, except in its dashboard. Keeps each idempotency key for
+     * exactly the key lifetime.
      */
     CANNOT_LIST
   }
@@ -96,8 +97,8 @@ final class SimulatedCardProvider {
   }
 
   /**
-   * Makes or replays the refund for an idempotency key. Returns empty if too little remains of the
-   * payment.
+   * Makes a refund, or returns the earlier refund with the same idempotency key. Returns empty if
+   * the request exceeds the payment's remaining amount.
    *
    * @param onNewRefund called with a new refund's id before the refund is booked
    */
@@ -156,7 +157,8 @@ final class SimulatedCardProvider {
   }
 
   /**
-   * Books a reinstatement. A payment's first reinstatement reuses the id of its first chargeback.
+   * Records that charged-back money was returned to the shop. The first such event of a payment has
+   * the same id as the payment's first chargeback.
    */
   private void reinstate(String paymentId, Payment payment) {
     boolean isFirst =
@@ -179,7 +181,8 @@ final class SimulatedCardProvider {
   }
 
   /**
-   * Returns {@code max}, or 5 or 10 if smaller, so that unrelated events often have equal amounts.
+   * Returns a random amount: 5, 10 or {@code max}, but never more than {@code max}. There are few
+   * choices, so that unrelated events often have equal amounts.
    */
   private Money upTo(long max) {
     return Money.of(random.nextBoolean() ? max : Math.min(max, 5L + 5L * random.nextInt(2)));

@@ -41,8 +41,8 @@ final class SimulatedCluster {
   }
 
   /**
-   * The longest that a command may take: its timeout plus a slow call that starts just before the
-   * timeout.
+   * The maximum duration of a command. This is the command timeout plus extra time, because a slow
+   * store call may start just before the timeout.
    */
   private static final long MAX_COMMAND_NANOS = TIMEOUT.plusSeconds(20).toNanos();
 
@@ -139,7 +139,11 @@ final class SimulatedCluster {
     callWithRetry(call, 1, action);
   }
 
-  /** Makes and retries a call whose time limit is that of {@code commands} commands. */
+  /**
+   * Makes a call on a random engine, and retries until the call succeeds.
+   *
+   * @param commands the number of commands in the call, by which the time limit is multiplied
+   */
   void callWithRetry(Object call, int commands, Consumer<OrderingEngine> action) {
     boolean[] isDone = {false};
     while (!isDone[0]) {

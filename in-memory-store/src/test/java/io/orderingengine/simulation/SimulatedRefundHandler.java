@@ -19,7 +19,10 @@ import java.util.Set;
  * sender can crash.
  */
 final class SimulatedRefundHandler implements RefundHandler {
-  /** The refund lease, which exceeds a commit, a request and the clock skew combined. */
+  /**
+   * The duration of a sender's lease on a refund. It is longer than the sum of one commit, one
+   * provider request and the clock skew.
+   */
   static final Duration LEASE = Duration.ofMinutes(1);
 
   private static final long SLOWEST_RESPONSE = Duration.ofMillis(500).toNanos();
@@ -32,7 +35,7 @@ final class SimulatedRefundHandler implements RefundHandler {
   private final boolean isReliable;
 
   /**
-   * The payment events that were visible to this sender, and that it must therefore take into
+   * The payment events that were visible to this sender. The sender must take these events into
    * account.
    */
   private final Set<PaymentEvent> known;

@@ -40,11 +40,11 @@ final class SimulatedStore extends ForwardingStore {
     LOSES_COMMITS,
     /** Idempotency keys are not stored, so a command can run twice. */
     FORGETS_KEYS,
-    /** Guards are not checked, so an update can write values computed from a stale row. */
+    /** Optimistic checks are skipped, so an update can write values computed from a stale row. */
     IGNORES_GUARDS,
     /** A pending refund is written in a separate commit, after the change that caused it. */
     WRITES_REFUNDS_LATER,
-    /** Guards are not checked for updates of issued coupons. */
+    /** Optimistic checks are skipped for updates of issued coupons. */
     UNGUARDED_COUPONS,
     /**
      * An order row's count of open payments is not stored, so expiry does not wait for those
@@ -125,8 +125,9 @@ final class SimulatedStore extends ForwardingStore {
   }
 
   /**
-   * Writes the pending refunds in a second commit. Crashes before that commit at a high rate,
-   * because any later command on the order would add the missing refund and hide the bug.
+   * Simulates a bug that writes the pending refunds in a second commit. Often crashes the process
+   * before that commit. A rare crash could go unnoticed, because any later command on the order
+   * adds the missing refund.
    */
   private void commitRefundsSeparately(Changes changes) {
     if (faults.crashes() > 0 && !changes.inserts(Table.REPAYMENTS).isEmpty() && happens(300)) {

@@ -71,7 +71,10 @@ class SimulationTest {
         .ifPresent(this::fail);
   }
 
-  /** Fails the test, reporting the fewest calls and clients that reproduce the violation. */
+  /**
+   * Fails the test. The message gives the smallest numbers of calls and clients that reproduce the
+   * violation.
+   */
   private void fail(long seed) {
     for (long calls = 1; calls <= MAX_CALLS; calls++) {
       for (long clients = 1; clients <= MAX_CLIENTS; clients++) {
@@ -94,7 +97,10 @@ class SimulationTest {
   private final Function<Map<String, String>, List<String>> refunds =
       simulated(RefundSimulation.class);
 
-  /** Runs half of the seeds with each kind of provider. Prints the log if only one seed is run. */
+  /**
+   * Splits the seeds evenly between the two kinds of provider. Prints the log if only one seed is
+   * run.
+   */
   @Test
   void everyRefundIsSentOnce() {
     long from = Long.getLong("repayments.from", 1);
@@ -174,7 +180,7 @@ class SimulationTest {
   }
 
   @Test
-  void commandsFailInsteadOfHangingIfThreadsCannotStart() {
+  void commandsDoNotHangIfThreadsCannotStart() {
     Supplier<List<String>> noThreads = simulated(ThreadExhaustionScenario.class);
     assertThat(noThreads.get())
         .containsExactly("StoreUnavailableException", "StoreUnavailableException");

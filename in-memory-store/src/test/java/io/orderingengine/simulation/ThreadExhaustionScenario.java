@@ -14,8 +14,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * A scenario in which the JVM cannot start a thread, and a second command arrives while the engine
- * is trying to start one.
+ * A scenario in which the JVM cannot start any more threads. A second command arrives while the
+ * engine is trying to start a thread for the first command.
  */
 public final class ThreadExhaustionScenario implements Supplier<List<String>> {
   private static final Checkout CART = Checkout.by(UserId.of(1)).item(ProductOptionId.of(2), 1);

@@ -27,10 +27,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Simulates unpaid orders that compete for three coupons, change their deadlines and have several
- * open payments, while several engines run expiry. Half of the webhooks never arrive. No run lasts
- * as long as the grace period, so an order that the customer has paid must never expire; see {@link
- * UnpaidOrdersChecker}.
+ * Simulates unpaid orders while several engines run the expiry task. The orders compete for three
+ * coupons, change their deadlines and have several open payments. Half of the webhooks never
+ * arrive. Every run is shorter than the grace period for open payments, so a paid order must never
+ * expire; see {@link UnpaidOrdersChecker}.
  */
 public final class UnpaidOrdersSimulation implements Function<Map<String, String>, List<String>> {
   static final long POINTS = 20;
@@ -160,7 +160,10 @@ public final class UnpaidOrdersSimulation implements Function<Map<String, String
                   }));
     }
 
-    /** Opens a payment, and usually lets the customer pay if the order still awaits payment. */
+    /**
+     * Starts a provider payment. If the order still awaits payment, the simulated customer usually
+     * pays.
+     */
     private void pay(OrderId order, String id) {
       pause();
       Money due = callWithRetry(id, engine -> engine.orders().find(order).orElseThrow()).toPay();
@@ -195,7 +198,8 @@ public final class UnpaidOrdersSimulation implements Function<Map<String, String
           COMMANDS_PER_RUN,
           engine -> {
             engine.maintenance().runOnce(MaintenanceTask.EXPIRY);
-            DeterministicScheduler.letOthersRun(); // rethrows a kill, which runOnce only reports
+            // Throw again if the process was killed, because runOnce catches that error.
+            DeterministicScheduler.letOthersRun();
           });
     }
 

@@ -32,7 +32,10 @@ final class LostUpdateStore extends ForwardingStore {
     }
   }
 
-  /** Adds back the units that other buyers have taken since the row was read. */
+  /**
+   * Simulates the lost update by adding back the units that other buyers have bought since the
+   * stock was read.
+   */
   private void putBack(Update<ProductOptionRow> update, Changes.Builder planted) {
     ProductOptionRow after = update.after();
     long taken =

@@ -39,7 +39,7 @@ final class OrderingEngineExtensionTest {
     }
 
     @RepeatedTest(2)
-    void testAndConstructorGetSameShop(TestShop shop) {
+    void sameShopIsPassedToConstructorAndTestMethod(TestShop shop) {
       assertThat(shop).isSameAs(constructed);
       assertThat(SEEN).doesNotContain(shop);
       shop.user("Ada", 0);

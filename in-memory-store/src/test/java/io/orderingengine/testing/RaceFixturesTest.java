@@ -79,7 +79,7 @@ final class RaceFixturesTest {
   }
 
   @Test
-  void storedOrderMissingFromResultsIsDetected() {
+  void raceFailsWhenStoredOrderWasNotReturned() {
     assertRaceFails(
         "is stored, but no purchase returned it",
         buyer -> {
@@ -89,7 +89,7 @@ final class RaceFixturesTest {
   }
 
   @Test
-  void returnedOrderMissingFromStoreIsDetected() {
+  void raceFailsWhenReturnedOrderWasNotStored() {
     try (TestShop other = TestShop.open()) {
       ProductOption hat = other.product("Hat", 1_000, 5);
       User bob = other.user("Bob", 10_000);
@@ -122,7 +122,7 @@ final class RaceFixturesTest {
   }
 
   @Test
-  void orderUpdatedAfterCheckoutPassesVerification() {
+  void verificationPassesWhenOrderIsUpdatedAfterCheckout() {
     RaceResult race =
         shop.race(
             2,
@@ -135,7 +135,7 @@ final class RaceFixturesTest {
   }
 
   @Test
-  void exceptionInPurchaseFailsRace() {
+  void raceFailsWhenPurchaseThrows() {
     assertRaceFails(
         "2 of 2 purchases threw an exception, the first: java.lang.UnsupportedOperationException",
         buyer -> {
@@ -146,7 +146,7 @@ final class RaceFixturesTest {
   }
 
   @Test
-  void hangingPurchaseFailsRace() {
+  void raceFailsWhenPurchaseHangs() {
     var never = new CountDownLatch(1);
     var race =
         new PurchaseRace<>(
@@ -170,7 +170,7 @@ final class RaceFixturesTest {
   }
 
   @Test
-  void expectedExceptionsCountAsRejections() {
+  void expectedExceptionsAreCountedAsRejections() {
     RaceResult plain = shop.raceOrders(8, buyer -> buy(buyer).orElseThrow());
     assertThat(plain.orders()).hasSize(5);
     assertThat(plain.rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 3));
@@ -189,7 +189,7 @@ final class RaceFixturesTest {
   }
 
   @Test
-  void orderStoredDespiteRejectionIsDetected() {
+  void raceFailsWhenRejectedPurchaseStoresAnOrder() {
     ServiceCall<Order> service =
         buyer -> {
           buy(buyer).orElseThrow();

@@ -54,7 +54,7 @@ final class TestShopTest {
   }
 
   @Test
-  void zonedClockViewFollowsOriginalClock() {
+  void clockInAnotherZoneFollowsOriginalClock() {
     SettableClock clock = SettableClock.at(TestShop.START);
     SettableClock inSeoul = clock.withZone(ZoneId.of("Asia/Seoul"));
     clock.set(TestShop.START.plusSeconds(60));
@@ -77,7 +77,7 @@ final class TestShopTest {
   }
 
   @Test
-  void customSettingsApplyExceptForClock() {
+  void customSettingsAreAppliedButCustomClockIsIgnored() {
     try (TestShop shop =
         TestShop.open(engine -> engine.repayments(true).clock(Clock.systemUTC()))) {
       Checkout cart = Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 5, 5).id(), 1);

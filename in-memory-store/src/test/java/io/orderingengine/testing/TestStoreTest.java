@@ -49,7 +49,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void onlyTheNthCommitFailsAndWritesNothing() {
+  void onlyTheChosenCommitFails() {
     store.failCommit(2);
     orders.checkout(cart).orElseThrow();
     assertFails(StoreException.class, () -> orders.checkout(cart));
@@ -59,7 +59,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void onlyTheNthReadFails() {
+  void onlyTheChosenReadFails() {
     store.failRead(2);
     store.failRead(3);
     assertThat(shop.stock(mug)).isEqualTo(5);
@@ -69,7 +69,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void failedCommitCompletesAsyncCallExceptionally() {
+  void asyncCallFailsWhenCommitFails() {
     store.failCommit(1);
     CompletionStage<Outcome<Order>> buying = orders.checkoutAsync(cart);
     assertThatExceptionOfType(CompletionException.class)
@@ -88,7 +88,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void outageFailsEveryCallUntilRecovery() {
+  void everyCallFailsDuringOutage() {
     store.goDown();
     for (int i = 0; i < 3; i++) {
       assertFails(StoreUnavailableException.class, () -> orders.checkout(cart));
@@ -100,9 +100,12 @@ final class TestStoreTest {
     assertThat(shop.stock(mug)).isEqualTo(4);
   }
 
-  /** With backoff between its 100 attempts, each call would take three seconds. */
+  /**
+   * The test store skips the backoff. Otherwise, each call would take three seconds for its 100
+   * attempts.
+   */
   @Test
-  void retriesSkipBackoffDuringOutage() {
+  void backoffIsSkippedDuringSimulatedOutage() {
     store.goDown();
     long start = System.nanoTime();
     for (int i = 0; i < 10; i++) {
@@ -112,7 +115,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void failAllThrowsSuppliedException() {
+  void storeThrowsSuppliedExceptionWhenSetToFailAllCalls() {
     store.failAll(StoreTimeoutException::new);
     assertFails(StoreTimeoutException.class, () -> orders.checkout(cart));
     store.failAll(message -> new OutcomeUnknownException(message, null));
@@ -142,7 +145,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void recoverClearsScheduledFaults() {
+  void scheduledFaultsAreClearedOnRecovery() {
     store.failCommit(1);
     store.failRead(1);
     store.recover();
@@ -150,7 +153,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void callNumberZeroIsRejected() {
+  void faultCannotBeScheduledForCallNumberZero() {
     assertFails(InvalidArgumentException.class, () -> store.failCommit(0));
     assertThat(List.of(shop.stock(mug), shop.balance(ada))).isEqualTo(List.of(5L, 10_000L));
   }

@@ -17,15 +17,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the table in docs/rejections.md matches the Javadoc of the rejections that are not
- * deprecated. Run this test with {@code -Dapi.accept} to regenerate the table.
+ * Checks that the table in docs/rejections.md matches each rejection's Javadoc. Deprecated
+ * rejections are skipped. Run this test with {@code -Dapi.accept} to regenerate the table.
  */
 final class RejectionsPageTest {
   private static final Path PAGE = Path.of("..", "docs", "rejections.md");
   private static final Path SOURCE = Path.of("..", "core", "src", "main", "java");
   private static final String HEADER = "| code | HTTP | meaning | details |\n|---|---|---|---|\n";
 
-  /** Matches a rejection's source, capturing its Javadoc text, name, components, code and kind. */
+  /**
+   * Matches the source code of a rejection record. Captures the Javadoc text, the name, the
+   * components, the rejection code and the kind.
+   */
   private static final Pattern REJECTION =
       Pattern.compile(
           "(?s)/\\*\\*(?<text>.*?)(?:@param.*?)?\\*/\\s*public record (?<name>\\w+)\\((?<parts>.*?)\\)"
@@ -74,7 +77,7 @@ final class RejectionsPageTest {
   }
 
   @Test
-  void tableMatchesJavadocAndIsPlainMarkdown() throws IOException {
+  void documentedTableAgreesWithJavadoc() throws IOException {
     List<String> lines;
     try (Stream<Path> files = Files.walk(SOURCE)) {
       lines =

@@ -70,7 +70,7 @@ final class ReportsPageTest {
   }
 
   @Test
-  void tableShowsTheRealHistory() throws IOException {
+  void documentedHistoryAgreesWithActualHistory() throws IOException {
     // tag::history[]
     List<OrderHistoryEntry> history = engine.orders().history(order.id());
     // end::history[]
@@ -82,7 +82,7 @@ final class ReportsPageTest {
   }
 
   @Test
-  void revenueIsSalesLessRefunds() {
+  void revenueEqualsSalesMinusRefunds() {
     LocalDate first = LocalDate.ofInstant(order.createdAt(), ZoneId.of("Asia/Seoul"));
     // tag::totals[]
     ZoneId seoul = ZoneId.of("Asia/Seoul");
@@ -95,7 +95,7 @@ final class ReportsPageTest {
   }
 
   @Test
-  void chargebackIsOpenWork() {
+  void orderWithChargebackIsListedForOperator() {
     engine
         .payments()
         .record(order.id(), PaymentEvent.reversed("pi_1", "dp_1", Money.of(100)))
@@ -111,7 +111,7 @@ final class ReportsPageTest {
   }
 
   @Test
-  void newestLineHasTheCurrentBalance() {
+  void newestStatementLineHasCurrentBalance() {
     // tag::statement[]
     Page<StatementLine> lines = engine.balances().statement(ada.id(), PageRequest.newestFirst(20));
     Money latest = lines.items().get(0).balanceAfter();

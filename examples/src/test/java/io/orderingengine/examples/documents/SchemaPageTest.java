@@ -41,7 +41,7 @@ final class SchemaPageTest {
   }
 
   @Test
-  void listsEveryTableOnce() {
+  void everyTableIsDocumentedOnce() {
     List<String> tables =
         query("SELECT table_name FROM information_schema.tables WHERE table_schema = 'PUBLIC'");
     assertThat(find(TABLE, page))
@@ -51,7 +51,7 @@ final class SchemaPageTest {
   }
 
   @Test
-  void namesOnlyColumnsThatExist() {
+  void everyDocumentedColumnExists() {
     List<String> columns =
         query(
             "SELECT table_name || '.' || column_name FROM information_schema.columns"
@@ -60,7 +60,7 @@ final class SchemaPageTest {
   }
 
   @Test
-  void drawsExactlyTheForeignKeysAsSolidLines() {
+  void solidLinesInDiagramAreExactlyTheForeignKeys() {
     List<String> foreignKeys =
         query(
             """
@@ -82,8 +82,7 @@ final class SchemaPageTest {
     List<String> named = new ArrayList<>();
     for (MatchResult row : find(BUSINESS_TABLE, page)) {
       String table = row.group(1) + ".";
-      named.addAll(
-          List.of(table + "id", table + "created_at")); // the page says every table has both
+      named.addAll(List.of(table + "id", table + "created_at")); // columns of every table
       find(COLUMN, row.group(2)).forEach(column -> named.add(table + column.group(1)));
     }
     find(QUALIFIED_COLUMN, page).forEach(column -> named.add(column.group(1)));
@@ -100,7 +99,8 @@ final class SchemaPageTest {
   }
 
   /**
-   * Runs a single-column query, and returns its names in lower case and without the table prefix.
+   * Runs a query that selects one column of names. Returns the names in lower case and without the
+   * table prefix.
    */
   private List<String> query(String sql) {
     String names = "SELECT REPLACE(LOWER(name), 'ordering_', '') FROM (" + sql + ") AS q (name)";

@@ -23,7 +23,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippets of docs/recipes.md whose commands share a transaction. */
+/** Runs the snippets of docs/recipes.md that execute several commands in one transaction. */
 final class TransactionRecipesTest {
   private static final String GIFT_CARDS =
       "CREATE TABLE gift_card (code VARCHAR(40) PRIMARY KEY, amount BIGINT, redeemed_by BIGINT)";
@@ -95,7 +95,7 @@ final class TransactionRecipesTest {
   }
 
   @Test
-  void doubleClickChangesOrderOnce() {
+  void orderIsChangedOnceAfterDoubleClick() {
     ProductOption mug = shop.product("Mug", 100, 1);
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
     for (int changes = 1; changes <= 20; changes++) {
@@ -140,7 +140,7 @@ final class TransactionRecipesTest {
   }
 
   @Test
-  void keyReusedForAnotherRecipientCreatesNoMoney() {
+  void transferCreatesNoMoneyWhenKeyIsReusedForAnotherRecipient() {
     User eve = engine.users().register(NewUser.named("Eve")).orElseThrow();
     transfer(ada.id(), bob.id(), Money.of(300), "t");
     transfer(ada.id(), bob.id(), Money.of(300), "t");
@@ -242,7 +242,7 @@ final class TransactionRecipesTest {
   }
 
   @Test
-  void cartGetsOrderIdAfterCrash() {
+  void orderIdIsStoredInCartEvenAfterCrash() {
     application.execute("CREATE TABLE cart (id BIGINT PRIMARY KEY, order_id BIGINT)");
     application.execute("INSERT INTO cart (id) VALUES (7), (8), (9)");
     ProductOption mug = shop.product("Mug", 100, 9);

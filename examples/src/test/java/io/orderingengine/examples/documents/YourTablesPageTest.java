@@ -128,7 +128,7 @@ final class YourTablesPageTest {
   }
 
   @Test
-  void serviceUsingEngineIsIdempotentAndDoesNotOversell() {
+  void migratedServiceIsIdempotentAndDoesNotOversell() {
     signUp("ada");
     addMug();
     engine.balances().topUp(UserId.of(1), Money.of(10_000)).orElseThrow();
@@ -182,7 +182,7 @@ final class YourTablesPageTest {
   }
 
   @Test
-  void deleteAllRowsEmptiesTables() {
+  void tablesAreEmptyAfterDeletingAllRows() {
     for (int test = 1; test <= 3; test++) {
       addMug();
       // tag::empty[]

@@ -26,7 +26,9 @@ record AccessPolicy(
   private static final Set<String> LOCALHOST =
       Set.of("localhost", "127.0.0.1", "::1", "[::1]", "0:0:0:0:0:0:0:1");
 
-  /** The headers, besides {@code X-Forwarded-*}, that only proxies send. In lower case. */
+  /**
+   * The lower-case names of the headers that only proxies send, apart from {@code X-Forwarded-*}.
+   */
   private static final Set<String> PROXY_HEADERS = Set.of("forwarded", "via", "x-real-ip");
 
   /** Creates a policy that checks roles with the servlet API's {@code isUserInRole}. */
@@ -51,10 +53,11 @@ record AccessPolicy(
   /**
    * Returns whether the request comes directly from localhost.
    *
-   * <p>Proxied requests are not local, and neither are HTTP/1.0 requests, because proxies use that
-   * protocol and browsers do not. The server name is checked to prevent DNS rebinding. The address
-   * on which the connection arrived is checked as well as the client address, because a proxy
-   * header can fake the client address, but other machines cannot connect to the loopback address.
+   * <p>Proxied requests are not local. Neither are HTTP/1.0 requests, because proxies use that
+   * protocol and browsers do not. The server name is checked to prevent DNS rebinding.
+   *
+   * <p>A proxy header can fake the client address, so the server's own address on the connection is
+   * checked too. Other machines cannot connect to the loopback address.
    */
   private static boolean isLocal(ServerRequest request) {
     HttpServletRequest original = unwrap(request.servletRequest());
@@ -66,8 +69,9 @@ record AccessPolicy(
   }
 
   /**
-   * Returns whether a proxy may have forwarded the request. If Tomcat trusts forwarding headers, as
-   * it does under Spring Boot on Kubernetes, it removes them and sets a request attribute instead.
+   * Returns whether a proxy may have forwarded the request. Checks a Tomcat attribute as well as
+   * the headers, because Tomcat replaces trusted forwarding headers with that attribute. Spring
+   * Boot enables this behavior on Kubernetes.
    */
   private static boolean isForwarded(HttpServletRequest original) {
     return original.getAttribute("org.apache.tomcat.request.forwarded") != null
@@ -77,8 +81,8 @@ record AccessPolicy(
   }
 
   /**
-   * Returns the request as the server received it, without the wrappers of servlet filters, which
-   * may override its values.
+   * Returns the request as the server received it. Removes the wrappers that servlet filters have
+   * added, because a wrapper may override the request's values.
    */
   private static HttpServletRequest unwrap(HttpServletRequest request) {
     ServletRequest inner = request;

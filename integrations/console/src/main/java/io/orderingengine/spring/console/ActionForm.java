@@ -13,9 +13,9 @@ record ActionForm(Message title, PageContext context) {
   private static final String REVIEWED = "reviewed";
 
   /**
-   * Returns whether the entity has changed since the form was rendered, by comparing the field
-   * {@code seen} with the current state. If the state has several parts separated by "@", a
-   * scripted client may send only the leading parts.
+   * Returns whether the entity has changed since the form was rendered. The form field {@code seen}
+   * holds the entity's state at that time. If the state has several parts separated by "@", a
+   * script may send only the leading parts.
    */
   boolean isStale(PreparedAction action) {
     String seen = context.parameter(SEEN);
@@ -23,8 +23,8 @@ record ActionForm(Message title, PageContext context) {
   }
 
   /**
-   * Returns whether the action requires a click on its submit button, and the form was posted
-   * without that click.
+   * Returns whether the form was posted without a click on its submit button, although the action
+   * requires that click.
    */
   boolean isMissingButtonClick() {
     return !context.parameter(SEEN).isEmpty() && !LocalizedHtml.isConfirmed(title, context);

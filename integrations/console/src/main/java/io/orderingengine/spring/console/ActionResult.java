@@ -35,8 +35,8 @@ record ActionResult(
   }
 
   /**
-   * Converts the outcome of a command with an idempotency key, and marks the result as a repeat if
-   * the command was replayed.
+   * Converts a command's outcome to an action result. Marks the result as a repeat if the command's
+   * idempotency key had already been used.
    */
   static <T> Outcome<ActionResult> from(Outcome<T> outcome, Function<T, ActionResult> conversion) {
     return outcome.map(conversion).map(done -> outcome.wasReplayed() ? done.repeated() : done);

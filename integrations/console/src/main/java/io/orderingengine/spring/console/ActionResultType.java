@@ -27,8 +27,8 @@ enum ActionResultType {
   }
 
   /**
-   * Returns a page's URL with the result in its query string, so that any process can show the
-   * result after a redirect.
+   * Returns a page's URL with the action's result in the query string, so that any process can show
+   * the result after a redirect.
    */
   static String url(String page, ActionResult done) {
     return "%s%s%s=%s&%s=%s%s"

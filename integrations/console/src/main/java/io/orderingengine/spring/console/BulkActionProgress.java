@@ -30,8 +30,8 @@ final class BulkActionProgress {
   final List<DisplayedOrder> skipped;
 
   /**
-   * The orders that the operator must refund manually because the shop does not track refunds, each
-   * with the amount to send.
+   * The orders that the operator must refund manually, each with the amount to send. Used only if
+   * the shop does not track refunds.
    */
   final List<DisplayedOrder> untracked;
 
@@ -40,7 +40,8 @@ final class BulkActionProgress {
   Money refunded;
 
   /**
-   * The part of {@link #refunded} that is not sent, because the customers have already received it.
+   * The part of {@link #refunded} that needs no payout, because the customers already have that
+   * money back.
    */
   Money alreadyReturned;
 

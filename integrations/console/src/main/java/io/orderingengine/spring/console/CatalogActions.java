@@ -95,15 +95,15 @@ record CatalogActions(OrderingEngine engine) {
   }
 
   /**
-   * Prepares a stock correction. The form sets the units on hand. A scripted client can send the
-   * field {@code stock} instead, which sets the available units.
+   * Prepares a stock correction. The form sets the units on hand, which include reserved units. A
+   * script can instead send the field {@code stock} to set the available units.
    */
   PreparedAction changeStock(PageContext context) {
     ProductOption option = option(context);
     StockLevel level = context.require(engine.catalog().stockLevel(option.id()));
     var html = new LocalizedHtml(context);
-    // The available stock alone cannot detect a stale form: sales can bring it back to an earlier
-    // value, and shipments change only the units on hand.
+    // Comparing only the available stock would miss some changes. Sales can bring the available
+    // stock back to an earlier value, and shipments change only the units on hand.
     String seen = option.stock() + "@" + option.modifiedAt() + "@" + level.onHand();
     Subject subject = subject(context, option, seen, EntityDetails.stock(html, level));
     return context.parameters().containsKey("stock")

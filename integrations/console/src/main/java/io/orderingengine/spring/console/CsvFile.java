@@ -16,22 +16,29 @@ import org.springframework.web.servlet.View;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * A CSV download (RFC 4180). The file starts with a byte order mark, so that Excel reads it as UTF-8. Rows are streamed, so the file is never held in memory.
- * 
+ * A CSV download (RFC 4180). The file starts with a byte order mark, so that Excel reads it as
+ * UTF-8. Rows are streamed, so the file is never held in memory.
+ *
  * @param name the file name, in ASCII
- * @param rows the cells of each row: text, numbers, amounts, dates, enum constants, or null for an empty cell
+ * @param rows the cells of each row: text, numbers, amounts, dates, enum constants, or null for an
+ *     empty cell
  */
 record CsvFile(String name, List<String> columns, Stream<List<@Nullable Object>> rows) {
   private static final char BYTE_ORDER_MARK = 0xFEFF;
 
   /**
-   * Matches the positions where a spreadsheet formula could begin: at the start of a cell, and after a semicolon. In many locales, Excel starts a new cell after a semicolon, even within quotes.
+   * Matches the positions where a spreadsheet formula could begin: at the start of a cell, and
+   * after a semicolon. In many locales, Excel starts a new cell after a semicolon, even within
+   * quotes.
    */
   private static final Pattern FORMULA =
       Pattern.compile("(?<=^|;)(?=[\\p{Z}\\p{Cf}\"]*[-=+@－＝＋＠])");
 
   /**
-   * Returns the streaming response. The rows are written from a {@link View}, where the application's exception handlers do not apply. A handler would complete a failed download normally, whereas the servlet container aborts the connection.
+   * Returns the streaming response. A {@link View} writes the rows, so that a failure bypasses the
+   * application's exception handlers. The servlet container then aborts the connection. An
+   * exception handler would end the response normally, and the truncated download would look
+   * complete.
    */
   ServerResponse response(PageContext context) {
     View view =
@@ -48,7 +55,8 @@ record CsvFile(String name, List<String> columns, Stream<List<@Nullable Object>>
   }
 
   /**
-   * Writes the file. If reading a row fails, appends a line that marks the file as incomplete, because a proxy may hide the aborted connection from the client.
+   * Writes the file. If reading a row fails, appends a line that marks the file as incomplete.
+   * Aborting the connection is not enough, because a proxy may hide the abort from the client.
    */
   private void write(Writer out, PageContext context) throws IOException {
     out.write(BYTE_ORDER_MARK);
@@ -83,7 +91,8 @@ record CsvFile(String name, List<String> columns, Stream<List<@Nullable Object>>
   }
 
   /**
-   * Quotes a text cell, and inserts an apostrophe before any text that a spreadsheet could run as a formula.
+   * Quotes a text cell, and inserts an apostrophe before any text that a spreadsheet could run as a
+   * formula.
    */
   private static String text(String text) {
     String oneLine = text.replaceAll("\\p{Cc}", " ");

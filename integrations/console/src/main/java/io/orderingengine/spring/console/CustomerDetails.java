@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders a customer with their orders, balance history and coupons. */
 record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
-  /** A small page size, so that the balance history below is easy to reach on a phone. */
+  /**
+   * The first page of a list. The page is short, so that a phone user can easily scroll past the
+   * orders to the balance history.
+   */
   private static final PageRequest NEWEST = PageRequest.newestFirst(8);
 
   Html of(User user) {

@@ -40,7 +40,7 @@ final class DailySalesChart {
   }
 
   private static Html bar(int index, DayTotals day, Money highest, PageContext context) {
-    // Rounded up, so that a day with any sales has a bar.
+    // Round the height up, so that a day with any sales has a visible bar.
     int height =
         (int) Math.ceil((double) sales(day).amount() / Math.max(1, highest.amount()) * HEIGHT);
     return tag(

@@ -16,14 +16,16 @@ final class DeprecatedPayments {
   private DeprecatedPayments() {}
 
   /**
-   * Returns the amount that the operator must refund manually for a cancelled order, if the shop does not track refunds.
+   * Returns the amount that the operator must refund manually for a cancelled order, if the shop
+   * does not track refunds.
    */
   static Money toReturn(Order cancelled) {
     return cancelled.toReturn();
   }
 
   /**
-   * Returns the part of a refund that the operator must send manually, if the shop does not track refunds.
+   * Returns the part of a refund that the operator must send manually, if the shop does not track
+   * refunds.
    */
   static Money toReturn(Refund refund) {
     return refund.toReturn();
@@ -35,8 +37,8 @@ final class DeprecatedPayments {
   }
 
   /**
-   * Finds the order of a payment that {@code confirmPayment} rejected, such as a late or duplicate
-   * one.
+   * Finds the order for a payment that {@code confirmPayment} rejected, such as a late or duplicate
+   * payment.
    */
   static Optional<Order> byRejectedPayment(OrderingEngine engine, String reference) {
     try {

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.function.IntSupplier;
 
 /**
- * Prepares retries of failed event deliveries. These forms are never stale, because a retry changes
- * no shop data and is safe to repeat.
+ * Prepares the actions that retry failed event deliveries. Their forms need no check for concurrent
+ * changes, because a retry changes no shop data and is safe to repeat.
  */
 record EventActions(OrderingEngine engine) {
   PreparedAction retry(PageContext context) {

@@ -43,9 +43,9 @@ record LocalizedHtml(PageContext context) {
           Message.TAKE_OFF_SALE);
 
   /**
-   * The actions that require the field {@code confirmed}, which only a click on the submit button
-   * sends. This prevents a script that posts every form with its default values from shipping an
-   * order or voiding a shipment.
+   * The actions that require the form field {@code confirmed}. Only a click on the submit button
+   * sends that field. A script that blindly posts every form therefore cannot ship an order or void
+   * a shipment.
    */
   private static final Set<Message> CONFIRMED_BY_BUTTON =
       Set.of(Message.SHIP, Message.SHIP_ORDERS, Message.VOID_SHIPMENT);
@@ -117,7 +117,7 @@ record LocalizedHtml(PageContext context) {
         tag("tbody", rows.stream().map(row -> tag("tr", cells(columns, styles, row))).toList()));
   }
 
-  /** Returns the CSS class of a column, which right-aligns the column if it contains numbers. */
+  /** Returns the CSS class of a column. Numeric columns are right-aligned. */
   private static String alignment(
       List<? extends List<? extends @Nullable Object>> rows, int column) {
     return rows.stream()
@@ -229,7 +229,7 @@ record LocalizedHtml(PageContext context) {
   }
 
   /**
-   * Renders an action whose confirmation form expands within the current page, or returns null if
+   * Renders an action as an expandable confirmation form within the current page. Returns null if
    * the user is not an operator.
    */
   @Nullable Html inlineAction(

@@ -73,8 +73,9 @@ record MoneyFormat(@Nullable Currency currency) {
     }
     String text = withoutCurrency(Normalizer.normalize(input, Normalizer.Form.NFKC).strip());
     if (AMBIGUOUS.matcher(text).matches()) {
-      // Accept only the notation that the console itself displays: 1.200 for currencies with three
-      // or more decimals, such as dinars, and 1,200 for all other currencies.
+      // The separator is ambiguous, so accept only the notation that the console itself displays.
+      // That is 1.200 for currencies with three or more decimals, such as dinars, and 1,200 for all
+      // other currencies.
       if (digits() >= 3 ? text.contains(",") : !text.matches("[1-9]\\d{0,2},\\d{3}")) {
         return Optional.empty();
       }
@@ -85,7 +86,8 @@ record MoneyFormat(@Nullable Currency currency) {
       return Optional.empty();
     }
     String fraction = Objects.requireNonNullElse(number.group("fraction"), "");
-    // Without a currency, reject any fraction, because 38.00 would be read as 38 cents.
+    // If no currency is configured, amounts are in the smallest unit. Reject any fraction then,
+    // because 38.00 would be read as 38 cents.
     return fraction.length() > (currency == null ? 0 : Math.max(2, digits()))
         ? Optional.empty()
         : exactly("0" + number.group("whole").replaceAll("\\D", "") + "." + fraction);
@@ -100,7 +102,7 @@ record MoneyFormat(@Nullable Currency currency) {
     }
   }
 
-  /** Removes the code or symbol of the shop's currency from either end. */
+  /** Removes the shop's currency code or symbol from the start or end of the text. */
   private String withoutCurrency(String text) {
     if (currency == null) {
       return text;

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pages that list reversed orders, overdue orders and stock shortages, oldest first. Stuck
- * refunds and dead letters have their own page classes.
+ * The pages that list orders with reversed payments, overdue orders and stock shortages, oldest
+ * first. Stuck refunds and dead letters have their own page classes.
  */
 record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);

@@ -40,8 +40,8 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
   }
 
   /**
-   * Returns the counts, or null if the engine is an application's wrapper that does not implement
-   * {@code reports()}.
+   * Returns the counts of items that need an operator. Returns null if the application has wrapped
+   * the engine and the wrapper does not implement {@code reports()}.
    */
   private @Nullable OpenWork read() {
     try {

@@ -29,8 +29,9 @@ record OrderActions(OrderingEngine engine) {
   }
 
   /**
-   * Returns the amount that cancelling the order would refund. A negative provider amount counts as
-   * zero, because the engine does not deduct that debt from the refund to the balance.
+   * Returns the amount that cancelling the order would refund. The amount held from provider
+   * payments can be negative. It then counts as zero, because the engine still refunds the part
+   * paid from the customer's balance in full.
    */
   static Money refundOnCancel(Order order) {
     Money providers = order.heldFromProviders();

@@ -135,8 +135,8 @@ record OrderDetails(
   }
 
   /**
-   * Returns an item's name. Falls back to the option id for orders from engine versions that stored
-   * no item names.
+   * Returns an item's name, or its option id if the item has no name. Older engine versions did not
+   * store item names.
    */
   static String name(OrderItem item) {
     return Objects.requireNonNullElse(item.name(), "" + item.optionId());

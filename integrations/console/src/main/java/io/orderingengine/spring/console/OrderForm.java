@@ -10,8 +10,8 @@ import io.orderingengine.payment.Payments;
 import io.orderingengine.spring.console.PreparedAction.Subject;
 
 /**
- * The order that an action form refers to, in its current state. Provides engine views that apply
- * the form's version check and record the operator.
+ * The current state of the order that a form acts on. Also provides {@code Orders} and {@code
+ * Payments} views whose commands check the order's version and record the operator's name.
  */
 record OrderForm(OrderingEngine engine, PageContext context, Order order) {
 
@@ -37,8 +37,8 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
   }
 
   /**
-   * Returns an {@code Orders} view that requires the displayed version, and records the operator as
-   * the reason.
+   * Returns an {@code Orders} view whose commands are rejected if the order has changed since the
+   * form was displayed. Each change is recorded with the operator's name.
    */
   Orders orders() {
     return engine.orders().ifVersion(version()).withReason(context.reason());

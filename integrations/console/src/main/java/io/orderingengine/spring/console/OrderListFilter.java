@@ -84,8 +84,8 @@ final class OrderListFilter {
   }
 
   /**
-   * Returns the name of the selected order state. Also accepts {@code status=ship}, which links
-   * from older console versions use for orders awaiting shipment.
+   * Returns the name of the selected order state. Links from older console versions use {@code
+   * status=ship}, which is read as "awaiting shipment".
    */
   private String state() {
     return context.parameter("status").equals("ship")
@@ -228,8 +228,8 @@ final class OrderListFilter {
   }
 
   /**
-   * Renders a drop-down list for the {@code status} parameter, which only links from older console
-   * versions use. Returns null if the request does not filter by status.
+   * Renders a drop-down list for the legacy {@code status} parameter, or returns null if the
+   * request does not filter by status. Only links from older console versions use this parameter.
    */
   private @Nullable Html status(LocalizedHtml html) {
     String status = context.parameter("status");

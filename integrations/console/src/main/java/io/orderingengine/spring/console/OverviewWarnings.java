@@ -43,8 +43,8 @@ record OverviewWarnings(
   }
 
   /**
-   * Renders the time of the last audit, or a notice that no audit has run. Without an audit, the
-   * absence of warnings does not mean that the data is consistent.
+   * Renders the time of the last audit, or a notice that no audit has run. The notice matters
+   * because a page without warnings would suggest that the data was checked.
    */
   Html lastAudit(PageContext context) {
     CompletedAudit last = audits.report();
@@ -67,8 +67,8 @@ record OverviewWarnings(
   }
 
   /**
-   * Renders a surge warning, linked to the page where an operator can stop the coupon or take the
-   * option off sale.
+   * Renders a warning about a sudden rise in orders for one coupon or option. The warning links to
+   * the page where an operator can stop the coupon or take the option off sale.
    */
   private Html surge(PageContext context, Surge surge, int orders) {
     Optional<String> name =
@@ -114,8 +114,8 @@ record OverviewWarnings(
   }
 
   /**
-   * Returns a warning as soon as an attempt to send a refund has failed, before the engine counts
-   * the refund as stuck.
+   * Returns a warning if an attempt to send a refund has failed. The warning appears at once, even
+   * if the engine does not yet count the refund as stuck.
    */
   private Optional<Html> failedRefund(PageContext context) {
     List<PendingRefund> due =

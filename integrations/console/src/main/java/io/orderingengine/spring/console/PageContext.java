@@ -127,8 +127,8 @@ record PageContext(
   }
 
   /**
-   * Returns the reason to store with a change, which consists of the operator's name. A long name
-   * is truncated.
+   * Returns the text that is recorded as the reason for a change. The text contains the operator's
+   * name, truncated if it is long.
    */
   String reason() {
     return reason("");

@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the number of concurrent database reads for pages, and the time that a request waits for
- * its read. Renders an error message in place of the content if a read fails.
+ * Limits the database reads of the console's pages, both in concurrency and in waiting time. If a
+ * read fails, renders an error message in place of the content.
  */
 final class PageReadLimiter {
   /** The default read timeout, chosen so that a page responds within 2 seconds. */

@@ -89,8 +89,8 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
   }
 
   /**
-   * Describes how the entered amount differs from the amount due. The entered amount is the new
-   * total for its payment reference, so it includes the amount already recorded for that reference.
+   * Describes how the entered amount differs from the amount due. The operator enters a running
+   * total per payment reference, so {@code amount} includes {@code alreadyRecorded}.
    */
   private static String difference(
       PageContext context, Order order, Money alreadyRecorded, Money amount) {
@@ -148,16 +148,17 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
         (payments, id) -> {
           Outcome<Order> outcome = payments.retryRefund(id);
           if (attempts != null && outcome.isAccepted()) {
-            var unused = attempts.retry(id); // with no job here, another process sends the refund
+            // If the refund job does not run in this process, another process sends the refund.
+            var unused = attempts.retry(id);
           }
           return outcome;
         });
   }
 
   /**
-   * Prepares an action on a pending refund. Every attempt to send the refund changes the order's
-   * version, so the version check ensures that the operator has seen every attempt that may have
-   * moved money.
+   * Prepares an action on a pending refund. The action is rejected if the order's version has
+   * changed. Every attempt to send the refund changes that version, so the operator cannot overlook
+   * an attempt that may have moved money.
    */
   private PreparedAction onRefund(
       PageContext context,

@@ -57,9 +57,9 @@ record PreparedAction(
   }
 
   /**
-   * Returns a copy that looks up an earlier result by running the command again. The command must
-   * pass the form's idempotency key and version to the engine, so that a stale form is either
-   * replayed or rejected.
+   * Returns a copy that handles a stale form by running the command again. The command must pass
+   * the form's idempotency key and version to the engine. The engine then either returns the
+   * original result or rejects the command.
    */
   PreparedAction withEngineReplay() {
     return withReplay(() -> command.get().fold(Optional::of, rejection -> Optional.empty()));

@@ -28,8 +28,9 @@ final class RecentActivity implements EngineListener {
   private final long start;
 
   /**
-   * A ring buffer of counters. Holds one extra minute, because each data point aggregates the
-   * preceding minute and the current interval also needs a slot.
+   * A ring buffer with the counters of each interval. It holds one minute more than the charts
+   * show, because each data point covers the preceding minute, and the unfinished interval also
+   * needs a slot.
    */
   private final AtomicReferenceArray<@Nullable Interval> intervals =
       new AtomicReferenceArray<>(INTERVALS + INTERVALS_PER_MINUTE);

@@ -26,16 +26,16 @@ final class RecentOrderAnalyzer {
   private static final Duration MIN_WINDOW = Duration.ofMinutes(1);
 
   /**
-   * The minimum sample size for a surge. Applies both to the surging orders and to the earlier
-   * orders that form the baseline.
+   * The minimum number of orders for reporting a surge. An option or coupon must appear in this
+   * many recent orders, and there must be this many earlier orders to compare with.
    */
   private static final int MIN_SURGE_ORDERS = 20;
 
   private static final int SURGE_FACTOR = 5;
 
   /**
-   * The lower bound of the baseline share. A rarer option or coupon is treated as if it appeared in
-   * 1 of 20 earlier orders.
+   * The minimum share of the earlier orders that is assumed for any option or coupon. A rarer
+   * option or coupon is treated as if it appeared in 1 of 20 orders.
    */
   private static final double MIN_BASELINE_SHARE = 1.0 / 20;
 
@@ -44,7 +44,7 @@ final class RecentOrderAnalyzer {
   private final OrderingEngine engine;
   private final Clock clock;
 
-  /** Caches the coupon id for each issued coupon id. */
+  /** A cache that maps the id of an issued coupon to the id of its coupon definition. */
   private final Map<Long, Long> coupons =
       new LinkedHashMap<>() {
         @Override
@@ -58,7 +58,7 @@ final class RecentOrderAnalyzer {
     this.clock = clock;
   }
 
-  /** An option or a coupon that appears in a much larger share of the orders than before. */
+  /** An option or a coupon whose share of the orders has risen sharply. */
   record Surge(EntityType type, long id, long orders) {}
 
   /**
@@ -87,7 +87,8 @@ final class RecentOrderAnalyzer {
         engine.orders().page(OrderQuery.all(), PageRequest.newestFirst(SAMPLE_SIZE)).items();
     Duration span =
         all.isEmpty() ? MAX_WINDOW : Duration.between(all.get(all.size() - 1).createdAt(), now);
-    // Under heavy load, a full sample may span less than a minute, so allow a shorter window.
+    // Under heavy load, all sampled orders may be less than a minute old, so allow a shorter time
+    // window.
     long minSeconds = all.size() < SAMPLE_SIZE ? MIN_WINDOW.toSeconds() : 1;
     long seconds = Math.min(MAX_WINDOW.toSeconds(), Math.max(minSeconds, span.toSeconds() / 4));
     Instant start = now.minusSeconds(seconds);
@@ -102,7 +103,10 @@ final class RecentOrderAnalyzer {
             .toList());
   }
 
-  /** Finds the ids that are far more common in the recent orders than in the earlier ones. */
+  /**
+   * Finds the options or coupons that are far more common in the recent orders than in the earlier
+   * orders.
+   */
   private static Stream<Surge> surges(
       EntityType type, Function<Order, Stream<Long>> ids, List<Order> recent, List<Order> earlier) {
     if (earlier.size() < MIN_SURGE_ORDERS) {
@@ -122,8 +126,8 @@ final class RecentOrderAnalyzer {
   }
 
   /**
-   * Converts a share of the orders to odds. Surges are measured in odds, because a best seller's
-   * share is already too large to grow several times over.
+   * Converts a share of the orders to odds: {@code share / (1 - share)}. Surge detection compares
+   * odds, because odds can keep multiplying, whereas a best seller's share cannot exceed 100%.
    */
   private static double odds(double share) {
     return share / (1 - Math.min(1 - MIN_BASELINE_SHARE, share));

@@ -39,8 +39,8 @@ record RefundsPage(
   }
 
   /**
-   * Refreshes the page, so that an operator does not manually send a refund that has been sent
-   * since the page was loaded.
+   * Refreshes the page regularly. Otherwise, an operator could manually pay a refund that was
+   * already sent after the page was loaded.
    */
   @Override
   public int refreshSeconds() {
@@ -102,8 +102,8 @@ record RefundsPage(
 
   /**
    * Renders the form that marks a refund as sent manually. Returns null if the refund has changed
-   * since the list was read, because the form would then carry a newer order version than the row
-   * displays.
+   * since the list was read, because the operator would then confirm a state that the page does not
+   * show.
    */
   private @Nullable Html markRefunded(LocalizedHtml html, PendingRefund refund, boolean hasFailed) {
     Order order = engine.orders().find(refund.orderId()).orElseThrow();

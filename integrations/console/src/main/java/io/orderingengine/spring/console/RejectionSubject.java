@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order, product or other entity that a rejected command refers to. For a command that threw an
- * exception, this is the command's order or customer, because the customer may already have paid.
+ * The order, product or other entity that a rejected or failed command refers to. If the command
+ * threw an exception, the entity is its order or customer. An operator needs that link, because the
+ * customer may already have paid.
  */
 record RejectionSubject(EntityType type, Message title, long id) {
   /** Returns the entities that occur most often in the given commands, most frequent first. */
@@ -50,8 +51,8 @@ record RejectionSubject(EntityType type, Message title, long id) {
   }
 
   /**
-   * Returns the first entity that a rejection refers to. Finds the entity by reflection, because
-   * every rejection is a record whose ids have distinct types.
+   * Returns the first entity that a rejection refers to. Reads the rejection's record components by
+   * reflection. The class of an id, such as {@code OrderId}, determines the entity type.
    */
   static Optional<RejectionSubject> of(Rejection rejection) {
     RecordComponent[] components = rejection.getClass().getRecordComponents();

@@ -96,8 +96,8 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Zo
   }
 
   /**
-   * Renders a table that splits each figure into customer balances and payment providers.
-   * Chargebacks occur only at providers.
+   * Renders a table that shows how much of each figure went through customer balances, and how much
+   * through payment providers. Chargebacks occur only at providers.
    */
   private static Html split(Totals totals, LocalizedHtml html) {
     List<List<Object>> rows = new ArrayList<>();

@@ -17,7 +17,7 @@ final class RestockField {
 
   private RestockField() {}
 
-  /** Returns whether the request asks to restock the units, by default true. */
+  /** Returns whether the request asks to restock the units. The default is true. */
   static boolean isChosen(PageContext context) {
     return switch (context.parameter(FIELD)) {
       case "", "true" -> true;

@@ -31,8 +31,9 @@ record SalesSection(
    * An estimate of when an option will run out of stock.
    *
    * @param unitsOfProduct the units sold in the last 24 hours, over all of the product's options
-   * @param lasts how long the stock lasts if all of the product's sales go to this option, at the
-   *     highest sales rate of the last day, hour or few minutes
+   * @param lasts how long the stock lasts in the worst case. The estimate assumes that all of the
+   *     product's sales go to this option. It uses the highest of three sales rates: for the last
+   *     day, the last hour and the last few minutes.
    */
   private record StockOutEstimate(
       Product product, ProductOption option, long unitsOfProduct, Duration lasts) {

@@ -33,8 +33,8 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads) implements Conso
   static final int MAX_QUERY_LENGTH = 255;
 
   /**
-   * The value of the request parameter {@code of} that selects a search by name or email address.
-   * All other values are {@link EntityType} codes.
+   * The search type that finds entities by name or email address. The request parameter {@code of}
+   * holds either this value or an {@link EntityType} code.
    */
   private static final String NAME = "name";
 
@@ -159,8 +159,8 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads) implements Conso
   }
 
   /**
-   * Finds entities of one type by id, and optionally by external id. Returns both entities if the
-   * search text is one entity's id and another's external id.
+   * Finds entities of one type by id, and optionally by external id. Returns two results if the
+   * search text matches the id of one entity and the external id of another.
    */
   private Stream<Html> search(
       EntityType type, String query, boolean byAnyId, EntityDetails details) {

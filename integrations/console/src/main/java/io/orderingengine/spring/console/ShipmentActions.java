@@ -21,8 +21,8 @@ record ShipmentActions(OrderingEngine engine) {
   private static final String UNITS = "units-";
 
   /**
-   * Returns whether the order has units to ship. An order that was refunded by amount can still be
-   * shipped, because its units remain reserved.
+   * Returns whether the order has units to ship. A refund of an amount, unlike a refund of items,
+   * leaves the units reserved, so the order can still be shipped.
    */
   static boolean canShip(Order order) {
     return (order.state() == OrderState.AWAITING_SHIPMENT || order.state() == OrderState.REFUNDED)

@@ -45,8 +45,9 @@ record SingleAction(
   }
 
   /**
-   * Renders the confirmation page, or an error if the URL carries an outdated state. The state in
-   * the URL prevents the browser's Back button from reloading a submitted form as a new form.
+   * Renders the confirmation page, or an error if the entity has changed since the link was
+   * created. The link contains the entity's state, so that the browser's Back button cannot reopen
+   * a submitted form as a new form.
    */
   private Html page(PageContext context, PreparedAction action) {
     var form = new ActionForm(title, context);
@@ -98,8 +99,8 @@ record SingleAction(
   }
 
   /**
-   * Prepares the action from the current state, with a timeout that is shorter than a connection
-   * pool's. If the read times out, the command never runs.
+   * Reads the current state and prepares the action. The read times out sooner than a connection
+   * pool would. After a timeout, the command never runs.
    */
   private PreparedAction read(PageContext context) {
     try {

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class TodaysSalesSection {
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
-  /** A result is cached for this multiple of the query's duration, up to {@link #MAX_AGE}. */
+  /**
+   * The factor by which the query's duration is multiplied to get the caching time. The caching
+   * time is at most {@link #MAX_AGE}.
+   */
   private static final int CACHE_FACTOR = 50;
 
   /**
@@ -49,7 +52,7 @@ final class TodaysSalesSection {
     CachedTotals reading = current();
     RuntimeException failed = failure;
     if (failed instanceof UnsupportedOperationException) {
-      return Html.NOTHING; // OpenWorkSection shows that reports are unsupported
+      return Html.NOTHING; // OpenWorkSection already shows this error
     }
     return html.section(
         Message.TODAY,

@@ -6,9 +6,7 @@ import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * The figures of the sales report, in the column order of the table and the CSV export.
- */
+/** The figures of the sales report, in the column order of the table and the CSV export. */
 enum TotalsColumn {
   ORDERS(Message.PAID_ORDERS, Totals::orders),
   SALES(Message.SALES, Totals::sales),
@@ -29,16 +27,15 @@ enum TotalsColumn {
     this.figure = figure;
   }
 
-  /**
-   * Returns this column's value, which is a count or a total amount.
-   */
+  /** Returns this column's value, which is a count or a total amount. */
   Object of(Totals totals) {
     Object value = figure.apply(totals);
     return value instanceof Amounts amounts ? amounts.total() : value;
   }
 
   /**
-   * Returns this column's amount split into its balance part and its provider part, or an empty list if the column has no such split.
+   * Returns this column's amount in two parts: the part that went through customer balances, and
+   * the part that went through payment providers. Returns an empty list if the column is not split.
    */
   List<Money> parts(Totals totals) {
     return figure.apply(totals) instanceof Amounts amounts

@@ -107,7 +107,7 @@ final class AccessPolicyTest {
   }
 
   @Test
-  void higherRoleInHierarchyGrantsAccess() {
+  void accessIsGrantedToHigherRoleInHierarchy() {
     new WebApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(ConsoleAutoConfiguration.class))
         .withPropertyValues("ordering-engine.console=true")

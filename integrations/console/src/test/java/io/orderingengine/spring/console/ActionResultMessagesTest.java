@@ -68,7 +68,7 @@ final class ActionResultMessagesTest {
   }
 
   @Test
-  void sameFormRacingOnTwoProcessesShowsSuccessOnBoth() throws Exception {
+  void successIsShownWhenTwoProcessesHandleSameFormConcurrently() throws Exception {
     Order order = paid();
     String form = form("cancel", order.id());
     var other = new FutureTask<>(() -> ConsoleFixture.inDollars(store).submitForm(form));
@@ -99,7 +99,7 @@ final class ActionResultMessagesTest {
   }
 
   @Test
-  void smallerPaymentWithSameReferenceIsReportedAsUnchanged() throws Exception {
+  void noChangeIsReportedWhenPaymentIsReenteredWithSmallerAmount() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     shop.submitForm(
         shop.submitForm(form("confirm", order.id()), "reference", "bank", "amount", "20"));
@@ -114,7 +114,7 @@ final class ActionResultMessagesTest {
   }
 
   @Test
-  void largerPaymentWithSameReferenceWarnsThatTotalIsReplaced() throws Exception {
+  void warningIsShownWhenPaymentIsReenteredWithLargerAmount() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     shop.submitForm(
         shop.submitForm(form("confirm", order.id()), "reference", "bank", "amount", "18"));
@@ -126,7 +126,7 @@ final class ActionResultMessagesTest {
   }
 
   @Test
-  void stockCountIncludesReservedUnits() throws Exception {
+  void enteredStockIncludesReservedUnits() throws Exception {
     Stream.generate(this::paid).limit(4).forEach(order -> {});
 
     String page = count(9);
@@ -136,7 +136,7 @@ final class ActionResultMessagesTest {
   }
 
   @Test
-  void cancellingOrdersAfterZeroStockCountLeavesNoStock() throws Exception {
+  void stockThatWasSetToZeroStaysZeroWhenOrdersAreCancelled() throws Exception {
     Stream.generate(this::paid).limit(3).forEach(order -> {});
     count(0);
     String form = shop.page("act?do=cancel-orders&option=" + mug);
@@ -163,7 +163,7 @@ final class ActionResultMessagesTest {
   }
 
   @Test
-  void refundDuringOutageMovesNoMoneyAndCanBeResubmitted() throws Exception {
+  void refundCanBeResubmittedAfterOutage() throws Exception {
     Order order = paid();
     String form = form("refund", order.id());
     store.isDown = true;
@@ -178,7 +178,7 @@ final class ActionResultMessagesTest {
   }
 
   @Test
-  void refundWithLostResponseIsReportedAsUnknownUntilRecovery() throws Exception {
+  void refundOutcomeIsShownAsUnknownWhenResponseIsLost() throws Exception {
     Order order = paid();
     String form = form("refund", order.id());
     store.losesNextResponse = true;

@@ -67,7 +67,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void orderPaidDuringBulkCancelIsSkippedAndListed() throws Exception {
+  void orderIsSkippedWhenPaidDuringBulkCancellation() throws Exception {
     List<Order> unpaid =
         Stream.generate(
                 () -> shop.engine.orders().place(Checkout.by(ada).item(mug, 1)).orElseThrow())
@@ -84,7 +84,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void couponFilterFindsOrdersAmongThousandsOfOthers() throws Exception {
+  void ordersWithCouponAreFoundAmongThousandsOfOrders() throws Exception {
     shop.engine.catalog().adjustStock(mug, 10_000).orElseThrow();
     CouponId staff =
         shop.engine
@@ -103,7 +103,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void interruptedRunShowsProgressAndResumesOnAnotherProcess() throws Exception {
+  void interruptedActionCanBeResumedOnAnotherProcess() throws Exception {
     List<Order> orders = buy(203);
     String form = shop.page(cancelAll);
     store.commitsLeft.set(60);
@@ -123,7 +123,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void orderRefundedAfterFormWasOpenedIsSkipped() throws Exception {
+  void orderIsSkippedWhenRefundedAfterFormWasOpened() throws Exception {
     Order order = buy(1).get(0);
     String form = shop.page("act?do=refund-orders&option=" + mug);
     assertThat(form).contains("Refund 1 order<");
@@ -132,7 +132,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void emptyOrMalformedOrderListChangesNothing() throws Exception {
+  void nothingIsChangedWhenOrderListIsEmptyOrMalformed() throws Exception {
     buy(1);
     String form = shop.page(cancelAll);
     assertThat(textOf(shop.submitForm(form, "orders", "")))

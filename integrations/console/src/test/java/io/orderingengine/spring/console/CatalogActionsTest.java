@@ -88,7 +88,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void submittedStockFormStaysStaleWhenStockReturnsToOldValue() throws Exception {
+  void resubmittedFormIsRejectedEvenIfStockIsBackAtOldValue() throws Exception {
     String form = form("Change stock");
     shop.advanceTime(Duration.ofSeconds(1));
     shop.submitForm(form, "stock", "1005");
@@ -96,7 +96,7 @@ final class CatalogActionsTest {
 
     assertThat(textOf(ConsoleFixture.inDollars(store).submitForm(form, "stock", "1005")))
         .contains("out of date");
-    shop.submitForm(form, "stock", "7", "seen", "1000"); // a scripted client's request
+    shop.submitForm(form, "stock", "7", "seen", "1000"); // as a script would send it
     assertThat(option().stock()).isEqualTo(7);
   }
 
@@ -135,7 +135,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void scriptedClientChangesPriceInOneRequest() throws Exception {
+  void scriptCanChangePriceInOneRequest() throws Exception {
     var request =
         post("/ordering-engine/act")
             .param("do", "price")

@@ -38,14 +38,14 @@ class ConsoleEventsPageTest {
     assertThat(shop.text("find?q=" + first))
         .contains("|Now|Event delivery failed|java.lang.IllegalStateException: timeout after");
     shop.submitForm(page);
-    shop.submit("events", "all", "true"); // the form of older console versions
+    shop.submit("events", "all", "true"); // as older console versions post it
     assertThat(shop.text("events")).doesNotContain("Dead letter");
     assertThat(shop.engine.events().deliver(Delivery.to(event -> {}))).isEqualTo(5);
     assertThat(shop.text("events")).contains("|None.|");
   }
 
   @Test
-  void failureExamplesListOrderEventsFirst() throws Exception {
+  void orderEventsAreShownFirstAmongFailedDeliveries() throws Exception {
     OrderId order = buy();
     shop.engine.events().deliver(Delivery.to(event -> failWithTimeout()));
     String examples = shop.page("events").split("Examples\"", -1)[1];

@@ -139,8 +139,8 @@ final class ConsoleFixture {
   }
 
   /**
-   * Creates a console that shows US dollars. Consoles on the same store share no other state, so a
-   * second console simulates another process.
+   * Creates a console that shows US dollars. Two consoles share nothing but the store, so a second
+   * console simulates another process.
    */
   static ConsoleFixture inDollars(OrderingStore store) {
     return new ConsoleFixture(
@@ -207,7 +207,7 @@ final class ConsoleFixture {
     return response.getContentAsString();
   }
 
-  /** Returns a page's text, with each run of HTML tags replaced by "|". */
+  /** Returns a page's text. Each sequence of adjacent HTML tags is replaced by "|". */
   String text(String address) throws Exception {
     return textOf(page(address));
   }

@@ -19,8 +19,8 @@ final class ConsoleReportsPageTest {
   private final ConsoleFixture shop = ConsoleFixture.inDollars(InMemoryStore.create());
 
   /**
-   * Creates one sale on March 1 and one on March 2, Seoul time, which are the same day in UTC. Adds
-   * a refund and a chargeback on March 3.
+   * Creates one sale on March 1 and one on March 2, Seoul time. In UTC, both sales fall on the same
+   * day. Adds a refund and a chargeback on March 3.
    */
   ConsoleReportsPageTest() {
     Checkout cart = Checkout.by(shop.customer("Ada", 100_000)).item(shop.mug(3_800), 1);
@@ -36,7 +36,7 @@ final class ConsoleReportsPageTest {
   }
 
   @Test
-  void reportShowsTotalsBreakdownDailyRowsAndChart() throws Exception {
+  void reportContainsTablesAndChart() throws Exception {
     String page = shop.page("reports" + PERIOD);
     assertThat(ConsoleFixture.textOf(page))
         .contains(
@@ -59,7 +59,7 @@ final class ConsoleReportsPageTest {
   }
 
   @Test
-  void exportHasOneRowPerDayWithUnescapedNegativeAmounts() throws Exception {
+  void csvExportHasOneRowPerDay() throws Exception {
     assertThat(shop.page("reports.csv" + PERIOD).replace("\"", "").lines())
         .containsExactly(
             (char) 0xFEFF
@@ -89,7 +89,7 @@ final class ConsoleReportsPageTest {
   }
 
   @Test
-  void longestPeriodIsAccepted() throws Exception {
+  void periodOf366DaysIsAccepted() throws Exception {
     assertThat(shop.page("reports.csv?first=2025-03-03").lines()).hasSize(1 + 366);
   }
 }

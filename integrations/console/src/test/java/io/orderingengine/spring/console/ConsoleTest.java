@@ -208,12 +208,12 @@ class ConsoleTest {
   }
 
   @Test
-  void auditOfConsistentDataReportsSuccess() throws Exception {
+  void auditSucceedsWhenDataIsConsistent() throws Exception {
     assertThat(audit()).containsPattern("All \\d+ rows are consistent.");
   }
 
   @Test
-  void auditLinksToInconsistentRows() throws Exception {
+  void auditPageHasLinksToInconsistentRows() throws Exception {
     long id = store.reserveIds(1);
     var bob = new UserRow(id, "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.USERS, bob).build());
@@ -231,7 +231,7 @@ class ConsoleTest {
   }
 
   @Test
-  void searchShowsBothIdMatchAndExternalIdMatch() throws Exception {
+  void searchReturnsTwoResultsWhenIdEqualsAnotherExternalId() throws Exception {
     Checkout cart = Checkout.by(user.id()).item(mug.id(), 1);
     Order order = engine.orders().place(cart.externalId("" + mug.id())).orElseThrow();
     assertThat(page("/find?q=" + mug.id()))
@@ -268,7 +268,7 @@ class ConsoleTest {
   }
 
   @Test
-  void accessRequiresAnonymousLocalhostOrAdminRole() throws Exception {
+  void accessIsGrantedOnlyToAdminsAndAnonymousLocalUsers() throws Exception {
     Principal ada = () -> "ada";
     assertThat(status(from("127.0.0.1"))).isEqualTo(200);
     assertThat(status(from("192.0.2.7"))).isEqualTo(403);
