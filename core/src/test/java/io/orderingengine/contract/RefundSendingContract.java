@@ -145,6 +145,22 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
+  void timeoutIsRecordedIfOperatorRetriesDuringAttempt() {
+    refund(300);
+    provider.responsesToLose = 1;
+    provider.beforeResponse =
+        refund -> {
+          clock.advance(provider.lease());
+          engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
+        };
+    sendRefunds();
+    assertThat(pending()).extracting(PendingRefund::lastError).containsExactly("timeout");
+    sendRefundsFor(HOUR);
+    assertThat(provider.refunds()).containsExactly("c 300");
+    assertThat(pendingRefunds()).isEmpty();
+  }
+
+  @Test
   void manualRetryIsDelayedUntilPreviousLeaseExpires() {
     provider.isDown = true;
     refund(300);

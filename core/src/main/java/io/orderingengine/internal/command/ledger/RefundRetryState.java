@@ -137,7 +137,8 @@ public final class RefundRetryState {
    * the end of the lease.
    */
   void backOff(String error, Instant now) {
-    Instant next = now.plus(BACKOFF.delay(count));
+    // The count is zero if an operator restarted the refund while an overdue attempt was running.
+    Instant next = now.plus(BACKOFF.delay(Math.max(1, count)));
     retryAt = leasedUntil != null && leasedUntil.isAfter(next) ? leasedUntil : next;
     setError(error);
   }
