@@ -34,6 +34,7 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("everything")
 class RollingUpgradeTest {
   private static final CompatibleRelease PREVIOUS = CompatibleRelease.VERSION_6;
+  private static final int TABLE_DEFINITION_CHANGED = 1412;
 
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
@@ -97,7 +99,7 @@ class RollingUpgradeTest {
     older.refund(owedBefore, 400);
     var upgrade = CompletableFuture.runAsync(() -> Schema.in(database).createIfMissing());
     do {
-      sellAndRefund(older);
+      sellAndRefundDuringUpgrade();
     } while (!upgrade.isDone());
     upgrade.join();
     assertThat(SchemaTestSupport.versions(database))
@@ -113,6 +115,22 @@ class RollingUpgradeTest {
     sellAndRefund(older);
     assertSettled(owedBefore, PRICE - 400, 400);
     assertAuditsAreClean();
+  }
+
+  /**
+   * Tolerates one known failure: MySQL aborts a read whose snapshot is older than a change to the
+   * table, and the released version does not retry that read.
+   */
+  private void sellAndRefundDuringUpgrade() {
+    try {
+      sellAndRefund(older);
+    } catch (RuntimeException failure) {
+      if (!(failure.getCause() instanceof SQLException cause)
+          || cause.getErrorCode() != TABLE_DEFINITION_CHANGED) {
+        throw failure;
+      }
+      clock.advance(Duration.ofMinutes(6)); // ends the lease of an interrupted refund
+    }
   }
 
   private void sellAndRefund(CardShopDriver shop) {
