@@ -82,7 +82,8 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
     return gateway()
         .page(
             request,
-            (queries, keyset) -> queries.stuckRepayments(old, RefundRetryState.MAX, keyset),
+            (queries, keyset) ->
+                queries.stuckRepayments(old, RefundRetryState.MAX_ATTEMPTS, keyset),
             CommandGateway::position,
             row -> LedgerConverter.pendingRefund(row, now));
   }

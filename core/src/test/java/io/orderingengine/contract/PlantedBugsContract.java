@@ -35,23 +35,27 @@ public abstract class PlantedBugsContract {
   @Test
   void detectsOversoldStock() {
     assertDetected(
-        GuardSkippingStore::new, RaceScenarios::oneSku, RaceScenarios.SOLD_MATCHES_STOCK);
+        GuardSkippingStore::new, RaceScenarios::oversellOneSku, RaceScenarios.SOLD_MATCHES_STOCK);
   }
 
   @Test
   void detectsCouponSpentTwice() {
-    assertDetected(GuardSkippingStore::new, RaceScenarios::oneCoupon, RaceScenarios.COUPON_ONCE);
+    assertDetected(
+        GuardSkippingStore::new, RaceScenarios::spendSameCoupon, RaceScenarios.COUPON_ONCE);
   }
 
   @Test
   void detectsExceededPurchaseLimit() {
     assertDetected(
-        GuardSkippingStore::new, races -> races.oneCustomer(64), RaceScenarios.WITHIN_LIMIT);
+        GuardSkippingStore::new,
+        races -> races.exceedPurchaseLimit(64),
+        RaceScenarios.WITHIN_LIMIT);
   }
 
   @Test
   void detectsBalanceSpentTwice() {
-    assertDetected(GuardSkippingStore::new, RaceScenarios::oneBalance, RaceScenarios.SPENT_ONCE);
+    assertDetected(
+        GuardSkippingStore::new, RaceScenarios::overdrawBalance, RaceScenarios.SPENT_ONCE);
   }
 
   @Test

@@ -132,7 +132,7 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /** Runs 64 callers that together order more units of one SKU than are in stock. */
-  void oneSku() {
+  void oversellOneSku() {
     ProductOptionId sku = options(1, 200).get(0);
     List<UserId> users = users(CALLERS);
     List<Outcome<Order>> results =
@@ -161,7 +161,7 @@ final class RaceScenarios implements AutoCloseable {
    * Runs many checkouts by one customer for two options that share a purchase limit. The limit is
    * first two units, then three.
    */
-  void oneCustomer(int callers) {
+  void exceedPurchaseLimit(int callers) {
     UserId ada = user(1_000_000);
     List<ProductOptionId> sizes = options(2, callers);
     IntFunction<Outcome<Order>> buy =
@@ -293,7 +293,7 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /** Runs 64 checkouts that all use the same issued coupon. */
-  void oneCoupon() {
+  void spendSameCoupon() {
     UserId ada = user(1_000_000);
     List<ProductOptionId> options = options(CALLERS, 1);
     CouponId coupon = engine.coupons().create(NewCoupon.of(Money.of(1), 1)).orElseThrow().id();
@@ -311,7 +311,7 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /** Runs 64 checkouts against a balance that can pay for only ten. */
-  void oneBalance() {
+  void overdrawBalance() {
     UserId ada = user(10);
     List<ProductOptionId> options = options(CALLERS, 1);
     List<Outcome<Order>> results =

@@ -26,17 +26,17 @@ public abstract class RacesContract {
 
   @Test
   void concurrentCheckoutsDoNotOversell() {
-    race(RaceScenarios::oneSku);
+    race(RaceScenarios::oversellOneSku);
   }
 
   @Test
   void concurrentCheckoutsSpendCouponOnce() {
-    race(RaceScenarios::oneCoupon);
+    race(RaceScenarios::spendSameCoupon);
   }
 
   @Test
   void concurrentCheckoutsRespectPurchaseLimit() {
-    race(races -> races.oneCustomer(1_000));
+    race(races -> races.exceedPurchaseLimit(1_000));
   }
 
   @Test
@@ -51,7 +51,7 @@ public abstract class RacesContract {
 
   @Test
   void concurrentCheckoutsDoNotOverdrawBalance() {
-    race(RaceScenarios::oneBalance);
+    race(RaceScenarios::overdrawBalance);
   }
 
   @Test

@@ -163,7 +163,9 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
         OrderOperation.onLedger(
             kind,
             null,
-            update -> update.decide(report.record(movement, update.order().eventsOf(reference)))));
+            update ->
+                update.decide(
+                    report.record(movement, update.order().eventRecorderFor(reference)))));
   }
 
   @Override

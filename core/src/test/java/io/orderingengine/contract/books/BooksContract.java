@@ -30,7 +30,7 @@ public abstract class BooksContract {
 
   @Test
   void reportsStayConsistentWithFrozenClock() {
-    run(ClockMode.STANDING, seeds() / 2);
+    run(ClockMode.FROZEN, seeds() / 2);
   }
 
   @Test

@@ -68,7 +68,7 @@ public final class BooksVerifier {
           .isEqualTo(OrderHistoryInvariants.text(book.journal.entries));
     }
     OrderHistoryInvariants.assertPlausible(order, history);
-    if (activity.timing == ClockMode.STANDING) {
+    if (activity.timing == ClockMode.FROZEN) {
       assertThat(inAnyOrder(history))
           .as("entries of order=%s,", id)
           .isEqualTo(inAnyOrder(book.journal.entries));
@@ -135,9 +135,9 @@ public final class BooksVerifier {
         .isEqualTo(period.total());
     for (DayTotals day : period.days()) {
       Totals expected = books.totals(day.date(), activity.zone);
-      if (isExact && books.orders.stream().noneMatch(order -> order.journal.hasLostReceipts)) {
+      if (isExact && books.orders.stream().noneMatch(order -> order.journal.lacksPaymentTimes)) {
         assertThat(day.totals()).as("totals of %s", day.date()).isEqualTo(expected);
-      } else if (activity.timing == ClockMode.STANDING) {
+      } else if (activity.timing == ClockMode.FROZEN) {
         assertThat(day.totals().net()).as("net of %s", day.date()).isEqualTo(expected.net());
       }
     }

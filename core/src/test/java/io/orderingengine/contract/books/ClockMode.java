@@ -5,7 +5,7 @@ public enum ClockMode {
   /** The clock advances before every call. */
   TICKING,
   /** The clock rarely advances, as in an application's unit tests. */
-  STANDING,
+  FROZEN,
   /**
    * The calls go to two engines with different clocks. The skew is larger than the usual time
    * between calls.

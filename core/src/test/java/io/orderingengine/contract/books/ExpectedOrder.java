@@ -86,7 +86,9 @@ final class ExpectedOrder {
       case REFUNDED, REFUND_FAILED, REVERSED, REINSTATED, REFUND_MANUALLY -> record(call);
       case PAY -> pay(money.expected());
       case PAY_FROM_BALANCE ->
-          pay(Math.min(call.amount() - money.points, Math.min(money.due(), money.expected())));
+          pay(
+              Math.min(
+                  call.amount() - money.paidFromBalance, Math.min(money.due(), money.expected())));
       case APPLY_COUPON, REMOVE_COUPON -> changeCoupon(coupon);
       case CHANGE_DEADLINE -> changeDeadline(Instant.ofEpochSecond(call.subject()), call.reason());
       case ACCEPT_UNPAID -> accept();
@@ -149,9 +151,9 @@ final class ExpectedOrder {
 
   private void sell() {
     money.wasPaid = true;
-    Money byProviders = Money.of(invoice.amount() - money.deducted - money.points);
+    Money byProviders = Money.of(invoice.amount() - money.deducted - money.paidFromBalance);
     journal.sell(
-        new Amounts(Money.of(money.points), byProviders),
+        new Amounts(Money.of(money.paidFromBalance), byProviders),
         invoice.sum(item -> item.discount),
         invoice.cart.fee());
   }
@@ -161,13 +163,13 @@ final class ExpectedOrder {
     if (isUnpaid()) {
       addPoints(morePoints);
     } else if (due > 0) {
-      money.settled += due;
+      money.paidForChargebacks += due;
       postPayment(due, null);
     }
   }
 
   private void addPoints(long more) {
-    money.points += more;
+    money.paidFromBalance += more;
     if (more > 0) {
       postPayment(more, null);
     } else if (more < 0) {
@@ -192,7 +194,7 @@ final class ExpectedOrder {
     payment.events.removeAll(early);
     postPayment(more, payment.id);
     for (Call event : early) {
-      journal.reveal(event.reason());
+      journal.removePlaceholder(event.reason());
       payment.events.add(event);
       post(step(event));
     }
@@ -230,7 +232,7 @@ final class ExpectedOrder {
   private void changeCoupon(Voucher coupon) {
     if (!Objects.equals(coupon, invoice.coupon)) {
       invoice.apply(coupon);
-      money.points = Math.min(money.points, invoice.amount());
+      money.paidFromBalance = Math.min(money.paidFromBalance, invoice.amount());
       post(COUPON_CHANGED, invoice.amount(), 0);
     }
   }

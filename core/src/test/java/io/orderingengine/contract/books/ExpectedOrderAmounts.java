@@ -20,10 +20,10 @@ final class ExpectedOrderAmounts {
   boolean isCancelled;
 
   /** The part of the price that is paid from the balance. */
-  long points;
+  long paidFromBalance;
 
   /** The amount paid from the balance to cover chargebacks. */
-  long settled;
+  long paidForChargebacks;
 
   /**
    * The total of the refunds that only lowered the amount due, because the order was still unpaid.
@@ -50,7 +50,7 @@ final class ExpectedOrderAmounts {
    *   <li>a refund event for a refund that was first recorded without a type.
    * </ul>
    */
-  boolean canBook(Call call) {
+  boolean canPredict(Call call) {
     if (call.payment() == null || call.verb() == Operation.RECEIVED) {
       return true;
     }
@@ -84,7 +84,7 @@ final class ExpectedOrderAmounts {
 
   private long providersShareOfRefunds() {
     long refunded = invoice.refunded();
-    long part = invoice.amount() - points;
+    long part = invoice.amount() - paidFromBalance;
     return sharesRefunds && refunded > deducted
         ? deducted + (refunded - deducted) * (part - deducted) / (invoice.amount() - deducted)
         : Math.min(refunded, part);
@@ -92,7 +92,8 @@ final class ExpectedOrderAmounts {
 
   /** Returns the amount of provider payments that the shop is entitled to keep. */
   long expected() {
-    return (isCancelled ? 0 : invoice.amount() - points - providersShareOfRefunds()) - settled;
+    return (isCancelled ? 0 : invoice.amount() - paidFromBalance - providersShareOfRefunds())
+        - paidForChargebacks;
   }
 
   long owed() {
@@ -106,7 +107,7 @@ final class ExpectedOrderAmounts {
   long due() {
     long shortfall = Math.max(0, expected() - netPayments());
     return wasPaid && api == ApiVersion.CURRENT
-        ? Math.min(shortfall, Math.max(0, chargebacks() - settled))
+        ? Math.min(shortfall, Math.max(0, chargebacks() - paidForChargebacks))
         : shortfall;
   }
 
@@ -114,13 +115,15 @@ final class ExpectedOrderAmounts {
    * Returns money to the user's balance once that money is no longer needed to cover a chargeback.
    */
   void release() {
-    long beyondChargebacks = api == ApiVersion.CURRENT ? settled - chargebacks() : 0;
-    settled -= Math.min(settled, Math.max(owed(), beyondChargebacks));
+    long beyondChargebacks = api == ApiVersion.CURRENT ? paidForChargebacks - chargebacks() : 0;
+    paidForChargebacks -= Math.min(paidForChargebacks, Math.max(owed(), beyondChargebacks));
   }
 
   Amounts held() {
-    long pointsLeft = isCancelled ? 0 : points - invoice.refunded() + providersShareOfRefunds();
+    long pointsLeft =
+        isCancelled ? 0 : paidFromBalance - invoice.refunded() + providersShareOfRefunds();
     return new Amounts(
-        Money.of(pointsLeft + settled), Money.of(Math.min(netPayments(), Math.max(0, expected()))));
+        Money.of(pointsLeft + paidForChargebacks),
+        Money.of(Math.min(netPayments(), Math.max(0, expected()))));
   }
 }

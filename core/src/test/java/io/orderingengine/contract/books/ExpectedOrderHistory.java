@@ -27,7 +27,7 @@ final class ExpectedOrderHistory {
    * Whether a payment was received in several parts under schema version 6. That version did not
    * store the time of each part, so the engine may attribute an amount to a different day.
    */
-  boolean hasLostReceipts;
+  boolean lacksPaymentTimes;
 
   private Amounts held = Amounts.ZERO;
   private Amounts counted = Amounts.ZERO;
@@ -54,7 +54,7 @@ final class ExpectedOrderHistory {
    * Removes the placeholder entry for an event that arrived before its payment. The next entry that
    * is added gets the event's reason.
    */
-  void reveal(String eventReason) {
+  void removePlaceholder(String eventReason) {
     entries.removeIf(entry -> eventReason != null && eventReason.equals(entry.reason()));
     reason = eventReason;
   }
@@ -71,10 +71,10 @@ final class ExpectedOrderHistory {
             .map(OrderHistoryEntry::paymentId)
             .filter(Objects::nonNull)
             .toList();
-    hasLostReceipts = Set.copyOf(receipts).size() < receipts.size();
+    lacksPaymentTimes = Set.copyOf(receipts).size() < receipts.size();
     String types =
         entries.stream().map(entry -> entry.type().name()).collect(Collectors.joining(" "));
-    isApproximate |= hasLostReceipts || types.matches(".*REFUNDED.*SHIPPED.*REFUNDED.*");
+    isApproximate |= lacksPaymentTimes || types.matches(".*REFUNDED.*SHIPPED.*REFUNDED.*");
     if (entries.stream()
             .filter(ExpectedOrderHistory::isRefund)
             .map(OrderHistoryEntry::time)

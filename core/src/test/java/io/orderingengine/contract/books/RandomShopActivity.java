@@ -136,7 +136,7 @@ public final class RandomShopActivity {
       clock.set(tomorrow.atStartOfDay(zone).toInstant().minusNanos(random.oneIn(2) ? 0 : 1_000));
     } else if (random.oneIn(timing == ClockMode.TICKING ? 4 : 15)) {
       clock.advance(Duration.ofSeconds(random.upTo(20_000)));
-    } else if (timing != ClockMode.STANDING) {
+    } else if (timing != ClockMode.FROZEN) {
       clock.advance(Duration.of(random.upTo(random.oneIn(5) ? 1 : 9_000_000), ChronoUnit.MICROS));
     }
   }
@@ -222,7 +222,7 @@ public final class RandomShopActivity {
   }
 
   private void run(ExpectedOrder order, Call call, Voucher coupon) {
-    if (call != null && order.money.canBook(call) && shop.run(call)) {
+    if (call != null && order.money.canPredict(call) && shop.run(call)) {
       log(call);
       order.book(call, coupon, now());
     }
@@ -256,7 +256,7 @@ public final class RandomShopActivity {
 
   /** Acts as the provider: returns a new refund id, or sometimes null to refuse the refund. */
   private String refund(OwedRefund request) {
-    if (timing != ClockMode.STANDING) {
+    if (timing != ClockMode.FROZEN) {
       clock.advance(Duration.ofMillis(1));
     }
     if (api != ApiVersion.LEDGER && random.oneIn(6)) {

@@ -156,7 +156,7 @@ final class EngineDriver {
     } else if (call instanceof Call.FindPendingRefunds) {
       return ifTracked(() -> format(payments.due()));
     } else if (call instanceof Call.MarkRefundsSent c) {
-      return ifTracked(() -> format(payments.repaid(c, rejections)));
+      return ifTracked(() -> format(payments.markRefundsSent(c, rejections)));
     } else if (call instanceof Call.FindAmounts c) {
       return format(payments.money(c));
     } else if (call instanceof Call.Expire c) {

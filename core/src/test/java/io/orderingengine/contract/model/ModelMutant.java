@@ -160,7 +160,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long dueAgain(long shortfall, long unsettledReversals) {
+    long dueAfterChargeback(long shortfall, long unsettledReversals) {
       return shortfall;
     }
   }

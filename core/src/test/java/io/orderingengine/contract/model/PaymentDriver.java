@@ -53,7 +53,7 @@ final class PaymentDriver {
    * Marks all pending refunds of an order as sent. Skips an order with several accepted payments,
    * because the model does not assign refunds to individual payments.
    */
-  String repaid(Call.MarkRefundsSent c, RejectionFormatter rejections) {
+  String markRefundsSent(Call.MarkRefundsSent c, RejectionFormatter rejections) {
     OrderId order = id(c.order());
     List<Repayment> due =
         engine.repayments().of(order).stream()

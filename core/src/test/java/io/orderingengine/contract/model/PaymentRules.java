@@ -85,7 +85,7 @@ final class PaymentRules {
     long shortfall = Math.max(0, entitled(order) - held(order));
     return order.paidAt == null
         ? shortfall
-        : model.dueAgain(shortfall, Math.max(0, netReversals(order) - order.settled));
+        : model.dueAfterChargeback(shortfall, Math.max(0, netReversals(order) - order.settled));
   }
 
   /**
@@ -338,7 +338,7 @@ final class PaymentRules {
     return hasLedger() ? ResultFormat.line("due", owed()) : ResultFormat.NOT_TRACKED;
   }
 
-  String repaid(Call.MarkRefundsSent c) {
+  String markRefundsSent(Call.MarkRefundsSent c) {
     if (!model.hasRepaymentsEnabled) {
       return ResultFormat.NOT_TRACKED;
     }

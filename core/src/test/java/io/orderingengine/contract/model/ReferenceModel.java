@@ -158,7 +158,7 @@ class ReferenceModel {
     } else if (call instanceof Call.FindPendingRefunds) {
       return paymentRules.findDue();
     } else if (call instanceof Call.MarkRefundsSent c) {
-      return paymentRules.repaid(c);
+      return paymentRules.markRefundsSent(c);
     } else if (call instanceof Call.FindAmounts c) {
       return onOrder("find", null, c.order(), null, paymentRules::money);
     } else if (call instanceof Call.FindByKey c) {
@@ -412,7 +412,7 @@ class ReferenceModel {
   }
 
   /** Returns the amount due on a paid order. Only a chargeback can make an amount due again. */
-  long dueAgain(long shortfall, long unsettledReversals) {
+  long dueAfterChargeback(long shortfall, long unsettledReversals) {
     return Math.min(shortfall, unsettledReversals);
   }
 
@@ -484,18 +484,18 @@ class ReferenceModel {
    * Returns whether an attempt that starts now would end before the provider's idempotency key
    * expires.
    */
-  boolean isKeyKept(Instant firstAttempt) {
+  boolean isKeyStillValid(Instant firstAttempt) {
     return now.plus(ScriptedProvider.LEASE)
         .isBefore(firstAttempt.plus(ScriptedProvider.KEY_LIFETIME));
   }
 
   /** Returns whether a new idempotency key is needed after the provider refuses a refund. */
-  boolean endsKey(boolean hasUnknownOutcome) {
+  boolean needsNewKeyAfterRefusal(boolean hasUnknownOutcome) {
     return !hasUnknownOutcome;
   }
 
   /** Returns whether a retry reuses the previous attempt's idempotency key. */
-  boolean keepsKey() {
+  boolean reusesKeyOnRetry() {
     return true;
   }
 }

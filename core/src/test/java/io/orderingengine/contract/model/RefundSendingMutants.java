@@ -23,7 +23,7 @@ final class RefundSendingMutants {
     }
 
     @Override
-    boolean keepsKey() {
+    boolean reusesKeyOnRetry() {
       return false;
     }
   }
@@ -34,7 +34,7 @@ final class RefundSendingMutants {
     }
 
     @Override
-    boolean endsKey(boolean hasUnknownOutcome) {
+    boolean needsNewKeyAfterRefusal(boolean hasUnknownOutcome) {
       return false;
     }
   }
@@ -45,7 +45,7 @@ final class RefundSendingMutants {
     }
 
     @Override
-    boolean isKeyKept(Instant firstAttempt) {
+    boolean isKeyStillValid(Instant firstAttempt) {
       return true;
     }
   }

@@ -125,7 +125,7 @@ final class RefundSendingRules {
     boolean canRepeat =
         order.pending.all.contains(unknown)
             && !needsOperator(unknown)
-            && model.isKeyKept(order.pending.unknownSince);
+            && model.isKeyStillValid(order.pending.unknownSince);
     if (canRepeat) {
       refund.retryAt = unknown.retryAt;
     } else {
@@ -142,7 +142,7 @@ final class RefundSendingRules {
   private void send(Order order, Pending refund, Response response) {
     ModelRefundQueue pending = order.pending;
     refund.attempts++;
-    refund.key = refund.key > 0 && model.keepsKey() ? refund.key : ++pending.keys;
+    refund.key = refund.key > 0 && model.reusesKeyOnRetry() ? refund.key : ++pending.keys;
     requests.add(ResultFormat.line("request", order.id, refund.key, refund.amount));
     if (response == Response.ACCEPTS) {
       sent++;
@@ -153,7 +153,10 @@ final class RefundSendingRules {
     if (response == Response.DOES_NOT_KNOW) {
       giveUp(refund);
     } else if (response == Response.REFUSES) {
-      backOff(model.endsKey(pending.unknown == refund) ? pending.renew(refund) : refund);
+      backOff(
+          model.needsNewKeyAfterRefusal(pending.unknown == refund)
+              ? pending.renew(refund)
+              : refund);
     } else {
       leaveUnknown(pending, refund, response);
     }

@@ -68,28 +68,28 @@ final class FlashSaleTest {
   @Test
   void verificationDetectsOverselling() throws Exception {
     assertProblem(
-        SeededBugStore.overselling(InMemoryStore.create()),
+        BuggyDemoStore.overselling(InMemoryStore.create()),
         "- stock of option \\d+ is 70, but the other rows add up to -\\d+");
   }
 
   @Test
   void verificationDetectsLostOrder() throws Exception {
     assertProblem(
-        SeededBugStore.losing(Table.ORDERS, InMemoryStore.create()),
+        BuggyDemoStore.losing(Table.ORDERS, InMemoryStore.create()),
         "- user \\d+ was told Optional\\[Order\\[.*, but the rows have Optional.empty");
   }
 
   @Test
   void verificationDetectsLostCoupon() throws Exception {
     assertProblem(
-        SeededBugStore.losing(Table.ISSUED_COUPONS, InMemoryStore.create()),
+        BuggyDemoStore.losing(Table.ISSUED_COUPONS, InMemoryStore.create()),
         "- 21 shoppers were told that they have a coupon, but the rows have 20");
   }
 
   @Test
   void verificationDetectsDuplicateOrder() throws Exception {
     assertProblem(
-        SeededBugStore.forgettingKeys(InMemoryStore.create()), "- user \\d+ has two orders");
+        BuggyDemoStore.forgettingKeys(InMemoryStore.create()), "- user \\d+ has two orders");
   }
 
   private static void assertProblem(OrderingStore store, String problem) throws Exception {

@@ -62,7 +62,7 @@ final class InvoiceReplayTest {
 
   @Test
   void verificationDetectsLostOrder() throws Exception {
-    DemoRun run = replay(SeededBugStore.losing(Table.ORDERS, InMemoryStore.create()));
+    DemoRun run = replay(BuggyDemoStore.losing(Table.ORDERS, InMemoryStore.create()));
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.lines())
@@ -71,7 +71,7 @@ final class InvoiceReplayTest {
 
   @Test
   void verificationDetectsOverselling() throws Exception {
-    DemoRun run = replay(SeededBugStore.overselling(InMemoryStore.create()));
+    DemoRun run = replay(BuggyDemoStore.overselling(InMemoryStore.create()));
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.lines()).anyMatch(line -> line.matches("- stock of option \\d+ is .*"));

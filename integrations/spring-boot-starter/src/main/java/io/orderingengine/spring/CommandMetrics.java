@@ -8,9 +8,7 @@ import io.micrometer.core.instrument.Timer;
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.monitoring.EngineListener;
 
-/**
- * Records Micrometer metrics for commands and group commits. Thread-safe.
- */
+/** Records Micrometer metrics for commands and group commits. Thread-safe. */
 final class CommandMetrics implements EngineListener {
   private static final String COMMAND = "command";
 

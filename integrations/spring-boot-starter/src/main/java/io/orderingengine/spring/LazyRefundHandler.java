@@ -11,11 +11,13 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Delegates to the {@link RefundHandler} bean, which is looked up lazily because it may depend on the engine. The engine can therefore track refunds before the bean exists. Thread-safe.
+ * Delegates to the {@link RefundHandler} bean, which is looked up lazily because it may depend on
+ * the engine. The engine can therefore track refunds before the bean exists. Thread-safe.
  */
 record LazyRefundHandler(ObjectProvider<RefundHandler> bean) implements RefundHandler {
   /**
-   * Returns whether there is exactly one {@link RefundHandler} bean, or a primary bean among several. Does not instantiate any bean.
+   * Returns whether there is exactly one {@link RefundHandler} bean, or a primary bean among
+   * several. Does not instantiate any bean.
    */
   static boolean hasUniqueBean(ConfigurableListableBeanFactory beans) {
     String[] names = beans.getBeanNamesForType(RefundHandler.class, true, false);

@@ -10,13 +10,9 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.ToIntFunction;
 
-/**
- * Reads the engine's {@link OpenWork} counts, for metrics and health details. Thread-safe.
- */
+/** Reads the engine's {@link OpenWork} counts, for metrics and health details. Thread-safe. */
 final class OpenWorkCounts {
-  /**
-   * The name and accessor of each count, in the order of the {@link OpenWork} components.
-   */
+  /** The name and accessor of each count, in the order of the {@link OpenWork} components. */
   static final List<Map.Entry<String, ToIntFunction<OpenWork>>> KINDS =
       List.of(
           Map.entry("stuckRefunds", OpenWork::stuckRefunds),
@@ -34,7 +30,8 @@ final class OpenWorkCounts {
   }
 
   /**
-   * Returns the counts by name, or an empty map if the read fails, times out or is not supported by the engine.
+   * Returns the counts by name, or an empty map if the read fails, times out or is not supported by
+   * the engine.
    */
   Map<String, Integer> read() {
     Map<String, Integer> counts = new LinkedHashMap<>();

@@ -10,7 +10,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gauges for the {@link OpenWork} counts. The counts are cached briefly, so that one scrape runs only one query. Thread-safe.
+ * Gauges for the {@link OpenWork} counts. The counts are cached briefly, so that one scrape runs
+ * only one query. Thread-safe.
  */
 final class OpenWorkMetrics implements MeterBinder {
   private static final Duration MAX_AGE = Duration.ofSeconds(1);
@@ -35,9 +36,7 @@ final class OpenWorkMetrics implements MeterBinder {
     }
   }
 
-  /**
-   * Returns one count by name, or NaN if the counts could not be read.
-   */
+  /** Returns one count by name, or NaN if the counts could not be read. */
   private synchronized double count(String kind) {
     if (counts == null || nanoTime.getAsLong() - readAt >= MAX_AGE.toNanos()) {
       counts = source.read();

@@ -11,13 +11,12 @@ import org.springframework.context.annotation.Import;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 
 /**
- * Configures problem detail responses for the engine's rejections and exceptions, and the size limit for carts.
+ * Configures problem detail responses for the engine's rejections and exceptions, and the size
+ * limit for carts.
  */
 @AutoConfiguration
 class OrderingWebAutoConfiguration {
-  /**
-   * The name of the {@link CartSizeLimit} bean, which exists only on Spring MVC.
-   */
+  /** The name of the {@link CartSizeLimit} bean, which exists only on Spring MVC. */
   static final String CART_LIMIT = "orderingCartSizeLimit";
 
   @Configuration(proxyBeanMethods = false)
@@ -34,7 +33,8 @@ class OrderingWebAutoConfiguration {
   static class WebFlux {}
 
   /**
-   * Limits the size of carts on Spring MVC. WebFlux needs no equivalent, because its codecs already limit the body size.
+   * Limits the size of carts on Spring MVC. WebFlux needs no equivalent, because its codecs already
+   * limit the body size.
    */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)

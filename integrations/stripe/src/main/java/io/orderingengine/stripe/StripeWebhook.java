@@ -47,7 +47,7 @@ final class StripeWebhook {
    * A webhook event's type, and the id of the Stripe object to fetch. That object is the
    * PaymentIntent or, for a Stripe "thin event", the event's related object.
    */
-  private record Subject(String type, String id) {}
+  private record EventReference(String type, String id) {}
 
   private final OrderingEngine engine;
   private final StripeEventReader events;
@@ -79,7 +79,7 @@ final class StripeWebhook {
     if (bytes.length > MAX_BYTES) {
       return 413;
     }
-    Optional<Subject> subject;
+    Optional<EventReference> subject;
     try {
       String payload = new String(bytes, UTF_8);
       Webhook.Signature.verifyHeader(
@@ -93,7 +93,7 @@ final class StripeWebhook {
     return subject.map(this::update).orElse(200);
   }
 
-  private Optional<Subject> subject(JsonObject event) {
+  private Optional<EventReference> subject(JsonObject event) {
     String type = event.get("type").getAsString().replaceFirst("^v1\\.", "");
     if (!TYPES.matcher(type).matches()) {
       LOGGER.log(Level.DEBUG, "a Stripe event of type " + type + " concerns no order");
@@ -112,10 +112,10 @@ final class StripeWebhook {
                 .get(type.startsWith("payment_intent.") ? "id" : "payment_intent");
     return Optional.ofNullable(id)
         .filter(JsonElement::isJsonPrimitive)
-        .map(it -> new Subject(type, it.getAsString()));
+        .map(it -> new EventReference(type, it.getAsString()));
   }
 
-  private int update(Subject subject) {
+  private int update(EventReference subject) {
     try {
       String paymentId = paymentId(subject);
       if (paymentId == null) {
@@ -139,7 +139,7 @@ final class StripeWebhook {
     }
   }
 
-  private @Nullable String paymentId(Subject subject) throws StripeException {
+  private @Nullable String paymentId(EventReference subject) throws StripeException {
     var api = events.client().v1();
     String id = subject.id();
     String type = subject.type();

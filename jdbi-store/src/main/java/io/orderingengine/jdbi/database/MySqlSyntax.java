@@ -1,6 +1,5 @@
 package io.orderingengine.jdbi.database;
 
-
 /** The SQL syntax that is specific to MySQL. */
 final class MySqlSyntax extends InnoDbSyntax {
   MySqlSyntax() {

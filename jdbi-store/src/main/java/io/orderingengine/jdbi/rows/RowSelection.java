@@ -76,7 +76,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
    * Selects the issued coupons that have the given coupon id. They are sorted by user id, because
    * every database has an index in that order.
    */
-  static RowSelection holders(long couponId, long afterUser, int limit) {
+  static RowSelection issuedCouponsOf(long couponId, long afterUser, int limit) {
     return new RowSelection(
         "t.coupon_id = ? AND t.user_id > ?",
         List.of("user_id"),

@@ -250,7 +250,7 @@ public final class SqlStoreQueries implements StoreQueries {
   public List<IssuedCouponRow> issuedCouponsOf(
       long couponId, @Nullable IssuedCouponRow after, int limit) {
     long afterUser = after == null ? 0 : after.userId();
-    return rows(Table.ISSUED_COUPONS, RowSelection.holders(couponId, afterUser, limit));
+    return rows(Table.ISSUED_COUPONS, RowSelection.issuedCouponsOf(couponId, afterUser, limit));
   }
 
   @Override

@@ -71,7 +71,7 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
   private ProviderRefund markSent(
       ProviderPayment payment, PaymentEvent event, @Nullable ProviderRefund request) {
     long amount = event.amount().amount();
-    if (request == null || !request.canBeReported() || request.amount() != amount) {
+    if (request == null || !request.canAssignProviderId() || request.amount() != amount) {
       return new UnidentifiedRefundMatcher(ledger, payment).addReported(event.id(), amount);
     }
     request.markSent(event.id(), ledger.now());
@@ -84,7 +84,7 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
    * idempotency key.
    */
   private void resolve(ProviderRefund request, ProviderRefund result) {
-    result.attempts().countAtLeast(Math.max(1, request.attempts().count()));
+    result.attempts().raiseCountTo(Math.max(1, request.attempts().count()));
     result.attempts().resolve();
     request.attempts().resolve();
     request.attempts().endLease();

@@ -79,7 +79,7 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
       refund.markSent(null, refund.entryId().createdAt());
     } else if (earlier != null && earlier.isReported() && earlier.attempts().count() > 0) {
       String error = "the provider reported that refund " + earlier.providerId() + " failed";
-      refund.attempts().countAtLeast(earlier.attempts().count());
+      refund.attempts().raiseCountTo(earlier.attempts().count());
       refund.attempts().backOff(error, ledger.now());
     }
   }

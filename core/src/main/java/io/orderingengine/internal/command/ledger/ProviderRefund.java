@@ -158,7 +158,7 @@ public final class ProviderRefund implements LedgerEntry {
   }
 
   /** Returns whether a provider id can still be assigned to the refund. */
-  boolean canBeReported() {
+  boolean canAssignProviderId() {
     return providerId() == null && !is(State.REPLACED) && !is(State.RECLASSIFIED);
   }
 

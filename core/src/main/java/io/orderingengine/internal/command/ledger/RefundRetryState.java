@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * RefundScheduler} coordinates the refunds of a whole order.
  */
 public final class RefundRetryState {
-  public static final int MAX = 10;
+  public static final int MAX_ATTEMPTS = 10;
   private static final int MAX_ERROR = 255;
   private static final ExponentialBackoff BACKOFF =
       new ExponentialBackoff(Duration.ofMinutes(1), Duration.ofMinutes(512));
@@ -59,7 +59,7 @@ public final class RefundRetryState {
   }
 
   boolean isExhausted() {
-    return count >= MAX;
+    return count >= MAX_ATTEMPTS;
   }
 
   boolean isLeased(Instant now) {
@@ -123,7 +123,7 @@ public final class RefundRetryState {
    * Raises the attempt count to at least {@code earlier}. Used to carry over the count of a
    * preceding refund.
    */
-  void countAtLeast(long earlier) {
+  void raiseCountTo(long earlier) {
     count = Math.max(count, earlier);
   }
 
@@ -164,7 +164,7 @@ public final class RefundRetryState {
 
   /** Stops automatic retries, so that an operator must handle the refund. */
   void giveUp(String error) {
-    count = MAX;
+    count = MAX_ATTEMPTS;
     setError(error);
   }
 

@@ -226,7 +226,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
     Rejection rejection = checkOperatorAction(refund);
     if (rejection == null) {
       refund.markSent(refund.manualId(), ledger.now());
-      refund.attempts().countAtLeast(1);
+      refund.attempts().raiseCountTo(1);
     }
     return rejection;
   }

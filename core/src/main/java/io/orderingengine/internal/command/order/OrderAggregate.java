@@ -99,14 +99,14 @@ public final class OrderAggregate {
     if (owner != null) {
       return new PaymentOfAnotherOrder(event.paymentId(), owner);
     }
-    return eventsOf(event.paymentId()).record(event);
+    return eventRecorderFor(event.paymentId()).record(event);
   }
 
   /**
    * Returns a recorder for a payment's events, and stores {@code paymentId} as the payment that the
    * current command reports.
    */
-  public PaymentEventRecorder eventsOf(String paymentId) {
+  public PaymentEventRecorder eventRecorderFor(String paymentId) {
     reportedPayment = paymentId;
     return new PaymentEventRecorder(ledger);
   }

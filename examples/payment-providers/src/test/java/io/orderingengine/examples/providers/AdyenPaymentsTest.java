@@ -507,7 +507,7 @@ final class AdyenPaymentsTest {
     shop.receiveElsewhere(transfer);
     mock.authorise(400);
     deliver();
-    shop.cancelAndAssertOperatorHas(transfer);
+    shop.cancelAndAssertRefundNeedsOperator(transfer);
     assertThat(mock.held).isZero();
   }
 

@@ -101,7 +101,7 @@ final class ProviderTestFixture implements AutoCloseable {
    * Cancels the order and runs maintenance. Asserts that only the refund of {@code paymentId} is
    * still pending, and that this refund needs an operator.
    */
-  void cancelAndAssertOperatorHas(String paymentId) {
+  void cancelAndAssertRefundNeedsOperator(String paymentId) {
     cancel();
     assertThat(maintainAfter(Duration.ZERO) + maintainAfter(Duration.ZERO)).as("failures").isOne();
     assertThat(pending())

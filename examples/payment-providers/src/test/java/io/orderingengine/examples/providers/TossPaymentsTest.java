@@ -368,7 +368,7 @@ final class TossPaymentsTest {
     shop.receiveElsewhere(transfer);
     mock.total = 400;
     confirm();
-    shop.cancelAndAssertOperatorHas(transfer);
+    shop.cancelAndAssertRefundNeedsOperator(transfer);
     assertThat(mock.held).isZero();
   }
 

@@ -2,7 +2,7 @@ package io.orderingengine.spring.console;
 
 import static io.orderingengine.spring.console.Html.tag;
 
-import io.orderingengine.spring.console.PreparedAction.Subject;
+import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,7 +19,7 @@ record ActionForm(Message title, PageContext context) {
    */
   boolean isStale(PreparedAction action) {
     String seen = context.parameter(SEEN);
-    return !seen.isEmpty() && !(action.subject().seen() + "@").startsWith(seen + "@");
+    return !seen.isEmpty() && !(action.target().seen() + "@").startsWith(seen + "@");
   }
 
   /**
@@ -43,10 +43,10 @@ record ActionForm(Message title, PageContext context) {
   Html render(PreparedAction action) {
     if (action.inputs() == null) {
       return withoutForm(
-          action.subject(), Html.note("review", context.translate(Message.NOT_POSSIBLE)));
+          action.target(), Html.note("review", context.translate(Message.NOT_POSSIBLE)));
     }
     var html = new LocalizedHtml(context);
-    Subject subject = action.subject();
+    ActionTarget subject = action.target();
     Map<String, Object> fields =
         new TreeMap<>(
             context.parameters(
@@ -61,7 +61,7 @@ record ActionForm(Message title, PageContext context) {
         subject.history());
   }
 
-  Html withoutForm(Subject subject, Html reason) {
+  Html withoutForm(ActionTarget subject, Html reason) {
     return tag(
         "div",
         new LocalizedHtml(context)

@@ -87,7 +87,7 @@ record BulkAction(
     }
     return html.section(
         command.title,
-        OrdersPage.filterSubject(html),
+        OrdersPage.filterEntity(html),
         html.definitionList(
             Message.ORDERS, shown.size(), Message.TOTAL_REFUND, refund(DisplayedOrder.sum(shown))),
         html.hint(command.hint),

@@ -9,7 +9,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.spring.console.PreparedAction.Subject;
+import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 import io.orderingengine.value.Outcome;
 import java.util.List;
 
@@ -38,7 +38,7 @@ record CatalogActions(OrderingEngine engine) {
             Message.EXPIRES, coupon.usableUntil());
     String address = EntityType.COUPON.url(coupon.id().value());
     return new PreparedAction(
-        new Subject(address, EntityDetails.name(coupon), coupon.id(), facts, Html.NOTHING),
+        new ActionTarget(address, EntityDetails.name(coupon), coupon.id(), facts, Html.NOTHING),
         html.hint(Message.STOP_COUPON_HINT),
         () ->
             PreparedAction.runMultiCommit(() -> engine.coupons().stop(coupon.id()))
@@ -49,7 +49,7 @@ record CatalogActions(OrderingEngine engine) {
     ProductOption option = option(context);
     boolean isOn = isOn(context);
     return new PreparedAction(
-        subject(context, option, option.forSale()),
+        target(context, option, option.forSale()),
         new LocalizedHtml(context)
             .hint(isOn ? Message.PUT_ON_SALE_HINT : Message.TAKE_OFF_SALE_HINT),
         () ->
@@ -79,7 +79,7 @@ record CatalogActions(OrderingEngine engine) {
                         Message.FROM_TO, context.format(option.price()), context.format(price)))
             .orElse("");
     return new PreparedAction(
-            subject(context, option, option.price().amount()),
+            target(context, option, option.price().amount()),
             tag(
                 "div",
                 html.field("price", Message.NEW_PRICE, context.money().plain(option.price())),
@@ -105,7 +105,7 @@ record CatalogActions(OrderingEngine engine) {
     // Comparing only the available stock would miss some changes. Sales can bring the available
     // stock back to an earlier value, and shipments change only the units on hand.
     String seen = option.stock() + "@" + option.modifiedAt() + "@" + level.onHand();
-    Subject subject = subject(context, option, seen, EntityDetails.stock(html, level));
+    ActionTarget subject = target(context, option, seen, EntityDetails.stock(html, level));
     return context.parameters().containsKey("stock")
         ? new PreparedAction(
             subject,
@@ -149,7 +149,8 @@ record CatalogActions(OrderingEngine engine) {
     return context.require(engine.catalog().findOption(ProductOptionId.of(context.id("id"))));
   }
 
-  private Subject subject(PageContext context, ProductOption option, Object seen, Html... more) {
+  private ActionTarget target(
+      PageContext context, ProductOption option, Object seen, Html... more) {
     String name = EntityDetails.name(engine, option);
     Html facts =
         new LocalizedHtml(context)
@@ -158,6 +159,6 @@ record CatalogActions(OrderingEngine engine) {
                 Message.PRICE, option.price(),
                 Message.FOR_SALE, option.forSale());
     String address = EntityType.OPTION.url(option.id().value());
-    return new Subject(address, name, seen, tag("div", facts, List.of(more)), Html.NOTHING);
+    return new ActionTarget(address, name, seen, tag("div", facts, List.of(more)), Html.NOTHING);
   }
 }

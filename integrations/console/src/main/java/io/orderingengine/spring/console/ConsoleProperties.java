@@ -32,7 +32,8 @@ record ConsoleProperties(
   private static final int LAST_HOUR = 23;
 
   /**
-   * The values that disable the nightly audit. Includes "false", because YAML parses {@code off} as a boolean.
+   * The values that disable the nightly audit. Includes "false", because YAML parses {@code off} as
+   * a boolean.
    */
   private static final Set<String> OFF = Set.of("off", "false");
 
@@ -44,9 +45,7 @@ record ConsoleProperties(
     }
   }
 
-  /**
-   * Returns the role needed to make changes.
-   */
+  /** Returns the role needed to make changes. */
   String operatorRole() {
     return consoleOperatorRole == null ? consoleRole : consoleOperatorRole;
   }
@@ -59,9 +58,7 @@ record ConsoleProperties(
     return text.matches("[0-9]{1,2}") && Integer.parseInt(text) <= LAST_HOUR;
   }
 
-  /**
-   * Returns the hour of the nightly audit, or null if the audit is disabled.
-   */
+  /** Returns the hour of the nightly audit, or null if the audit is disabled. */
   @Nullable Integer auditHour() {
     return OFF.contains(consoleAuditHour) ? null : Integer.valueOf(consoleAuditHour);
   }

@@ -69,7 +69,7 @@ record EngineActivityPage(RecentActivity recent) implements ConsolePage {
 
   private static Object entities(RejectionSummary rejection, PageContext context) {
     List<Html> links =
-        RejectionSubject.mostFrequent(rejection.samples(), MAX_ENTITIES).stream()
+        AffectedEntity.mostFrequent(rejection.samples(), MAX_ENTITIES).stream()
             .map(entity -> entity.link(context))
             .toList();
     return links.isEmpty() ? "" : tag("span", Map.of("class", "links"), links);

@@ -2,7 +2,7 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.DelayedEvents;
-import io.orderingengine.spring.console.PreparedAction.Subject;
+import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 import io.orderingengine.value.Outcome;
 import java.time.Instant;
 import java.util.function.IntSupplier;
@@ -34,7 +34,7 @@ record EventActions(OrderingEngine engine) {
   private static PreparedAction of(
       String name, Html content, PageContext context, IntSupplier retry) {
     return new PreparedAction(
-        new Subject("events", name, "", Html.NOTHING, Html.NOTHING),
+        new ActionTarget("events", name, "", Html.NOTHING, Html.NOTHING),
         content,
         () -> {
           int count = PreparedAction.runMultiCommit(retry::getAsInt);

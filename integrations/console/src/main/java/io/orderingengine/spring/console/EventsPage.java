@@ -116,7 +116,7 @@ record EventsPage(OrderingEngine engine, PageReadLimiter reads, ActionLog action
     actionLog.add(
         context,
         isAll ? Message.RETRY_ALL : Message.RETRY_ONE,
-        retry.subject().link(),
+        retry.target().link(),
         retry.command().get().orElseThrow().detail());
     return PageResponse.redirect("events");
   }

@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
 
-/**
- * The keys of the console's localized texts. Each language has its own resource bundle.
- */
+/** The keys of the console's localized texts. Each language has its own resource bundle. */
 enum Message {
   CONSOLE,
   OVERVIEW,
@@ -343,7 +341,8 @@ enum Message {
   }
 
   /**
-   * Returns the localized label of an engine enum constant or rejection code, or the code itself if there is no label.
+   * Returns the localized label of an engine enum constant or rejection code, or the code itself if
+   * there is no label.
    */
   static String label(String type, String code, Locale language) {
     ResourceBundle texts = ResourceBundle.getBundle(TEXTS, language);

@@ -68,7 +68,7 @@ record OrderActions(OrderingEngine engine) {
             Html.note("review", context.translate(Message.CANCEL_HINT, refund)),
             RestockField.render(form.html()));
     return new PreparedAction(
-        form.subject(),
+        form.target(),
         isPossible ? inputs : null,
         () ->
             ActionResult.from(
@@ -79,7 +79,7 @@ record OrderActions(OrderingEngine engine) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
     return new PreparedAction(
-        form.subject(),
+        form.target(),
         canAccept(order)
             ? tag("div", form.items(), form.html().hint(Message.ACCEPT_UNPAID_HINT))
             : null,

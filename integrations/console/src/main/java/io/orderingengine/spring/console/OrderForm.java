@@ -7,7 +7,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.Payments;
-import io.orderingengine.spring.console.PreparedAction.Subject;
+import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 
 /**
  * The current state of the order that a form acts on. Also provides {@code Orders} and {@code
@@ -58,17 +58,17 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
     return engine.payments().ifVersion(version()).withReason(context.reason());
   }
 
-  Subject subject() {
-    return subject(EntityType.ORDER.url(order.id().value()));
+  ActionTarget target() {
+    return target(EntityType.ORDER.url(order.id().value()));
   }
 
   /**
    * Describes the order for the confirmation page. Includes the order's history, so that the
    * operator sees earlier payments and refunds.
    */
-  Subject subject(String address) {
+  ActionTarget target(String address) {
     var details = OrderDetails.of(engine, html(), order);
-    return new Subject(
+    return new ActionTarget(
         address,
         context.translate(Message.ORDER) + " " + order.id(),
         order.version(),

@@ -46,7 +46,7 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
     return html.section(
         Message.ORDERS,
-        filterSubject(html),
+        filterEntity(html),
         filter.form(html),
         tag(
             "p",
@@ -88,15 +88,15 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   }
 
   /** Shows the option, product or coupon that the list is filtered by. */
-  static Html filterSubject(LocalizedHtml html) {
+  static Html filterEntity(LocalizedHtml html) {
     PageContext context = html.context();
     return html.definitionList(
-        Message.OPTION, filterSubject(EntityType.OPTION, context),
-        Message.PRODUCT, filterSubject(EntityType.PRODUCT, context),
-        Message.COUPON, filterSubject(EntityType.COUPON, context));
+        Message.OPTION, filterEntity(EntityType.OPTION, context),
+        Message.PRODUCT, filterEntity(EntityType.PRODUCT, context),
+        Message.COUPON, filterEntity(EntityType.COUPON, context));
   }
 
-  private static @Nullable Html filterSubject(EntityType type, PageContext context) {
+  private static @Nullable Html filterEntity(EntityType type, PageContext context) {
     long id = context.number(type.code);
     return id == 0 ? null : LocalizedHtml.link(type, id);
   }

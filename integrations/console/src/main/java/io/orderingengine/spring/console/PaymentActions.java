@@ -9,7 +9,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
-import io.orderingengine.spring.console.PreparedAction.Subject;
+import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
             .orElse("");
     ActionResult repeat = ActionResult.of(ActionResultType.PAYMENT_KNOWN, alreadyRecorded.amount());
     return new PreparedAction(
-            form.subject(),
+            form.target(),
             paymentInputs(form, earlier, isTracked, difference),
             () -> record(form, isTracked, repeat))
         .withReview(difference)
@@ -188,7 +188,7 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
         ActionResult.of(result)
             .withDetail(context.format(refund.amount()) + ", " + refund.paymentId());
     return new PreparedAction(
-        new Subject("repayments", name, order.version(), facts, Html.NOTHING),
+        new ActionTarget("repayments", name, order.version(), facts, Html.NOTHING),
         tag(
             "div",
             error == null ? null : Html.note("review", context.translate(Message.CHECK_PROVIDER)),

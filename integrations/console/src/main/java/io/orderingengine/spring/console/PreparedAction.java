@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param replay looks up the result of an earlier submission of a stale form, without changing data
  */
 record PreparedAction(
-    Subject subject,
+    ActionTarget target,
     @Nullable Html inputs,
     String review,
     Supplier<Outcome<ActionResult>> command,
@@ -37,23 +37,24 @@ record PreparedAction(
    * @param facts the details shown above the inputs
    * @param history the history shown below the form
    */
-  record Subject(String address, String name, Object seen, Html facts, Html history) {
+  record ActionTarget(String address, String name, Object seen, Html facts, Html history) {
 
     Html link() {
       return tag("a", Map.of("href", address), name);
     }
   }
 
-  PreparedAction(Subject subject, @Nullable Html inputs, Supplier<Outcome<ActionResult>> command) {
+  PreparedAction(
+      ActionTarget subject, @Nullable Html inputs, Supplier<Outcome<ActionResult>> command) {
     this(subject, inputs, "", command, Optional::empty);
   }
 
   PreparedAction withReview(String values) {
-    return new PreparedAction(subject, inputs, values, command, replay);
+    return new PreparedAction(target, inputs, values, command, replay);
   }
 
   PreparedAction withReplay(Supplier<Optional<ActionResult>> earlier) {
-    return new PreparedAction(subject, inputs, review, command, earlier);
+    return new PreparedAction(target, inputs, review, command, earlier);
   }
 
   /**

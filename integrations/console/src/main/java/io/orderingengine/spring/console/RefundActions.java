@@ -77,7 +77,7 @@ record RefundActions(OrderingEngine engine) {
       OrderForm form, @Nullable Html inputs, Supplier<Outcome<Refund>> command) {
     boolean tracksRefunds = engine.payments().tracksRefunds();
     return new PreparedAction(
-            form.subject(),
+            form.target(),
             inputs,
             () ->
                 ActionResult.from(command.get(), refund -> ActionResult.of(refund, tracksRefunds)))

@@ -48,7 +48,7 @@ record ShipmentActions(OrderingEngine engine) {
                     .toList()),
             html.hint(Message.SHIP_HINT));
     return new PreparedAction(
-            context.parameter("list").isEmpty() ? form.subject() : form.subject(ShippingList.URL),
+            context.parameter("list").isEmpty() ? form.target() : form.target(ShippingList.URL),
             canShip(order) ? inputs : null,
             () ->
                 ActionResult.from(
@@ -93,7 +93,7 @@ record ShipmentActions(OrderingEngine engine) {
     Html inputs =
         tag("div", Html.note("review", items), form.html().hint(Message.VOID_SHIPMENT_HINT));
     return new PreparedAction(
-        form.subject(),
+        form.target(),
         canVoid(order, shipment) ? inputs : null,
         () ->
             form.orders()

@@ -5,7 +5,7 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
-import io.orderingengine.spring.console.PreparedAction.Subject;
+import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 import io.orderingengine.spring.console.SubmissionCache.Submission;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
@@ -52,8 +52,7 @@ record SingleAction(
   private Html page(PageContext context, PreparedAction action) {
     var form = new ActionForm(title, context);
     return form.isStale(action)
-        ? form.withoutForm(
-            action.subject(), Html.alert("problem", context.translate(Message.STALE)))
+        ? form.withoutForm(action.target(), Html.alert("problem", context.translate(Message.STALE)))
         : form.render(action);
   }
 
@@ -89,7 +88,7 @@ record SingleAction(
     try {
       return run(action, submission)
           .fold(
-              done -> done(context, action.subject(), done, submission),
+              done -> done(context, action.target(), done, submission),
               rejection -> rejected(form, rejection, submission));
     } catch (InvalidInputException | InvalidArgumentException invalid) {
       String reason = context.translate(Message.NOT_CHANGED, context.describe(invalid));
@@ -127,7 +126,7 @@ record SingleAction(
   private PageResponse stale(ActionForm form, PreparedAction action, Submission submission) {
     PageContext context = form.context();
     return replay(form, action)
-        .map(done -> done(context, action.subject(), done.repeated(), submission))
+        .map(done -> done(context, action.target(), done.repeated(), submission))
         .orElseGet(
             () ->
                 PageResponse.page(
@@ -145,13 +144,13 @@ record SingleAction(
   }
 
   private PageResponse done(
-      PageContext context, Subject subject, ActionResult done, Submission submission) {
+      PageContext context, ActionTarget subject, ActionResult done, Submission submission) {
     submission.repeat = reply(context, subject, done.repeated());
     actionLog.add(context, title, subject.link(), done.logText(context));
     return reply(context, subject, done);
   }
 
-  private static PageResponse reply(PageContext context, Subject subject, ActionResult done) {
+  private static PageResponse reply(PageContext context, ActionTarget subject, ActionResult done) {
     return done.notices().isEmpty()
         ? PageResponse.redirect(ActionResultType.url(subject.address(), done))
         : PageResponse.page(
@@ -169,7 +168,7 @@ record SingleAction(
       return stale(form, action, submission);
     }
     String reason = context.translate(Message.NOT_CHANGED, context.describe(rejection));
-    actionLog.add(context, title, action.subject().link(), reason);
+    actionLog.add(context, title, action.target().link(), reason);
     return PageResponse.page(
         HttpStatus.CONFLICT, Html.alert("problem", reason), form.render(action));
   }

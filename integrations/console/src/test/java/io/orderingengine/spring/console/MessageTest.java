@@ -25,9 +25,7 @@ import org.junit.jupiter.api.Test;
 final class MessageTest {
   private static final Pattern VALUE = Pattern.compile("%,?[ds%]");
 
-  /**
-   * Returns the format specifiers in a message, in order.
-   */
+  /** Returns the format specifiers in a message, in order. */
   private static List<String> values(String text) {
     return VALUE.matcher(text).results().map(MatchResult::group).toList();
   }

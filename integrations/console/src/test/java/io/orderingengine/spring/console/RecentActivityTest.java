@@ -48,8 +48,8 @@ final class RecentActivityTest {
       reject(option);
     }
     nanos += RecentActivity.INTERVAL.toNanos();
-    assertThat(RejectionSubject.mostFrequent(recent.rejections().get(0).samples(), 2))
-        .extracting(RejectionSubject::id)
+    assertThat(AffectedEntity.mostFrequent(recent.rejections().get(0).samples(), 2))
+        .extracting(AffectedEntity::id)
         .containsExactly(7L, 6L);
   }
 }

@@ -81,11 +81,13 @@ record AllocatedAmounts(List<Long> discounts, List<Long> taxes, long fee, long p
    * the fee and for the whole order.
    */
   boolean hasSameRefunds(AllocatedAmounts other) {
-    return payment == other.payment && fee == other.fee && changes().equals(other.changes());
+    return payment == other.payment
+        && fee == other.fee
+        && netAdjustments().equals(other.netAdjustments());
   }
 
   /** Returns each item's tax minus its discount. */
-  private List<Long> changes() {
+  private List<Long> netAdjustments() {
     return IntStream.range(0, taxes.size()).mapToObj(i -> taxes.get(i) - discounts.get(i)).toList();
   }
 

@@ -51,7 +51,7 @@ record AmountInterpretation(Set<AmountConvention> conventions) {
   }
 
   /** Returns a copy that keeps only the conventions in {@code relevant}. */
-  AmountInterpretation only(Set<AmountConvention> relevant) {
+  AmountInterpretation restrictedTo(Set<AmountConvention> relevant) {
     Set<AmountConvention> left = EnumSet.noneOf(AmountConvention.class);
     left.addAll(conventions);
     left.retainAll(relevant);

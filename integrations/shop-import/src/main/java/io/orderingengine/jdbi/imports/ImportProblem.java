@@ -227,7 +227,7 @@ enum ImportProblem {
    * AmountInterpretation}, a non-blocking problem, or a blocking problem that has a default
    * handling.
    */
-  static String accepted(String name) {
+  static String requireAcceptable(String name) {
     List<String> possible =
         Arrays.stream(values())
             .filter(problem -> problem.defaultHandling != null || !problem.isQuestion)

@@ -34,7 +34,7 @@ final class ImportRun {
   private final StockTaken stockTaken;
 
   /** The units to subtract from the stock. Empty until the analysis pass has ended. */
-  private UnsubtractedUnits inStock = new UnsubtractedUnits(StockTaken.AT_ORDER);
+  private UnsubtractedUnits unsubtractedUnits = new UnsubtractedUnits(StockTaken.AT_ORDER);
 
   /**
    * A store wrapper that ignores {@code close()}. The import audits the store with a temporary
@@ -102,7 +102,7 @@ final class ImportRun {
     scan(analysis, progress);
     analysis.decide(settings.accepted);
     if (stockTaken != StockTaken.AT_ORDER) {
-      inStock =
+      unsubtractedUnits =
           scan(analysis, fraction -> {}); // needs the finished analysis to identify paid orders
     }
     return analysis;
@@ -187,7 +187,7 @@ final class ImportRun {
     var found = new UnsubtractedUnits(stockTaken);
     try (var writer = new BatchingRowWriter(batches)) {
       new CouponCopier(shop, statuses, coupons, writer, ids).run();
-      var catalog = new CatalogCopier(shop, statuses, writer, ids, inStock, found);
+      var catalog = new CatalogCopier(shop, statuses, writer, ids, unsubtractedUnits, found);
       catalog.run();
       new CustomerCopier(shop, statuses, coupons, catalog, analysis, payments, writer, ids).run();
       catalog.addOpeningStocks();

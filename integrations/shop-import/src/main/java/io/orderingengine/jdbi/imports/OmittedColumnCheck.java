@@ -110,7 +110,7 @@ record OmittedColumnCheck(SourceTable selected, SourceTable whole, Handle handle
    * remainder}. Compares only the sums, because the rows cannot be paired by id.
    */
   private boolean isCopied(ColumnSampler remainder) {
-    SourceColumn counter = RemainingQuantityColumns.counter(selected);
+    SourceColumn counter = RemainingQuantityColumns.quantityColumn(selected);
     if (counter == null) {
       return remainder.any(value -> !ColumnSampler.isYes(value)).isEmpty();
     }

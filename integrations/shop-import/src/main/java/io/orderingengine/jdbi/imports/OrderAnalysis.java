@@ -79,7 +79,7 @@ final class OrderAnalysis {
             relevant,
             conventions ->
                 AmountInterpretation.ALL.stream()
-                    .map(interpretation -> interpretation.only(conventions))
+                    .map(interpretation -> interpretation.restrictedTo(conventions))
                     .distinct()
                     .collect(
                         Collectors.toMap(interpretation -> interpretation, none -> Votes.NONE)));
@@ -182,13 +182,16 @@ final class OrderAnalysis {
             .filter(
                 each ->
                     votes.keySet().stream()
-                        .anyMatch(any -> !each.only(any).equals(chosen.only(any))))
+                        .anyMatch(any -> !each.restrictedTo(any).equals(chosen.restrictedTo(any))))
             .toList();
   }
 
   private Votes votes(AmountInterpretation interpretation) {
     return votes.entrySet().stream()
-        .map(each -> each.getValue().getOrDefault(interpretation.only(each.getKey()), Votes.NONE))
+        .map(
+            each ->
+                each.getValue()
+                    .getOrDefault(interpretation.restrictedTo(each.getKey()), Votes.NONE))
         .reduce(Votes.NONE, Votes::plus);
   }
 
@@ -199,12 +202,12 @@ final class OrderAnalysis {
    * @param isUncheckable whether the amounts cannot be checked, because the order is cancelled, has
    *     no items, or may have a balance entry of an unknown type
    */
-  AllocatedAmounts bill(SourceRow order, SourceOrderAmounts amounts, boolean isUncheckable) {
+  AllocatedAmounts allocate(SourceRow order, SourceOrderAmounts amounts, boolean isUncheckable) {
     if (!isDecided && !isUncheckable) {
       collectVotes(amounts);
     }
     if (!isDecided || isUncheckable) {
-      return bill(amounts, chosen);
+      return allocate(amounts, chosen);
     }
     if (chosen.tax(amounts) > 0 && amounts.fee() > 0 && taxesWithFee == taxesOfGoods) {
       order.report(
@@ -213,7 +216,7 @@ final class OrderAnalysis {
           "tax " + order.money(amounts.tax()) + ", fee " + order.money(amounts.fee()));
     }
     if (chosen.explains(amounts)) {
-      AllocatedAmounts bill = bill(amounts, chosen);
+      AllocatedAmounts bill = allocate(amounts, chosen);
       compare(bill, order, amounts);
       return bill;
     }
@@ -228,18 +231,19 @@ final class OrderAnalysis {
           Math.abs(cost - sum),
           "adds up to %s, but cost %s".formatted(order.money(sum), order.money(cost)));
     }
-    return bill(known, chosen);
+    return allocate(known, chosen);
   }
 
   /**
    * Allocates an order's amounts so that they add up to {@code payment} instead of the recorded
    * cost.
    */
-  AllocatedAmounts bill(SourceOrderAmounts amounts, long payment) {
+  AllocatedAmounts allocate(SourceOrderAmounts amounts, long payment) {
     return AllocatedAmounts.of(amounts, chosen, taxesWithFee > taxesOfGoods, payment);
   }
 
-  private AllocatedAmounts bill(SourceOrderAmounts amounts, AmountInterpretation interpretation) {
+  private AllocatedAmounts allocate(
+      SourceOrderAmounts amounts, AmountInterpretation interpretation) {
     return AllocatedAmounts.of(
         amounts, interpretation, taxesWithFee > taxesOfGoods, interpretation.cost(amounts));
   }
@@ -252,7 +256,8 @@ final class OrderAnalysis {
     alternatives.stream()
         .filter(
             alternative ->
-                alternative.explains(amounts) && !bill(amounts, alternative).hasSameRefunds(bill))
+                alternative.explains(amounts)
+                    && !allocate(amounts, alternative).hasSameRefunds(bill))
         .findFirst()
         .ifPresent(
             alternative ->

@@ -29,7 +29,7 @@ final class RemainingQuantityColumns {
   private RemainingQuantityColumns() {}
 
   /** Returns the numeric source column that is copied as the remaining quantity, or null. */
-  static @Nullable SourceColumn counter(SourceTable table) {
+  static @Nullable SourceColumn quantityColumn(SourceTable table) {
     return COUNTERS.getOrDefault(table.table(), List.of()).stream()
         .filter(table::has)
         .findFirst()

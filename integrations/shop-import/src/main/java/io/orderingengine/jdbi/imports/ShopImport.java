@@ -91,7 +91,8 @@ public final class ShopImport {
    */
   public ShopImport accept(String... solutions) {
     return with(
-        next -> Stream.of(solutions).map(ImportProblem::accepted).forEach(next.accepted::add));
+        next ->
+            Stream.of(solutions).map(ImportProblem::requireAcceptable).forEach(next.accepted::add));
   }
 
   /**

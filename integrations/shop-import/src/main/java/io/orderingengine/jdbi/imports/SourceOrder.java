@@ -59,7 +59,7 @@ final class SourceOrder {
             row, this.items, money, coupons.discount(row.id("issued_coupon_id"), goods));
     boolean isUncheckable =
         known.isEmpty() || recorded == OrderStatus.CANCELLED || !balance.hasNoUnknownEntries(row);
-    AllocatedAmounts billed = analysis.bill(row, amounts, isUncheckable);
+    AllocatedAmounts billed = analysis.allocate(row, amounts, isUncheckable);
     long cost = billed.payment();
     money.setCost(cost, balance);
     status = recorded == OrderStatus.CANCELLED ? recorded : status(recorded, cost);
@@ -69,7 +69,7 @@ final class SourceOrder {
                 || recordedPayment == PaymentStatus.CANCELLED);
     long missing =
         status == OrderStatus.PAID ? missing(cost, isRecordedUnpaid, analysis.hasPayments()) : 0;
-    bill = missing == 0 ? billed : analysis.bill(amounts, cost - missing);
+    bill = missing == 0 ? billed : analysis.allocate(amounts, cost - missing);
     itemRows = soldItems();
     if (status == OrderStatus.PAID) {
       boolean isReturned =

@@ -29,7 +29,7 @@ record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) 
    * Returns the name of a text id column that references a table that is not imported, or null if
    * there is none. Such ids cannot be converted to numbers.
    */
-  @Nullable String unnumbered(SourceTable table) {
+  @Nullable String unconvertibleIdColumn(SourceTable table) {
     return table.columns().entrySet().stream()
         .filter(each -> each.getKey().type() == ValueType.ID && !each.getValue().isNumber())
         .filter(each -> referred(table, each.getKey()) == null)
@@ -115,7 +115,7 @@ record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) 
   }
 
   /** Returns whether the source shop links orders to issued coupons. */
-  boolean haveCoupons() {
+  boolean ordersHaveCoupons() {
     SourceTable orders = tables.get(Table.ORDERS);
     return orders != null && (orders.has("issued_coupon_id") || coupons(orders) != null);
   }

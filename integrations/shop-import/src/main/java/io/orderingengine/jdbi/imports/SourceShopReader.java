@@ -79,7 +79,7 @@ record SourceShopReader(
 
   /** Returns the orders that have a coupon. */
   SourceRowCursor ordersWithCoupon() {
-    return tables.selects().haveCoupons()
+    return tables.selects().ordersHaveCoupons()
         ? sorted(Table.ORDERS, USER, "t.id", " WHERE t.issued_coupon_id > 0 AND t.user_id > 0")
         : none();
   }

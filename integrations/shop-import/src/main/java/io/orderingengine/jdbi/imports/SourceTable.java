@@ -192,7 +192,7 @@ record SourceTable(
   /**
    * Returns a hint on how to select the missing required columns, or null if no column is missing.
    */
-  @Nullable String missing(SourceDialect database) {
+  @Nullable String missingColumnsHint(SourceDialect database) {
     String missing =
         KnownColumn.of(table).stream()
             .filter(column -> column.isRequired() && !columns.containsKey(column))

@@ -152,8 +152,8 @@ record SourceTables(
     List<String> problems = new ArrayList<>();
     for (Table<?> table : all()) {
       SourceTable old = Objects.requireNonNull(tables.get(table));
-      String missing = old.missing(database);
-      String text = selects().unnumbered(old);
+      String missing = old.missingColumnsHint(database);
+      String text = selects().unconvertibleIdColumn(old);
       if (missing != null) {
         problems.add(old.title() + ": " + missing);
       } else if (text != null && hasAllTables) {

@@ -169,7 +169,7 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
    * copies. An issued coupon always has the quantity 1.
    */
   private static Optional<Example> contradiction(ColumnSampler remainder) {
-    SourceColumn counter = RemainingQuantityColumns.counter(remainder.table());
+    SourceColumn counter = RemainingQuantityColumns.quantityColumn(remainder.table());
     return remainder.first(counter == null ? "<> 1" : "<> COALESCE(" + counter.sql() + ", -1)");
   }
 

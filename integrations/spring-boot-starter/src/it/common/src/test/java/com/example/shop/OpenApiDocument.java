@@ -23,9 +23,7 @@ record OpenApiDocument(JsonNode root, boolean is31) {
     }
   }
 
-  /**
-   * Returns the OpenAPI operation for a method and path, such as {@code get /orders}.
-   */
+  /** Returns the OpenAPI operation for a method and path, such as {@code get /orders}. */
   JsonNode operation(String request) {
     String[] parts = request.split(" ");
     return root.required("paths").required(parts[1]).required(parts[0]);

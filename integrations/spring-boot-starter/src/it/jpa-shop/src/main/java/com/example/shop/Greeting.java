@@ -3,9 +3,7 @@ package com.example.shop;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 
-/**
- * The greeting card text of an order.
- */
+/** The greeting card text of an order. */
 @Entity
 public class Greeting {
   @Id private Long orderId;

@@ -19,7 +19,8 @@ public class GreetingService {
   }
 
   /**
-   * Places an order. Runs a query first, so that MySQL takes the transaction's snapshot before the engine is called.
+   * Places an order. Runs a query first, so that MySQL takes the transaction's snapshot before the
+   * engine is called.
    */
   public Order place(Checkout cart) {
     greetings.count();
@@ -36,7 +37,8 @@ public class GreetingService {
   }
 
   /**
-   * Checks out with an idempotency key, and returns false if the checkout was a replay. Runs a query first, so that MySQL takes its snapshot before the engine is called.
+   * Checks out with an idempotency key, and returns false if the checkout was a replay. Runs a
+   * query first, so that MySQL takes its snapshot before the engine is called.
    */
   public boolean orderOnce(Checkout cart, String key) {
     greetings.count();

@@ -5,9 +5,7 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 
-/**
- * The application's own customer entity, which refers to a user of the engine.
- */
+/** The application's own customer entity, which refers to a user of the engine. */
 @Entity
 public class Member {
   @Id

@@ -7,7 +7,8 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * A service with a class-level read-only transaction. {@link #order} deliberately does not override that setting, to reproduce a common mistake.
+ * A service with a class-level read-only transaction. {@link #order} deliberately does not override
+ * that setting, to reproduce a common mistake.
  */
 @Service
 @Transactional(readOnly = true)

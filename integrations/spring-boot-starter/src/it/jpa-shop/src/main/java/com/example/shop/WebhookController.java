@@ -11,9 +11,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/**
- * Receives the card provider's payment webhooks.
- */
+/** Receives the card provider's payment webhooks. */
 @RestController
 @Transactional
 public class WebhookController {

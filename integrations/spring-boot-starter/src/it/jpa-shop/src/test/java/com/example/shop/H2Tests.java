@@ -1,8 +1,6 @@
 package com.example.shop;
 
-/**
- * Runs the suite on the embedded H2 database that Spring Boot starts by default.
- */
+/** Runs the suite on the embedded H2 database that Spring Boot starts by default. */
 class H2Tests extends JpaShopSuite {
   @Override
   boolean ignoresReadOnly() {

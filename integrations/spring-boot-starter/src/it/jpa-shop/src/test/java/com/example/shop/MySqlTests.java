@@ -10,7 +10,8 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /**
- * Runs the suite on the MySQL server at {@code mysql.url}. Skipped if that system property is not set.
+ * Runs the suite on the MySQL server at {@code mysql.url}. Skipped if that system property is not
+ * set.
  */
 @Tag("everything")
 @EnabledIfSystemProperty(

@@ -9,9 +9,7 @@ import org.springframework.test.context.DynamicPropertySource;
 
 @Tag("everything")
 class PostgreSqlTests extends JpaShopSuite {
-  /**
-   * Starts an embedded PostgreSQL server, which stops when the JVM exits.
-   */
+  /** Starts an embedded PostgreSQL server, which stops when the JVM exits. */
   @DynamicPropertySource
   static void start(DynamicPropertyRegistry properties) throws IOException {
     EmbeddedPostgres server =

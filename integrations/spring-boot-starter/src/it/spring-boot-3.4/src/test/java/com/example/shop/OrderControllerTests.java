@@ -16,9 +16,7 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.test.web.servlet.MockMvc;
 
-/**
- * Tests the controller in a {@code @WebMvcTest} slice, with an in-memory engine.
- */
+/** Tests the controller in a {@code @WebMvcTest} slice, with an in-memory engine. */
 @WebMvcTest(OrderController.class)
 class OrderControllerTests {
   @TestConfiguration

@@ -40,7 +40,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
  * warning.
  */
 @Tag("everything")
-class ServerSettingsTest {
+class ServerSettingsCheckTest {
   private static void execute(DataSource database, String sql) throws SQLException {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {

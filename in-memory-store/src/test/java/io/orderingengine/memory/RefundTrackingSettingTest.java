@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Isolated // installs a filter on the engine's logger
 @SuppressWarnings("deprecation") // only deprecated calls leave refunds untracked
-class RefundTrackingTest {
+class RefundTrackingSettingTest {
   private static final Money PRICE = Money.of(1_000);
   private static final RefundHandler HANDLER = request -> "re_" + request.key();
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * safe URL.
  */
 @Tag("soak")
-class H2SettingsTest {
+class H2SettingsCheckTest {
   private static final String INTERRUPT = "interrupting one thread closes the file for all";
   private static final String PROCESSES = "other processes may write to the file";
   private static final String CRASH = "a crash loses the commits of the last";

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 
 /** Tests the statements that reserve blocks of ids. */
-class IdTableTest {
+class IdBlockAllocatorTest {
   /**
    * If each id block had its own SQL text, the statements would fill the store's cache on H2, and
    * PostgreSQL would have to plan each one.

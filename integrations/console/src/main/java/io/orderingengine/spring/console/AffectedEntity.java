@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
  * threw an exception, the entity is its order or customer. An operator needs that link, because the
  * customer may already have paid.
  */
-record RejectionSubject(EntityType type, Message title, long id) {
+record AffectedEntity(EntityType type, Message title, long id) {
   /** Returns the entities that occur most often in the given commands, most frequent first. */
-  static List<RejectionSubject> mostFrequent(List<EndedCommand> commands, int limit) {
-    Map<RejectionSubject, Long> counts =
+  static List<AffectedEntity> mostFrequent(List<EndedCommand> commands, int limit) {
+    Map<AffectedEntity, Long> counts =
         commands.stream()
             .flatMap(command -> of(command).stream())
             .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     return counts.entrySet().stream()
         .sorted(
-            Map.Entry.<RejectionSubject, Long>comparingByValue()
+            Map.Entry.<AffectedEntity, Long>comparingByValue()
                 .reversed()
                 .thenComparing(each -> each.getKey().id, Comparator.reverseOrder()))
         .limit(limit)
@@ -41,7 +41,7 @@ record RejectionSubject(EntityType type, Message title, long id) {
         .toList();
   }
 
-  private static Optional<RejectionSubject> of(EndedCommand command) {
+  private static Optional<AffectedEntity> of(EndedCommand command) {
     return command.rejection() != null
         ? of(command.rejection())
         : Stream.of(Optional.ofNullable(command.orderId()), Optional.ofNullable(command.userId()))
@@ -54,7 +54,7 @@ record RejectionSubject(EntityType type, Message title, long id) {
    * Returns the first entity that a rejection refers to. Reads the rejection's record components by
    * reflection. The class of an id, such as {@code OrderId}, determines the entity type.
    */
-  static Optional<RejectionSubject> of(Rejection rejection) {
+  static Optional<AffectedEntity> of(Rejection rejection) {
     RecordComponent[] components = rejection.getClass().getRecordComponents();
     return components == null
         ? Optional.empty()
@@ -71,19 +71,19 @@ record RejectionSubject(EntityType type, Message title, long id) {
     }
   }
 
-  private static @Nullable RejectionSubject withId(@Nullable Object value) {
+  private static @Nullable AffectedEntity withId(@Nullable Object value) {
     if (value instanceof OrderId order) {
-      return new RejectionSubject(EntityType.ORDER, Message.ORDER, order.value());
+      return new AffectedEntity(EntityType.ORDER, Message.ORDER, order.value());
     } else if (value instanceof ProductOptionId option) {
-      return new RejectionSubject(EntityType.OPTION, Message.OPTION, option.value());
+      return new AffectedEntity(EntityType.OPTION, Message.OPTION, option.value());
     } else if (value instanceof ProductId product) {
-      return new RejectionSubject(EntityType.PRODUCT, Message.PRODUCT, product.value());
+      return new AffectedEntity(EntityType.PRODUCT, Message.PRODUCT, product.value());
     } else if (value instanceof UserId user) {
-      return new RejectionSubject(EntityType.CUSTOMER, Message.CUSTOMER, user.value());
+      return new AffectedEntity(EntityType.CUSTOMER, Message.CUSTOMER, user.value());
     } else if (value instanceof CouponId coupon) {
-      return new RejectionSubject(EntityType.COUPON, Message.COUPON, coupon.value());
+      return new AffectedEntity(EntityType.COUPON, Message.COUPON, coupon.value());
     } else if (value instanceof IssuedCouponId issued) {
-      return new RejectionSubject(EntityType.ISSUED_COUPON, Message.ISSUED_COUPON, issued.value());
+      return new AffectedEntity(EntityType.ISSUED_COUPON, Message.ISSUED_COUPON, issued.value());
     } else if (value instanceof IssuedCoupon issued) {
       return withId(issued.id());
     }

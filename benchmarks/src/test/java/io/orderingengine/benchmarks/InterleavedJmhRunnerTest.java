@@ -16,7 +16,7 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 /** Tests the {@code turns} command with real, very short JMH runs. */
 @Tag("everything")
-class TurnsTest {
+class InterleavedJmhRunnerTest {
   @BeforeAll
   static void runBesideOthers() {
     System.setProperty("jmh.ignoreLock", "true");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that each operation leaves consistent rows with the engine, hand-written JDBC and JPA. */
 @Tag("everything")
-class TrialTest {
+class BenchmarkTrialTest {
   private static final SeedData ROWS = new SeedData(50, 400, 50, 0);
   private static String url;
 

@@ -10,17 +10,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 /** A store with a seeded bug, which alters the changes before it commits them. */
-final class SeededBugStore extends ForwardingStore {
+final class BuggyDemoStore extends ForwardingStore {
   private final UnaryOperator<Changes> bug;
 
-  private SeededBugStore(OrderingStore delegate, UnaryOperator<Changes> bug) {
+  private BuggyDemoStore(OrderingStore delegate, UnaryOperator<Changes> bug) {
     super(delegate);
     this.bug = bug;
   }
 
   /** Returns a store that adds one unit back after each stock decrease, and therefore oversells. */
-  static SeededBugStore overselling(OrderingStore delegate) {
-    return new SeededBugStore(
+  static BuggyDemoStore overselling(OrderingStore delegate) {
+    return new BuggyDemoStore(
         delegate,
         changes -> {
           Changes.Builder wrong = Changes.builder().add(changes);
@@ -35,17 +35,17 @@ final class SeededBugStore extends ForwardingStore {
   }
 
   /** Returns a store that silently drops the first commit that inserts into {@code table}. */
-  static SeededBugStore losing(Table<?> table, OrderingStore delegate) {
+  static BuggyDemoStore losing(Table<?> table, OrderingStore delegate) {
     var lost = new AtomicBoolean();
-    return new SeededBugStore(
+    return new BuggyDemoStore(
         delegate,
         changes ->
             changes.inserts(table).isEmpty() || lost.getAndSet(true) ? changes : Changes.none());
   }
 
   /** Returns a store that never stores idempotency keys. */
-  static SeededBugStore forgettingKeys(OrderingStore delegate) {
-    return new SeededBugStore(delegate, changes -> changes.withoutInserts(Table.COMMAND_KEYS));
+  static BuggyDemoStore forgettingKeys(OrderingStore delegate) {
+    return new BuggyDemoStore(delegate, changes -> changes.withoutInserts(Table.COMMAND_KEYS));
   }
 
   @Override

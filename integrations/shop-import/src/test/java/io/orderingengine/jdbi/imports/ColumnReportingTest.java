@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * entitlements.
  */
 @Tag("everything")
-class ColumnQuestionsTest {
+class ColumnReportingTest {
   /**
    * A table of {@link LampShopFixture}, with the columns that a custom SELECT must return for it.
    */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
  * {@code bad_} triggers fail afterwards.
  */
 @Tag("everything")
-class CopyingTriggersTest {
+class ColumnCopyingTriggersTest {
   /**
    * The test cases, one per line: the databases (P for PostgreSQL, M for MariaDB and MySQL), the
    * trigger's name and its body.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Test;
 
-class MigrationsTest {
+class MigrationSupportTest {
   @Test
   void unknownDatabaseIsRejected() {
     var unknown =

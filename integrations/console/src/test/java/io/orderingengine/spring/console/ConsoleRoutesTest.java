@@ -33,7 +33,7 @@ import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 /**
  * Tests the console's pages and access control. The example shop's tests cover the visual layout.
  */
-class ConsoleTest {
+class ConsoleRoutesTest {
   private static final String BAD_NAME = "<script>alert('1')</script> & \"O'Neil\"";
   private static final PageRequest DELAYED = PageRequest.oldestFirst(9);
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * one commit with another statement.
  */
 @Tag("everything")
-class GaleraResponsesTest {
+class GaleraResponseCheckTest {
   private final AtomicReference<String> nextCommit = new AtomicReference<>();
 
   @ParameterizedTest

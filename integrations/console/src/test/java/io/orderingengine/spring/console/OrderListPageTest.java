@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-final class OrdersPageTest {
+final class OrderListPageTest {
   private final ConsoleFixture shop = new ConsoleFixture();
   private final UserId ada = shop.customer("Ada", 1_000_000);
   private final ProductOptionId mug = shop.mug(3_800);
