@@ -25,7 +25,7 @@ public record AssignedIds(Table<? extends Row> table, long id, @Nullable String 
     }
   }
 
-  /** Adds the keys of the rows that may already use these ids. */
+  /** Adds the keys of any existing rows that have the assigned id or the external id. */
   public RowKeys.Builder addKeys(RowKeys.Builder keys) {
     if (id != 0) {
       keys.row(table, id);
@@ -33,7 +33,10 @@ public record AssignedIds(Table<? extends Row> table, long id, @Nullable String 
     return externalId == null ? keys : keys.row(table.key(externalId));
   }
 
-  /** Returns a rejection if another row already uses either id, or null otherwise. */
+  /**
+   * Returns a rejection if another row already has the assigned id or the external id. Otherwise
+   * returns null.
+   */
   public @Nullable Rejection checkUnused(Rows rows) {
     if (id != 0 && rows.find(table, id) != null) {
       return new ExternalIdTaken(Long.toString(id), type(), id);
@@ -50,7 +53,7 @@ public record AssignedIds(Table<? extends Row> table, long id, @Nullable String 
     return id == 0 ? context.nextId() : id;
   }
 
-  /** Returns the entity type that an {@link ExternalIdTaken} rejection reports. */
+  /** Returns the name of the entity type, for use in an {@link ExternalIdTaken} rejection. */
   private String type() {
     return table == Table.PRODUCT_OPTIONS ? "option" : table.name();
   }

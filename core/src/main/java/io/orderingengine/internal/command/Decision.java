@@ -28,7 +28,7 @@ public sealed interface Decision<T> {
 
   /**
    * Returns a copy with the given changes if this decision is {@link Accept} or {@link
-   * AcceptAndRead}. Any other decision returns itself.
+   * AcceptAndRead}. Otherwise, returns this decision.
    */
   default Decision<T> withChanges(Changes changes) {
     return this;
@@ -57,7 +57,7 @@ public sealed interface Decision<T> {
 
   /**
    * The command was accepted, and its result is read from the store after the commit. Used for
-   * replays, and for results that contain a counter that concurrent commands also change.
+   * replays, and if the result contains a counter that concurrent commands can change.
    */
   record AcceptAndRead<T>(ReadBackCommand<T> command, long resultId, Changes changes)
       implements Decision<T> {
@@ -85,7 +85,7 @@ public sealed interface Decision<T> {
   /**
    * The command was rejected.
    *
-   * @param unusedKey the command's idempotency key if no earlier call has used it, or null
+   * @param unusedKey the command's idempotency key if it was found to be unused, and otherwise null
    * @param changes the changes to write despite the rejection; usually none
    */
   record Reject<T>(Rejection reason, @Nullable UniqueKey<CommandKeyRow> unusedKey, Changes changes)
@@ -119,12 +119,18 @@ public sealed interface Decision<T> {
     }
   }
 
-  /** Continues with {@code command}, which declares the additional rows. */
+  /**
+   * Returns a decision to continue with a follow-up command, which declares the additional rows
+   * that it needs.
+   */
   static <T> Decision<T> continueWith(Command<T> command) {
     return new NeedsRows<>(queries -> command);
   }
 
-  /** Rejects the command, and discards the changes of its context. */
+  /**
+   * Returns a decision that rejects the command. Any changes that the command has collected are
+   * discarded.
+   */
   static <T> Decision<T> reject(Rejection reason) {
     return new Reject<>(reason, null, Changes.none());
   }

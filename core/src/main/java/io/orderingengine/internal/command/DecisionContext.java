@@ -111,10 +111,10 @@ public final class DecisionContext implements Rows {
   }
 
   /**
-   * Records sold units for the best-seller ranking. The inserted rows are merged and given ids at
-   * commit time.
+   * Records sold units for the best-seller ranking by inserting a sales row. At commit time, all
+   * new sales rows are merged and given ids.
    *
-   * @param units the units sold; negative for returns
+   * @param units the number of units sold; negative for returns
    */
   public void countSold(long productId, long units, Instant orderedAt) {
     if (countsSales && units != 0) {

@@ -5,14 +5,15 @@ package io.orderingengine.internal.command;
  * it requests with {@link Decision.NeedsRows} must also implement this interface.
  */
 public interface IdempotentCommand<T> extends ReadBackCommand<T> {
-  /** Returns the scope in which keys are unique: the user's id, or 0 for the shop. */
+  /** Returns the scope in which idempotency keys are unique: the user's id, or 0 for the shop. */
   default long scope() {
     return 0;
   }
 
   /**
-   * Adds the arguments that must be equal in every call with the same key. The digest is stored, so
-   * the encoding of existing arguments must not change.
+   * Adds to {@code fingerprint} the arguments that must be equal in every call with the same
+   * idempotency key. The fingerprint's digest is stored, so the encoding of existing arguments must
+   * not change.
    */
   void describe(Fingerprint fingerprint);
 }

@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes an option's stock by a number of units, or sets it to a counted value.
  *
- * @param units the difference, or the new stock if {@code isCounted} is true
- * @param expected the stock that the option must have, or null for any stock
- * @param reason the reason for the stock history, or null
+ * @param units the number of units to add (negative to remove), or the new stock if {@code
+ *     isCounted} is true
+ * @param expected the stock that the option must currently have, or null to skip this check
+ * @param reason the reason to record in the stock history, or null
  */
 public record AdjustStock(
     ProductOptionId id,

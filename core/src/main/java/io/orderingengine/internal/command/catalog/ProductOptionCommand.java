@@ -18,7 +18,7 @@ import java.time.Instant;
 interface ProductOptionCommand extends IdempotentCommand<ProductOption> {
   ProductOptionId id();
 
-  /** Decides the command after the option was found. */
+  /** Accepts or rejects the command, given the option's current row. */
   Decision<ProductOption> decide(ProductOptionRow row, DecisionContext context);
 
   @Override
@@ -50,7 +50,10 @@ interface ProductOptionCommand extends IdempotentCommand<ProductOption> {
     return context.acceptAndRead(this, before.id());
   }
 
-  /** Accepts the command without changes, and guards the option against concurrent changes. */
+  /**
+   * Accepts the command without changing the option. Adds a guard, so that the commit fails if the
+   * option was changed concurrently.
+   */
   default Decision<ProductOption> unchanged(ProductOptionRow row, DecisionContext context) {
     context.guard(Table.PRODUCT_OPTIONS, row);
     return context.acceptAndRead(this, row.id());

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sets an option's units on hand from a physical stock count.
  *
- * <p>The correction is calculated from one snapshot and stays valid during concurrent sales. Orders
- * and cancellations only move units between available and reserved. Later shipments and adjustments
- * change the recorded and the physical stock equally. However, other counts, write-offs and voided
- * shipments invalidate the correction. The command detects those changes through the option's count
- * version.
+ * <p>The stock correction is calculated from one snapshot, and stays valid during concurrent sales.
+ * Orders and cancellations only move units between available and reserved. Later shipments and
+ * adjustments change the recorded and the physical stock equally. However, other stock counts,
+ * write-offs and voided shipments invalidate the correction. The command detects them by checking
+ * the option's count version.
  *
  * @param snapshot the option's stock, and its movements from the time {@code since} onward
- * @param countedAt when the units were counted, or null to apply the count as of now
+ * @param countedAt when the units were counted, or null if they were counted just now
  */
 public record RecordStockCount(
     StockMovements snapshot,
@@ -37,7 +37,9 @@ public record RecordStockCount(
     @Nullable Instant countedAt,
     @Nullable String reason)
     implements ReadBackCommand<StockLevel> {
-  /** The maximum age of a count, which bounds the number of shipments to read. */
+  /**
+   * The maximum age of a stock count. It limits the number of later shipments that must be read.
+   */
   public static final Duration MAX_AGE = Duration.ofDays(7);
 
   private ProductOptionRow snapshotRow() {
@@ -75,8 +77,8 @@ public record RecordStockCount(
                   reason));
     }
     if (countedAt == null) {
-      // If a shipment has the same timestamp as this count, the shipment came first. The count is
-      // then dated one microsecond later.
+      // If a shipment has the same timestamp as this stock count, date the count one microsecond
+      // later, because the shipment happened first.
       Instant now = context.now();
       apply(
           units - StockEditor.onHand(snapshot.stock()),
@@ -93,8 +95,8 @@ public record RecordStockCount(
   }
 
   /**
-   * Returns whether a count is newer than the option's last count. The opening stock is the first
-   * count.
+   * Returns whether {@code countedAt} is after the option's last stock count. The opening stock is
+   * treated as the first stock count.
    */
   private static boolean isNewer(Instant countedAt, ProductOptionRow row) {
     return row.countedAt() == null
@@ -103,11 +105,13 @@ public record RecordStockCount(
   }
 
   /**
-   * Returns the counted minus the recorded units on hand.
+   * Returns the stock correction: the physical units on hand according to the stock count, minus
+   * the recorded units on hand.
    *
-   * <p>A unit that was written off after the count was either already missing during the count, or
-   * discarded afterwards. The totals do not show which. To avoid overselling, this method assumes
-   * that such units were discarded afterwards, up to the number of units on the shelf.
+   * <p>A unit that was written off after the stock count was either already missing during the
+   * count, or discarded afterwards. The two cases cannot be distinguished. To avoid overselling,
+   * this method assumes that such units were discarded afterwards, up to the number of units on the
+   * shelf.
    */
   private long correction() {
     long supply = units + snapshot.adjusted();
@@ -123,8 +127,8 @@ public record RecordStockCount(
   }
 
   /**
-   * Corrects the stock by {@code difference}. Also offsets available units against any shortage,
-   * even if the difference is zero.
+   * Adds {@code difference} to the units on hand. If the option has a stock shortage, available
+   * units are used to cover the shortage, even if {@code difference} is zero.
    */
   private void correct(long difference, StockEditor stock) {
     ProductOptionRow row = stock.row();

@@ -44,7 +44,8 @@ public record RenameOption(ProductOptionId id, String value, @Nullable Long prod
       return Decision.continueWith(new RenameOption(id, value, option.productId()));
     }
     ProductRow product = context.get(Table.PRODUCTS, productId);
-    context.guard(Table.PRODUCTS, product); // the option stores a copy of the product name
+    // The option stores a copy of the product's name, so the product must not change concurrently.
+    context.guard(Table.PRODUCTS, product);
     if (option.optionValue().equals(value)) {
       context.guard(Table.PRODUCT_OPTIONS, option);
     } else {

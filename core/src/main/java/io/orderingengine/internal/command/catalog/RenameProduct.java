@@ -17,11 +17,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a product's name or brand, and updates the item name that new orders copy from each
- * option.
+ * Changes a product's name or brand. Also updates each option's item name, which is copied into new
+ * orders.
  *
- * @param prefetched the prefetched product and options. An option added after the prefetch keeps
- *     the old name, so the caller must then run the command again.
+ * @param prefetched the product and its options, read before the command runs. If an option is
+ *     added after that read, it keeps the old name, and the caller must run the command again.
  * @param name the new name, or null to keep the current name
  * @param brand the new brand, or null to keep the current brand
  */

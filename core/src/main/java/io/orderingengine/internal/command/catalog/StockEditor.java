@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * to the stock.
  */
 public record StockEditor(long optionId, DecisionContext context) {
-  /** The reason stored on history entries that record a change to the shortage. */
+  /**
+   * The reason that is stored in a stock history entry when the shortage (the deficit below zero
+   * stock) changes.
+   */
   public static final String SHORTAGE = "shortage";
 
   private static final String VOIDED_SHIPMENT = "voided shipment";
@@ -36,7 +39,10 @@ public record StockEditor(long optionId, DecisionContext context) {
         ProductOptionId.of(row.id()), onHand(rows), rows.reserved(), row.stock(), shortage(row));
   }
 
-  /** Returns the units on hand, which are negative if more units were shipped than counted. */
+  /**
+   * Returns the number of units on hand. The number is negative if more units were shipped than the
+   * last stock count found.
+   */
   static long onHand(StockRows rows) {
     return rows.option().stock() - shortage(rows.option()) + rows.reserved();
   }
@@ -55,7 +61,10 @@ public record StockEditor(long optionId, DecisionContext context) {
     return add(units, new Cause(null, reason, units));
   }
 
-  /** Applies the difference found by a count, and returns the change in available stock. */
+  /**
+   * Applies the difference between the counted units and the recorded units. Returns the change in
+   * available stock.
+   */
   long correct(long units, @Nullable String reason) {
     return add(units, new Cause(null, reason, 0));
   }
@@ -72,8 +81,8 @@ public record StockEditor(long optionId, DecisionContext context) {
   }
 
   /**
-   * Writes off reserved units that are lost. Also reduces any shortage, because the shortage is
-   * assumed to include the lost units.
+   * Writes off reserved units that are lost. Also reduces any stock shortage, because the lost
+   * units are assumed to be part of that shortage.
    */
   public void writeOff(long reserved, long orderId) {
     lose(reserved);
@@ -101,9 +110,9 @@ public record StockEditor(long optionId, DecisionContext context) {
   }
 
   /**
-   * Reserves the units of a voided shipment again. The units never left the shelf, so any stock
-   * count after the shipment has added them to the available stock. In that case, this method
-   * removes them from the available stock.
+   * Reserves the units of a voided shipment again. The units never left the shelf, so a stock count
+   * taken after the shipment would have added them to the available stock. If there was such a
+   * stock count, this method subtracts the units from the available stock.
    */
   public void reserveAgain(long units, Instant shippedAt) {
     Instant countedAt = row().countedAt();
@@ -114,8 +123,8 @@ public record StockEditor(long optionId, DecisionContext context) {
   }
 
   /**
-   * Records the time of a count. Concurrent counts conflict on this update, so only one applies its
-   * difference.
+   * Records the time of a stock count. Concurrent stock counts conflict on this update, so only one
+   * of them corrects the stock.
    */
   void markCounted(Instant at) {
     ProductOptionRow row = row();

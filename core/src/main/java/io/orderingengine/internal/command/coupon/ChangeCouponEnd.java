@@ -44,8 +44,8 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
   }
 
   /**
-   * Returns the coupon with a new end date. If the issuing period or the validity period ended on
-   * the old date, that period now ends on the new date.
+   * Returns the coupon with a new end date. If the coupon's issuing period or validity period ended
+   * on the old date, that period is changed to end on the new date.
    */
   private static CouponRow withEnd(CouponRow row, Instant end, Instant now) {
     Instant oldEnd = row.usableUntil();
@@ -77,8 +77,9 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
   }
 
   /**
-   * Returns the time one microsecond before the earliest of the coupon's old and new end dates.
-   * Subtracting the microsecond ensures that overlapping changes store different times.
+   * Returns the time one microsecond before the earliest of the coupon's old and new end dates. The
+   * microsecond is subtracted so that each of several concurrent end date changes stores a
+   * different time.
    */
   private static Instant beforeAllEnds(CouponRow row, Instant end) {
     return Stream.of(row.usableUntil(), row.earlierEnd())

@@ -70,9 +70,9 @@ public record CreateCoupon(NewCoupon coupon) implements IdempotentCommand<Coupon
   }
 
   /**
-   * Creates the coupon's row, without its validity period. The row's discount price is 0 if the
-   * discount depends on the order. Older engines ignore the coupon's other terms, and would
-   * otherwise grant that discount on every order.
+   * Creates the coupon's row, without its validity period. If the discount depends on the order,
+   * the row's fixed discount is 0. Older engine versions read only the fixed discount, and would
+   * grant a non-zero value on every order.
    */
   private CouponRow row(long id, Instant now) {
     CouponTerms terms = coupon.terms();

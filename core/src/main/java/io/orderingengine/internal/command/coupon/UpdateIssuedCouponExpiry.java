@@ -17,8 +17,8 @@ import java.util.Objects;
  * Applies a coupon's new end date to a batch of its issued coupons. Includes used coupons, because
  * cancelling an order makes its coupon usable again.
  *
- * <p>Returns false without changes if the end date has changed again. The later change then updates
- * all issued coupons.
+ * <p>If another command has changed the end date in the meantime, this command changes nothing and
+ * returns false. All issued coupons are then updated to the newer end date instead.
  *
  * @param coupon the coupon with its new end date
  * @param isLastBatch whether this is the last batch
@@ -67,9 +67,9 @@ public record UpdateIssuedCouponExpiry(
   }
 
   /**
-   * Returns an issued coupon's new expiry time, capped at the coupon's end date. If an earlier end
-   * date had shortened the issued coupon's validity, the full validity is restored. Otherwise the
-   * current expiry time is kept.
+   * Returns an issued coupon's new expiry time. If a previous end date had shortened the issued
+   * coupon's validity, the full validity is restored. Otherwise the current expiry time is kept. In
+   * both cases, the result is capped at the coupon's new end date.
    */
   private static Instant expiry(IssuedCouponRow issued, CouponRow coupon) {
     Instant current = issued.expiredAt();

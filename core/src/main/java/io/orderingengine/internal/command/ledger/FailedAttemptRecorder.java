@@ -7,11 +7,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Records refund attempts that did not succeed. An attempt may end after another sender has taken
- * over the lease; the new lease is then left unchanged.
+ * Records refund attempts that did not succeed. If another sender has taken over the refund's lease
+ * by the time an attempt ends, that sender's lease is left unchanged.
  */
 public record FailedAttemptRecorder(PaymentLedger ledger) {
-  /** Records that no request was sent because listing the provider's events failed. */
+  /**
+   * Records that the refund request was not sent, because the payment's events could not be fetched
+   * from the provider.
+   */
   public void listingFailed(Lease lease, String error) {
     RefundRetryState attempts = ledger.refund(lease.refundId()).attempts();
     attempts.countUnsent();
@@ -79,9 +82,9 @@ public record FailedAttemptRecorder(PaymentLedger ledger) {
   }
 
   /**
-   * Returns whether a recorded refund may be the result of the request sent at {@code requestedAt}.
-   * The result may already be recorded, because its webhook can arrive before the provider's
-   * response and without the idempotency key.
+   * Returns whether the recorded refund {@code known} could be the result of the request sent at
+   * {@code requestedAt}. A result can be recorded before the provider responds, because the webhook
+   * can arrive first and need not contain the idempotency key.
    */
   private static boolean mayBeResultOf(ProviderRefund known, Instant requestedAt) {
     Instant reportedAt = Objects.requireNonNull(known.progress().closedAt());
@@ -90,7 +93,8 @@ public record FailedAttemptRecorder(PaymentLedger ledger) {
   }
 
   /**
-   * Escalates a refund to an operator because the handler returned the id of a different refund.
+   * Escalates a refund to an operator because the refund handler returned the provider id of a
+   * different refund.
    */
   public void misidentified(Attempt attempt, String error) {
     leasedRefund(attempt).ifPresent(refund -> refund.attempts().endLease());

@@ -89,18 +89,22 @@ public final class LedgerEntryEncoding {
         };
   }
 
-  /** Returns whether a row may record a chargeback, including one that was later reinstated. */
+  /**
+   * Returns whether a row could record a reversal (a chargeback), even a reversal that was later
+   * reinstated.
+   */
   public static boolean mayBeReversal(RepaymentRow row) {
     return row.kind() == null ? row.movement() != null : row.kind().endsWith(REVERSAL);
   }
 
-  /** Returns the event id of a refund in the payment history. */
+  /** Returns the id under which a refund is listed among the payment's events. */
   static String eventId(ProviderRefund refund) {
     return Objects.requireNonNullElse(refund.providerId(), "unidentified-" + refund.id());
   }
 
   /**
-   * Decodes a single row as a refund. A row of any other kind gets the state {@code RECLASSIFIED}.
+   * Decodes a single row as a refund. If the row records a different kind of ledger entry, the
+   * returned refund has the state {@code RECLASSIFIED}.
    */
   public static ProviderRefund refund(RepaymentRow row) {
     return refund(row, row.reference());

@@ -77,8 +77,8 @@ public final class LedgerPersistence {
    * Adjusts the ledger to match an order that was paid by a single payment. Another program may
    * have written the order without ledger rows, and the missing rows must not cause a refund.
    *
-   * @param paid the amount to assume as received if the payment has no row
-   * @param held the amount that the shop keeps after sending all pending refunds
+   * @param paid the amount to treat as received if the payment has no row
+   * @param held the amount that the shop will still hold once all pending refunds are sent
    */
   public void assumePaid(String paymentId, long paid, long held) {
     assumedPayment = paymentId;
@@ -140,7 +140,7 @@ public final class LedgerPersistence {
         .filter(row -> source.paymentId(row.reference).equals(payment.id()));
   }
 
-  /** Returns the current row of an entry. */
+  /** Returns the current row of the ledger entry with the given id. */
   public RepaymentRow row(long id) {
     encode();
     return Objects.requireNonNull(rows.get(id)).build(ledger.now());
@@ -151,7 +151,7 @@ public final class LedgerPersistence {
     NONE,
     /** Only payments, pending refunds or retry state have changed. */
     BOOKKEEPING,
-    /** A reported refund, reversal or reinstatement was added or changed. */
+    /** A refund, reversal or reinstatement that the provider reported was added or changed. */
     EVENTS
   }
 
@@ -165,8 +165,8 @@ public final class LedgerPersistence {
     }
     payments.forEach(this::save);
     changed.forEach(this::save);
-    // Add optimistic checks for the unchanged payments too. The order's version does not cover
-    // them, because a refused payment can receive more money without changing that version.
+    // Add optimistic checks for the unchanged payments too. A check of the order's version is not
+    // enough, because a refused payment can receive more money while that version stays the same.
     ledger.payments().stream()
         .filter(payment -> !hasChanged(payment))
         .flatMap(payment -> Stream.ofNullable(storedPayments.get(payment.id())))

@@ -51,8 +51,11 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
   }
 
   /**
-   * Returns the refund that the engine requested with the event's idempotency key, or null. Ignores
-   * a pending request if {@code known} is already the result of another request.
+   * Returns the refund that the engine requested with the event's idempotency key, or null. Also
+   * returns null if that refund is pending and {@code known} is already the result of another
+   * request.
+   *
+   * @param known the refund that is already recorded for this event, or null
    */
   private static @Nullable ProviderRefund request(
       ProviderPayment payment, PaymentEvent event, @Nullable ProviderRefund known) {
@@ -79,9 +82,9 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
   }
 
   /**
-   * Completes a refund request, now that {@code result} is identified as the refund that the
-   * request produced. The result may have been recorded earlier, from an event without the
-   * idempotency key.
+   * Completes a refund request once the refund that it produced, {@code result}, has been
+   * identified. That refund may have been recorded earlier, from an event that had no idempotency
+   * key.
    */
   private void resolve(ProviderRefund request, ProviderRefund result) {
     result.attempts().raiseCountTo(Math.max(1, request.attempts().count()));

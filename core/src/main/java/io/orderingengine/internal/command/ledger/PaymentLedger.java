@@ -15,10 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The provider payments of one order, with their refunds, reversals and reinstatements. The order
+ * The provider payments of one order, with their refunds, reversals and reinstatements. The engine
  * compares the {@linkplain #held net amount} of the payments with the amount that the shop is
- * entitled to. A shortfall is due from the customer, and an excess becomes pending refunds. Used
- * for one decision; not thread-safe.
+ * entitled to. If the net amount is lower, the customer owes the difference. If it is higher, the
+ * difference becomes pending refunds. Each instance is used for one command's decision, and is not
+ * thread-safe.
  */
 public final class PaymentLedger {
   private final Map<String, ProviderPayment> payments = new LinkedHashMap<>();
@@ -37,17 +38,17 @@ public final class PaymentLedger {
   }
 
   /**
-   * Returns the net amount of all payments: receipts minus sent refunds and net reversals. A
-   * refused payment counts only if its net amount is negative.
+   * Returns the net amount of all payments: the amount received, minus sent refunds, minus
+   * reversals that were not reinstated. A refused payment counts only if its net amount is
+   * negative.
    */
   public long held() {
     return held(ProviderPayment::held);
   }
 
   /**
-   * Returns the net amount like {@link #held}, except for payments that the current command has
-   * received for the first time. Those payments count in full, ignoring their refunds and
-   * reversals.
+   * Returns the same net amount as {@link #held}, with one exception: if the current command is the
+   * first to record a payment as received, that payment's refunds and reversals are not subtracted.
    */
   public long heldOnReceipt() {
     return held(ProviderPayment::heldOnReceipt);
@@ -97,7 +98,7 @@ public final class PaymentLedger {
         .orElseThrow();
   }
 
-  /** Returns whether the current command has increased the total received by any payment. */
+  /** Returns whether the current command has increased the received amount of any payment. */
   public boolean hasReceivedMore() {
     return payments().stream().anyMatch(ProviderPayment::hasReceivedMore);
   }
@@ -148,7 +149,7 @@ public final class PaymentLedger {
     return add(new ProviderRefund(newId(), paymentId, amount, reason));
   }
 
-  /** Records that a reported refund has failed. */
+  /** Marks a refund as failed. */
   public void fail(ProviderRefund refund) {
     if (!refund.is(State.FAILED)) {
       refund.end(State.FAILED, now);
@@ -171,7 +172,7 @@ public final class PaymentLedger {
 
   /**
    * Returns the last refund that the current command has marked as failed or withdrawn, or null. If
-   * the amount is still owed, the replacement refund inherits that refund's payment and reason.
+   * the amount is still owed, a new refund replaces it, with the same payment and reason.
    */
   @Nullable ProviderRefund predecessor() {
     return predecessor;

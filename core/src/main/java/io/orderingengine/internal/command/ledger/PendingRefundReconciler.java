@@ -67,7 +67,10 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
     return sum;
   }
 
-  /** Adds a pending refund. If it replaces a failed refund, it continues that refund's backoff. */
+  /**
+   * Adds a pending refund. If the new refund replaces a failed refund, it inherits the failed
+   * refund's backoff.
+   */
   private void addPendingRefund(ProviderPayment payment, long amount, RepaymentReason cause) {
     ProviderRefund earlier = ledger.predecessor();
     RepaymentReason reason =

@@ -78,16 +78,16 @@ public final class ProviderPayment {
   }
 
   /**
-   * Returns the full received amount if the current command has received this payment for the first
-   * time. Otherwise returns {@link #held}.
+   * Returns the full received amount if the current command recorded the first receipt of this
+   * payment. Otherwise returns {@link #held}.
    */
   long heldOnReceipt() {
     return receivedBefore == 0 ? received : held();
   }
 
   /**
-   * Returns the net amount charged back. Includes refunds reported through the deprecated API,
-   * because they may be chargebacks.
+   * Returns the net reversal, which is the amount charged back and not reinstated. Refunds that
+   * were reported through the deprecated API are included, because they might be chargebacks.
    */
   long chargedBack() {
     long untyped =
@@ -133,8 +133,8 @@ public final class ProviderPayment {
   }
 
   /**
-   * Returns the refund that may be the result of the request sent at {@code requestedAt}. The
-   * provider reported that refund without an idempotency key, so the match is unconfirmed.
+   * Returns the refund that might have resulted from the request sent at {@code requestedAt}. The
+   * match is unconfirmed, because the provider reported that refund without an idempotency key.
    */
   Optional<ProviderRefund> candidateResult(@Nullable Instant requestedAt) {
     return refunds()

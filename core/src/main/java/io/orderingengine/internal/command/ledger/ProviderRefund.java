@@ -33,7 +33,8 @@ public final class ProviderRefund implements LedgerEntry {
      */
     REPLACED,
     /**
-     * The entry turned out to be a reversal or a reinstatement; see {@link UntypedEventMatcher}.
+     * The supposed refund turned out to be a reversal (chargeback) or a reinstatement; see {@link
+     * UntypedEventMatcher}.
      */
     RECLASSIFIED
   }

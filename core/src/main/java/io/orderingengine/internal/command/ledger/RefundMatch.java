@@ -18,7 +18,7 @@ public final class RefundMatch {
   }
 
   /**
-   * Returns the part of this refund's amount that the ledger already contained, in earlier refunds
+   * Returns the part of this refund's amount that the ledger had already recorded as refunds
    * without a provider id.
    */
   public long amount() {

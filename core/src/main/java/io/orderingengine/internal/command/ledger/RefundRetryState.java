@@ -70,7 +70,7 @@ public final class RefundRetryState {
     return lease.until().equals(leasedUntil);
   }
 
-  /** Returns whether the refund has never been attempted and is not claimed. */
+  /** Returns whether no attempt has been made to send the refund, and no sender has claimed it. */
   public boolean isUntouched() {
     return count == 0 && leasedUntil == null && lastError == null;
   }
@@ -80,8 +80,8 @@ public final class RefundRetryState {
   }
 
   /**
-   * Leases the refund for a provider call. The lease blocks other senders, and also blocks
-   * operators.
+   * Leases the refund for a provider call. The lease stops other callers from sending the refund,
+   * and also blocks an operator's actions.
    */
   public void lease(Instant until) {
     leasedUntil = until;
@@ -89,8 +89,9 @@ public final class RefundRetryState {
   }
 
   /**
-   * Claims the refund until the given time, or releases the claim if {@code until} is null. Unlike
-   * a lease, a claim blocks only other senders, not operators.
+   * Claims the refund until the given time, or releases the claim if {@code until} is null. A claim
+   * stops other callers from sending the refund. Unlike a lease, it does not block an operator's
+   * actions.
    */
   public void claim(@Nullable Instant until) {
     leasedUntil = until;
@@ -102,7 +103,8 @@ public final class RefundRetryState {
   }
 
   /**
-   * Counts a new request, and returns the start time of the first request whose outcome is unknown.
+   * Increments the attempt count for a new refund request. Returns the start time of the earliest
+   * request whose outcome is unknown.
    */
   Instant begin(Instant now) {
     count++;
@@ -120,14 +122,14 @@ public final class RefundRetryState {
   }
 
   /**
-   * Raises the attempt count to at least {@code earlier}. Used to carry over the count of a
-   * preceding refund.
+   * Raises the attempt count to the given value if it is lower. Used to carry over the attempt
+   * count of a preceding refund.
    */
   void raiseCountTo(long earlier) {
     count = Math.max(count, earlier);
   }
 
-  /** Counts an attempt that sent no request. */
+  /** Increments the attempt count for an attempt that failed before it sent a refund request. */
   void countUnsent() {
     count++;
   }
@@ -137,7 +139,8 @@ public final class RefundRetryState {
    * the end of the lease.
    */
   void backOff(String error, Instant now) {
-    // The count is zero if an operator restarted the refund while an overdue attempt was running.
+    // The attempt count can be zero here: an operator may have reset it while an attempt was still
+    // running after its lease had expired.
     Instant next = now.plus(BACKOFF.delay(Math.max(1, count)));
     retryAt = leasedUntil != null && leasedUntil.isAfter(next) ? leasedUntil : next;
     setError(error);

@@ -88,9 +88,10 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Begins the next attempt, or releases the lease if no refund can be sent.
+   * Begins an attempt to send the next refund, or releases the lease if no refund can be sent.
    *
-   * @param listed the ids of the payments whose events were all recorded under this lease
+   * @param listed the ids of the payments whose events were fetched from the provider and recorded
+   *     under this lease
    */
   public Optional<Attempt> begin(
       Lease lease, Set<String> listed, Duration keyLifetime, Duration time) {
@@ -145,9 +146,10 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Returns whether {@code next} is blocked by a request with an unknown outcome, which could cause
-   * a double refund. If the blocking request can be repeated, {@code next} is delayed until that
-   * retry. Otherwise {@code next} is escalated to an operator.
+   * Returns whether the refund {@code next} must not be sent, because an earlier request has an
+   * unknown outcome and the customer could be refunded twice. If the earlier request can be
+   * retried, {@code next} is delayed until that retry. Otherwise {@code next} is escalated to an
+   * operator.
    */
   private boolean deferIfBlocked(ProviderRefund next, Duration keyLifetime) {
     ProviderRefund unknown =
@@ -183,11 +185,11 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Resets the backoff of all pending refunds at an operator's request.
+   * Resets the backoff of all pending refunds when an operator retries one of them.
    *
-   * <p>If the chosen refund was escalated to the operator, the requests that block it are treated
-   * as checked with the provider. Otherwise their outcomes stay unknown, because a new attempt may
-   * have started after the operator's check.
+   * <p>If that refund was escalated, the operator is assumed to have checked the outcome of every
+   * blocking request with the provider. Otherwise those outcomes stay unknown, because a new
+   * attempt might have started after the operator looked them up.
    */
   public @Nullable Rejection retry(long refundId) {
     ProviderRefund chosen = ledger.refund(refundId);
@@ -206,17 +208,18 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Returns whether the refund {@code unknown} blocks the refund {@code chosen}. An operator who
-   * retries a refund is assumed to have checked only the blocking refunds, because the error
-   * message lists no others.
+   * Returns whether the refund {@code unknown} blocks the refund {@code chosen}. The error message
+   * for the operator lists only blocking refunds. An operator who retries a refund is therefore
+   * assumed to have checked only those refunds.
    */
   private static boolean isBlockedBy(ProviderRefund chosen, ProviderRefund unknown) {
     return !unknown.isPending() || unknown.paymentId().equals(chosen.paymentId());
   }
 
   /**
-   * Records that an operator has paid a refund manually. The manual payment counts as an attempt,
-   * which keeps it from being matched with a refund that the provider reports.
+   * Records that an operator has paid a refund manually. The manual payment counts as an attempt to
+   * send the refund, so that the ledger does not match it with a refund that the provider reports
+   * later.
    */
   public @Nullable Rejection payManually(long refundId) {
     ProviderRefund refund = ledger.refund(refundId);

@@ -19,14 +19,20 @@ public record StoredLedger(
     List<OutsidePaymentRow> payments, List<RepaymentRow> entries, Map<String, String> paymentIds) {
   public static final StoredLedger EMPTY = new StoredLedger(List.of(), List.of(), Map.of());
 
-  /** The length to which a payment reference is truncated before an order suffix is appended. */
+  /**
+   * The length to which a payment reference is truncated before the order id is appended as a
+   * suffix.
+   */
   private static final int TRUNCATED_LENGTH = 230;
 
   public static StoredLedger read(OrderRows order, StoreQueries queries) {
     return read(order, queries.outsidePayments(order.order().id()), queries);
   }
 
-  /** Reads the rest of a ledger. {@code payments} must have been read after {@code order}. */
+  /**
+   * Reads the remaining rows of an order's payment ledger. The caller must have read {@code order}
+   * first, and then {@code payments}.
+   */
   public static StoredLedger read(
       OrderRows order, List<OutsidePaymentRow> payments, StoreQueries queries) {
     if (payments.isEmpty() && order.payment().reference() == null) {
@@ -53,13 +59,13 @@ public record StoredLedger(
    * Maps stored payment references to the original payment ids.
    *
    * <p>References must be unique. If several orders share a payment id, upgrades and imports
-   * therefore append the suffix " #" plus the order id. This method removes the suffix from the
-   * payment that paid the order, from refused payments, and from imported payments dated at the
-   * order's payment time.
+   * therefore append the suffix " #" plus the order id. This method removes the suffix from three
+   * kinds of payment: the payment that paid the order, refused payments, and imported payments
+   * whose timestamp equals the order's payment time.
    *
-   * <p>A genuine id can end with the same suffix, as in "Invoice #17". Engines on schema version 6
-   * removed that suffix too, and stored the ledger entries under the shortened id. This method maps
-   * the shortened id back to the genuine id.
+   * <p>An original payment id can itself end with such a suffix, as in "Invoice #17". Engines on
+   * schema version 6 removed the suffix from such ids too, and stored the ledger entries under the
+   * shortened id. This method maps the shortened id back to the original id.
    */
   private static Map<String, String> paymentIds(
       OrderRows order, List<OutsidePaymentRow> payments, StoreQueries queries) {

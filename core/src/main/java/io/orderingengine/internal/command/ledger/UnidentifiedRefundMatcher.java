@@ -49,9 +49,9 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
   }
 
   /**
-   * Records a reported refund, reusing an entry with the same amount if possible. Reuse changes no
-   * sum, but keeps the entry's id. An application that sends refunds through the deprecated API may
-   * still refer to that id.
+   * Records a refund that the provider has reported. If possible, reuses an existing ledger entry
+   * with the same amount. The totals are the same either way, but reuse preserves the entry's id.
+   * An application that sends refunds through the deprecated API might still refer to that id.
    */
   private ProviderRefund add(String providerId, long amount, Predicate<ProviderRefund> mayConsume) {
     Instant requestedAt = requestWithoutCandidate(amount);
@@ -77,8 +77,9 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
   }
 
   /**
-   * Returns the start time of a request for this amount whose outcome is unknown, or null. Skips
-   * requests that are already paired with a possible result.
+   * Finds a refund request for this amount whose outcome is unknown, and returns its start time, or
+   * null if there is none. Skips a request if a reported refund is already marked as its possible
+   * result.
    */
   private @Nullable Instant requestWithoutCandidate(long amount) {
     return withAmount(amount)
@@ -90,9 +91,10 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
   }
 
   /**
-   * Undoes the matching of {@code result}, which is now confirmed as the result of the engine's
-   * request. If another refund was held as a possible result of that request, matches that refund
-   * against the unidentified refunds instead.
+   * Undoes the match between {@code result} and the unidentified refunds, because {@code result}
+   * has turned out to be a refund that the engine requested. If another refund was marked as the
+   * possible result of that request, that other refund is matched against the unidentified refunds
+   * instead.
    */
   void exclude(ProviderRefund result, @Nullable Instant requestedAt) {
     restore(result);
@@ -122,9 +124,9 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
   }
 
   /**
-   * Undoes the match between {@code report} and the unidentified refunds. The freed amount is first
-   * matched against refunds that were reported later. Any remainder becomes a new unidentified
-   * refund.
+   * Undoes the match between a reported refund and the unidentified refunds. The freed amount is
+   * first matched against refunds that were reported later. Any remainder becomes a new
+   * unidentified refund.
    */
   void restore(ProviderRefund report) {
     long rest = report.match().amount();

@@ -33,9 +33,9 @@ record UntypedEventMatcher(PaymentLedger ledger, ProviderPayment payment) {
   }
 
   /**
-   * Returns the entry for this reinstatement if the deprecated API has already recorded it as a
-   * failed reversal. That API always undoes the whole reversal. If the reinstated amount differs,
-   * this method therefore restores the reversal and returns empty.
+   * Returns the ledger entry for this reinstatement if the deprecated API has already recorded it
+   * as a failed reversal. The deprecated API always undoes the whole reversal. If the reinstated
+   * amount differs from the reversed amount, this method restores the reversal and returns empty.
    */
   Optional<LedgerEntry> findReinstatement(PaymentEvent event) {
     long amount = event.amount().amount();

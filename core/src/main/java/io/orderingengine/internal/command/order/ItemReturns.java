@@ -90,7 +90,8 @@ final class ItemReturns {
   }
 
   /**
-   * Adds the keys of the options and purchase limit counters that a return of these items updates.
+   * Adds the keys of the rows that change when these items are returned: the product options and
+   * the purchase limit counters.
    */
   static void addKeys(List<OrderItemRow> items, RowKeys.Builder keys) {
     keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(items, OrderItemRow::productDetailId));
@@ -155,8 +156,8 @@ final class ItemReturns {
   }
 
   /**
-   * Refunds up to {@code wanted} units from the order items that match {@code group}. Returns the
-   * units that remain to be refunded.
+   * Refunds the units in {@code wanted} from the order items that match {@code group}. Returns the
+   * units that those items could not cover.
    */
   private static Units refundUnits(
       OrderFacts order, Group group, Units wanted, DecisionContext context) {
@@ -187,8 +188,8 @@ final class ItemReturns {
   }
 
   /**
-   * Returns the amount that the shop withholds from the refund. Each line's amount is capped at the
-   * value of its units.
+   * Returns the amount that the shop withholds from the refund. For each returned line, the shop
+   * withholds at most the value of the returned units.
    */
   long withheldAmount(List<OrderItemRow> items) {
     Map<ProductOptionId, Long> counted = new HashMap<>();
@@ -203,7 +204,9 @@ final class ItemReturns {
     return kept;
   }
 
-  /** Returns the refund value of the next {@code units} unrefunded units of an option. */
+  /**
+   * Returns the amount to refund if the given number of additional units of an option is returned.
+   */
   private static long refundValue(List<OrderItemRow> items, ProductOptionId option, long units) {
     long worth = 0;
     long rest = units;
@@ -220,7 +223,7 @@ final class ItemReturns {
     return item.quantity() - item.refunded();
   }
 
-  /** Releases all units of a cancelled order that were not already refunded. */
+  /** Restocks or discards all units of a cancelled order that have not been refunded yet. */
   static void releaseAll(OrderFacts order, OrderChangeOptions options, DecisionContext context) {
     for (OrderItemRow item : order.items) {
       long units = unrefundedUnits(item);

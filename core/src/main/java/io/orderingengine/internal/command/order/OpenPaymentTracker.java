@@ -22,21 +22,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages an order's open payments: provider payments that have started and may still succeed. Each
- * open payment has a check time, at which maintenance asks the provider to close it. The check time
- * is the order's deadline, or the current time if no amount is due. Used for one decision; not
- * thread-safe.
+ * Manages an order's open payments: provider payments that have started and might still succeed.
+ * Each open payment has a check time, at which maintenance asks the provider to close it. The check
+ * time is the order's deadline, or the current time if no amount is due. An instance serves one
+ * evaluation of a command, and is not thread-safe.
  *
- * <p>The order row stores the number of open payments, so orders without any need no extra query.
- * Updating that number also makes a concurrent expiry conflict, although the order's version stays
- * the same.
+ * <p>The order row stores the number of open payments, so that an order without open payments needs
+ * no extra query. Updating that number does not change the order's version, but still causes a
+ * conflict with a command that expires the order concurrently.
  */
 public final class OpenPaymentTracker {
   private static final int MAX_OPEN = 100;
 
   /**
-   * The lease on a close request, longer than any provider call. If the process crashes, another
-   * process retries after the lease expires.
+   * The duration of the lease on a request to close a payment. It is longer than any provider call.
+   * If the process crashes, another process retries after the lease expires.
    */
   private static final Duration LEASE = Duration.ofMinutes(5);
 
@@ -62,8 +62,8 @@ public final class OpenPaymentTracker {
   }
 
   /**
-   * Records that a payment has started. The command must have declared this payment id as a row key
-   * for two tables: open payments and provider payments.
+   * Records that a payment has started. The command must have declared this payment id among its
+   * row keys, for both the table of open payments and the table of provider payments.
    */
   @Nullable Rejection open(String paymentId) {
     OpenPaymentRow known = context.find(Table.OPEN_PAYMENTS.key(paymentId));
@@ -104,7 +104,7 @@ public final class OpenPaymentTracker {
     if (row == null || !RowConverter.isReached(row.checkAt(), now)) {
       return Optional.empty();
     }
-    if (checkAt(order).isAfter(now)) { // an engine on schema version 6 accepted the order unpaid
+    if (checkAt(order).isAfter(now)) { // accepted unpaid by an engine on schema version 6
       schedule(row, checkAt(order));
       return Optional.empty();
     }
@@ -133,8 +133,9 @@ public final class OpenPaymentTracker {
   }
 
   /**
-   * Schedules a retry after the provider failed to close a payment. The delay is half of the time
-   * for which closing has been overdue, clamped to the minimum and maximum backoff.
+   * Schedules a retry after the provider failed to close a payment. The delay is half the time that
+   * has passed since the payment should have been closed, clamped to the minimum and maximum
+   * backoff.
    */
   public void backOff(String paymentId) {
     Instant since = order.awaitsPayment() ? checkAt(order) : order.rows.order().modifiedAt();
@@ -172,8 +173,9 @@ public final class OpenPaymentTracker {
   }
 
   /**
-   * Returns when the order's open payments should be checked. The payments stay open if the order
-   * has no deadline, because it was accepted unpaid or has an amount due after a chargeback.
+   * Returns when the order's open payments should be checked. They are never checked if the order
+   * has an amount due but no deadline. This happens if the order was accepted unpaid, or after a
+   * chargeback.
    */
   private Instant checkAt(OrderFacts facts) {
     if (facts.status == OrderStatus.CANCELLED || facts.amountDue() == 0) {

@@ -103,8 +103,8 @@ public final class OrderAggregate {
   }
 
   /**
-   * Returns a recorder for a payment's events, and stores {@code paymentId} as the payment that the
-   * current command reports.
+   * Returns a recorder for a payment's events. Also stores {@code paymentId} as the id of the
+   * payment whose event is being recorded.
    */
   public PaymentEventRecorder eventRecorderFor(String paymentId) {
     reportedPayment = paymentId;
@@ -196,7 +196,10 @@ public final class OrderAggregate {
     return null;
   }
 
-  /** Extends the payment deadline to {@code deadline}, unless it is already later. */
+  /**
+   * Extends the payment deadline to {@code deadline}. Does nothing if the current deadline is
+   * later.
+   */
   void postpone(Instant deadline) {
     if (deadline.isAfter(order.deadline)) {
       order.deadline = deadline;
@@ -275,7 +278,7 @@ public final class OrderAggregate {
     return order.status == OrderStatus.PLACED ? cancel() : new NotCancellable(id(), order.status);
   }
 
-  /** Cancels an unpaid order, even if it was shipped. */
+  /** Cancels an unpaid order, even if the order has been shipped. */
   @Nullable Rejection returnUnpaid() {
     if (order.status != OrderStatus.PLACED) {
       return new NotCancellable(id(), order.status);
@@ -290,9 +293,9 @@ public final class OrderAggregate {
   }
 
   /**
-   * Returns whether the order may expire now.
+   * Returns whether the order is due to expire.
    *
-   * @param grace how long open payments may delay the expiry
+   * @param grace how long the expiry is delayed while a provider payment is still in progress
    */
   boolean mayExpire(Duration grace) {
     return isOverdue()
@@ -364,8 +367,8 @@ public final class OrderAggregate {
   }
 
   /**
-   * Marks the change as a refund. If the order is still unpaid, the refund first reduces the amount
-   * due.
+   * Sets the order's change type to {@code REFUNDED}. If the order is still unpaid, the refund
+   * first reduces the amount due.
    */
   private void grantRefund() {
     if (order.status == OrderStatus.PLACED) {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 enum OrderChangeType {
   /**
-   * The default: only amounts have changed, or nothing. The event depends on whether the order
-   * became paid.
+   * The default type, for an operation that changed at most the order's amounts. The published
+   * event depends on whether the order became paid.
    */
   MONEY(EventType.ORDER_MONEY_CHANGED, null, OrderReason.Change.PAYMENT),
   COUPON_CHANGED(

@@ -71,8 +71,8 @@ public record OrderCommand<T>(
   }
 
   /**
-   * Returns whether the operation's payment was added or changed after the prefetch. This can
-   * happen without a new order version.
+   * Returns whether the provider payment that the operation refers to was added or changed after
+   * the order was prefetched. Such a change does not always increment the order's version.
    */
   private boolean hasUnknownPayment(DecisionContext context) {
     return keys().uniqueKeys().stream()

@@ -32,8 +32,8 @@ public final class OrderConverter {
   private OrderConverter() {}
 
   /**
-   * Converts stored orders. Reads the shop's refund tracking setting only if an order has a {@code
-   * toReturn()} amount.
+   * Converts stored orders to the public {@code Order} type. Queries the shop's refund tracking
+   * setting only if some order has a positive {@code toReturn()} amount.
    */
   public static List<Order> orders(
       List<OrderFacts> stored, RefundTrackingMode tracking, StoreQueries queries) {

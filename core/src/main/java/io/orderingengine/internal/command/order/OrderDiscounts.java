@@ -43,8 +43,8 @@ final class OrderDiscounts {
   }
 
   /**
-   * Returns the item and order discounts of a stored order, or null if they were not stored
-   * separately from the coupon.
+   * Returns a stored order's item discounts and order discount. Returns null if these discounts
+   * were not stored separately from the coupon's discount.
    */
   static @Nullable OrderDiscounts withoutCoupon(OrderRow order, List<OrderItemRow> items) {
     if (order.ownDiscount() == null && order.discountAmount() > 0) {

@@ -54,7 +54,7 @@ public final class OrderFacts {
   @Nullable Long ownDiscount;
   long balancePart;
 
-  /** The sum of the refunds for which no units were returned. */
+  /** The sum of the money-only refunds, for which the customer returned no units. */
   long otherRefunds;
 
   /** The amount that the shop has withheld from the refunds for returned units. */
@@ -105,7 +105,10 @@ public final class OrderFacts {
     updateMaxDueAgain(ledger);
   }
 
-  /** Creates the facts without the ledger, so the whole shortfall counts as due. */
+  /**
+   * Creates the facts without reading the payment ledger, so the whole {@code shortfall()} counts
+   * as the amount due.
+   */
   public OrderFacts(OrderRows rows) {
     OrderRow row = rows.order();
     this.rows = rows;
@@ -241,7 +244,10 @@ public final class OrderFacts {
     return sum;
   }
 
-  /** Returns the total refunded: all refunds, capped at the price, minus the withheld amount. */
+  /**
+   * Returns the total amount refunded. This is the sum of all refunds, capped at the price, minus
+   * the amount that the shop withheld from refunds for returned units.
+   */
   public long refunded() {
     return otherRefunds + Math.min(price - otherRefunds, valueOfReturnedUnits()) - withheld;
   }
@@ -278,8 +284,8 @@ public final class OrderFacts {
   }
 
   /**
-   * Returns how much of {@link #entitled} is covered neither by provider payments nor by money paid
-   * from the balance after a chargeback.
+   * Returns the part of the {@link #entitled} amount that is not covered. Provider payments count
+   * as cover, and so does money paid from the balance after a chargeback.
    */
   long shortfall() {
     return Math.max(0, Math.subtractExact(entitled() - settled, held));

@@ -47,15 +47,15 @@ public record OrderOperation<T>(
   static final String CANCEL = "cancel";
 
   /**
-   * The functions that an operation needs to accept an idempotency key.
+   * The functions that are required for an operation to support idempotency keys.
    *
-   * @param arguments adds the operation's arguments to the fingerprint
+   * @param arguments adds the operation's arguments to the command's fingerprint
    */
   public record Idempotency<T>(Consumer<Fingerprint> arguments, Reader<T> reader) {}
 
   /**
-   * Reads the result of an earlier call for a replay. Returns null if the result is not visible in
-   * the current snapshot.
+   * Reads the result of an earlier call with the same idempotency key. Returns null if that result
+   * is not visible in the current snapshot.
    */
   @FunctionalInterface
   public interface Reader<T> {
@@ -218,8 +218,8 @@ public record OrderOperation<T>(
   }
 
   /**
-   * Returns the operation that records a payment event. A shop's first event turns on refund
-   * tracking.
+   * Returns the operation that records a payment event. A shop's first payment event turns on
+   * refund tracking.
    */
   public static OrderOperation<Order> record(PaymentEvent event) {
     return onLedger(
@@ -234,8 +234,9 @@ public record OrderOperation<T>(
   }
 
   /**
-   * Returns the operation that records the refund id returned by a refund handler. If the id
-   * belongs to another refund, the result is false and the refund is escalated to an operator.
+   * Returns the operation that records the refund id that a refund handler returned. If the id
+   * already belongs to another refund, the operation's result is false, and the pending refund is
+   * escalated to an operator.
    */
   public static OrderOperation<Boolean> completeRefund(
       RefundScheduler.Attempt attempt, PaymentEvent refunded, String error) {

@@ -6,10 +6,10 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.RepaymentReason;
 
 /**
- * Reconciles an order with its payments after every operation. Marks the order as paid if its
- * payments cover it, and refunds any excess.
+ * Reconciles an order with its payments after every operation. Marks the order as paid if the
+ * payments cover its price, and refunds any excess.
  *
- * @param isTracked whether the engine sends the resulting refunds
+ * @param isTracked whether refund tracking is on, so that the engine sends the resulting refunds
  */
 record OrderSettlement(OrderAggregate aggregate, boolean isTracked) {
   void settle() {

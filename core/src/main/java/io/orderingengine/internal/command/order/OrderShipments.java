@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates and voids the shipments of one order. Not thread-safe.
  *
- * <p>An order that is shipped whole, without listing items, stores only {@code shipped_at}; see
- * {@link OrderRows#shipmentItems}. This is also the format of earlier versions. Any other shipment
- * has one row per item, and each order item stores its total shipped units.
+ * <p>If a whole order is shipped without a list of items, only {@code shipped_at} is stored; see
+ * {@link OrderRows#shipmentItems}. Earlier versions stored every shipment this way. Any other
+ * shipment is stored as one row per item, and each order item stores its total shipped units.
  */
 final class OrderShipments {
   private final OrderFacts order;
@@ -152,7 +152,10 @@ final class OrderShipments {
     order.shippedAt = context.now();
   }
 
-  /** Voids a shipment. {@link #changed} stays empty if the shipment was already voided. */
+  /**
+   * Voids a shipment, and returns a rejection or null. If the shipment was already voided, nothing
+   * changes and {@link #changed} returns an empty list.
+   */
   @Nullable Rejection voidShipment(long id) {
     OrderId orderId = OrderId.of(order.id());
     if (lines.stream().noneMatch(line -> line.shipmentId() == id)) {
@@ -173,8 +176,8 @@ final class OrderShipments {
   }
 
   /**
-   * Returns whether the customer must have returned units from this shipment line. That is the case
-   * if the item's other shipments cannot account for all returned units.
+   * Returns whether some of the customer's returned units must have come from this shipment line.
+   * That is the case if more units of the item were returned than its other shipments contained.
    */
   private boolean wasReturned(ShipmentItemRow line) {
     OrderItemRow item = item(line);

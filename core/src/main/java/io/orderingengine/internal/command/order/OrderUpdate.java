@@ -73,8 +73,9 @@ public final class OrderUpdate {
   }
 
   /**
-   * Returns whether the deprecated {@code toReturn()} amounts must be zero, so that the application
-   * does not duplicate refunds that the engine sends.
+   * Returns whether the deprecated {@code toReturn()} amounts must be reported as zero. They are
+   * hidden when the engine sends the refunds, so that the application does not send them a second
+   * time.
    */
   public boolean hidesToReturn() {
     return tracking == RefundTrackingMode.FOR_HANDLER
@@ -136,8 +137,8 @@ public final class OrderUpdate {
   }
 
   /**
-   * Saves a refused payment and rejects the command. Increments the order's version only if the
-   * order or its payment events have changed.
+   * Rejects the command, but still saves the payment that was refused. Increments the order's
+   * version only if the order or its payment events have changed.
    */
   public Decision<Order> rejectAndSave(Rejection rejection) {
     context.guard(Table.ORDERS, order.facts().rows.order());

@@ -27,8 +27,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the changes to an order after settlement: its rows, new version, events and balance
- * change.
+ * Writes the result of an operation on an order: the changed rows, the new version, the events and
+ * the change to the user's balance.
  */
 final class OrderWriter {
   private final DecisionContext context;
@@ -102,9 +102,10 @@ final class OrderWriter {
   }
 
   /**
-   * Returns whether all provider money that the shop keeps is in the payment that paid the order.
-   * Also true if no provider payment has paid the order. If false, the order row must store the
-   * held amount, because engines on schema version 5 would derive it incorrectly.
+   * Returns whether the whole amount that the shop keeps from provider payments comes from one
+   * payment: the payment that paid the order. Also returns true if the order was not paid through a
+   * provider. If the result is false, the order row must store the kept amount, because engines on
+   * schema version 5 would derive it incorrectly.
    */
   private boolean isInOnePayment() {
     return order.status != OrderStatus.PAID
@@ -185,8 +186,8 @@ final class OrderWriter {
   }
 
   /**
-   * Debits or credits the user's balance. Returning units of a balance-paid order or cancelling it
-   * writes a history entry even if the amount is zero.
+   * Debits or credits the user's balance. If the order was paid from the balance, a return or a
+   * cancellation writes a balance history entry even if the amount is zero.
    */
   private @Nullable Rejection saveBalance() {
     long taken = order.takenFromBalance() - before.takenFromBalance();

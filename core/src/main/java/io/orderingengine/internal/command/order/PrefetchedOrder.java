@@ -161,7 +161,10 @@ public record PrefetchedOrder(
         : !hasProviderPayments(order, context.get(Table.PAYMENTS, rows.payment().id()));
   }
 
-  /** Loads the ledger, using the current entry rows from {@code context}. */
+  /**
+   * Loads the ledger. The prefetched ledger entries are replaced by their current rows from {@code
+   * context}.
+   */
   LedgerPersistence loadLedger(OrderRows current, DecisionContext context) {
     List<RepaymentRow> entries =
         ledger.entries().stream().map(row -> context.get(Table.REPAYMENTS, row.id())).toList();

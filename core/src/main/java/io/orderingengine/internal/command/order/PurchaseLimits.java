@@ -45,8 +45,8 @@ final class PurchaseLimits {
   /**
    * The units that an order subtracts from one purchase limit counter.
    *
-   * @param option the limited option; if several share the counter, the option with the lowest
-   *     limit
+   * @param option the option that has the limit. If several options share the counter, this is the
+   *     one with the lowest limit
    */
   private record RequestedUnits(ProductOptionRow option, long units) {
     long limit() {
@@ -102,8 +102,8 @@ final class PurchaseLimits {
   }
 
   /**
-   * Subtracts the ordered units from the customer's purchase limit counters. Returns a map from
-   * each counter's id to the id of the customer's row for that counter.
+   * Subtracts the ordered units from the customer's purchase limit counters. Returns the ids of the
+   * customer's counter rows, keyed by counter id.
    */
   static Map<Long, Long> consume(
       Checkout order, ProductOptionRow[] options, DecisionContext context) {
@@ -126,7 +126,7 @@ final class PurchaseLimits {
     return taken;
   }
 
-  /** Adds the keys of the counters that these order items were subtracted from. */
+  /** Adds the row keys of the purchase limit counters that these order items have decremented. */
   static void addKeys(List<OrderItemRow> items, RowKeys.Builder keys) {
     List<Long> ids =
         items.stream().map(OrderItemRow::customerLimitId).filter(Objects::nonNull).toList();

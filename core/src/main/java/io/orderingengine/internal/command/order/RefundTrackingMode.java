@@ -8,18 +8,19 @@ import java.time.Instant;
 /** Whether an engine tracks provider refunds, or leaves sending them to the application. */
 public enum RefundTrackingMode {
   /**
-   * Tracking is enabled explicitly. The deprecated {@code toReturn()} amounts keep their values.
+   * Tracking is enabled explicitly. The deprecated {@code toReturn()} methods still return the
+   * amounts to refund.
    */
   ON,
   OFF,
   /**
-   * Tracking is enabled because the engine has a refund handler. The {@code toReturn()} amounts are
-   * zero.
+   * Tracking is enabled because the engine has a refund handler. The deprecated {@code toReturn()}
+   * methods return zero.
    */
   FOR_HANDLER,
   /**
-   * Tracking follows the setting stored for the shop. The {@code toReturn()} amounts are zero once
-   * that setting exists.
+   * Tracking is enabled if the shop has a stored refund tracking setting. The deprecated {@code
+   * toReturn()} methods return zero once that setting exists.
    */
   AS_STORED;
 
@@ -34,8 +35,8 @@ public enum RefundTrackingMode {
   }
 
   /**
-   * Returns the time from which {@code toReturn()} amounts are reported as zero, or {@link
-   * Instant#MAX} if they never are.
+   * Returns the time from which the deprecated {@code toReturn()} amounts are replaced by zero, or
+   * {@link Instant#MAX} if the amounts are never replaced.
    */
   public Instant hiddenSince(StoreQueries queries) {
     if (this == FOR_HANDLER) {
