@@ -51,7 +51,10 @@ final class EngineMaintenance implements Maintenance {
     this.settings = settings;
   }
 
-  /** Returns the maintenance for an application's own implementation of {@link OrderingEngine}. */
+  /**
+   * Returns the {@code Maintenance} for an application's own implementation of {@link
+   * OrderingEngine}.
+   */
   @SuppressWarnings("deprecation") // a custom engine can purge keys only with forgetKeys
   static Maintenance forCustomEngine(OrderingEngine engine) {
     var work =
@@ -125,8 +128,9 @@ final class EngineMaintenance implements Maintenance {
   }
 
   /**
-   * Returns a batch that closes open payments and then expires orders. Payments are closed first
-   * even if their grace period is over, because maintenance may not have run during that period.
+   * Returns a batch that closes open payments and then expires orders. The batch tries to close a
+   * payment even if the grace period for closing it is over, because maintenance might not have run
+   * during that period.
    */
   private TaskRun.Batch closing(PaymentCloser closer) {
     return run -> work.closePayments(closer, run) || (!run.isStopped() && work.expireOrders(run));
@@ -155,7 +159,7 @@ final class EngineMaintenance implements Maintenance {
         failures);
   }
 
-  /** Returns the named tasks, or all enabled tasks if none is named. */
+  /** Returns the tasks listed in {@code only}, or all enabled tasks if {@code only} is empty. */
   private Map<MaintenanceTask, TaskRun.Batch> select(MaintenanceTask[] only) {
     Map<MaintenanceTask, TaskRun.Batch> tasks = enabled();
     Set<MaintenanceTask> named = EnumSet.noneOf(MaintenanceTask.class);

@@ -100,8 +100,8 @@ public final class Require {
   }
 
   /**
-   * Rejects an unpaired surrogate or NUL at index {@code i}; PostgreSQL cannot store NUL. Returns
-   * the index of the code point's last {@code char}.
+   * Rejects the character at index {@code i} if it is an unpaired surrogate, or NUL, which
+   * PostgreSQL cannot store. Returns the index of the code point's last {@code char}.
    */
   private static int checkStorable(String field, String value, int i) {
     char c = value.charAt(i);
@@ -138,7 +138,10 @@ public final class Require {
     return time(field, value, LAST_NOW);
   }
 
-  /** Requires a time from 1970 to 9999, and truncates it to microseconds like the databases. */
+  /**
+   * Requires a time from 1970 to 9999, and truncates it to microseconds, the precision of the
+   * databases.
+   */
   public static Instant time(String field, Instant value) {
     return time(field, value, LAST);
   }

@@ -31,7 +31,10 @@ public final class ThrottledLogger {
     }
   }
 
-  /** Logs one message per minute as a warning, and all other messages at DEBUG. */
+  /**
+   * Logs the message as a warning, or at DEBUG level if this method has already logged a warning in
+   * the last minute.
+   */
   public void warnOrDebug(String message) {
     logger.log(tryAcquire(ANY_MESSAGE) ? Level.WARNING : Level.DEBUG, message);
   }

@@ -92,7 +92,7 @@ public final class BestSellerService {
   }
 
   /**
-   * Compacts the sales counts, and returns whether more expired rows may remain.
+   * Compacts the sales counts, and returns whether there could be more expired rows to delete.
    *
    * @param removed receives the net number of rows removed
    */

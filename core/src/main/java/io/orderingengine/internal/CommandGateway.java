@@ -113,8 +113,8 @@ public final class CommandGateway {
   }
 
   /**
-   * Returns the execution for the calling thread, which joins the application's transaction if one
-   * is open.
+   * Returns the execution strategy for the calling thread. If the application has a transaction
+   * open on this thread, the strategy runs commands in that transaction.
    */
   private ExecutionStrategy execution() {
     OrderingStore joined = context.store().joined();
@@ -151,8 +151,8 @@ public final class CommandGateway {
   }
 
   /**
-   * Runs the lookup on the executor, and then submits the resulting command without blocking a
-   * thread.
+   * Builds a command by running {@code lookup} on the executor, and then submits the command. No
+   * thread blocks while waiting for the outcome.
    */
   <T> CompletionStage<Outcome<T>> submit(CommandLookup<T> lookup) {
     requireNoTransaction();
@@ -193,14 +193,18 @@ public final class CommandGateway {
 
   /**
    * Runs a query that also sees rows committed after the application's transaction took its
-   * snapshot. The command must first update the parent of the queried rows. If a store cannot read
-   * past its snapshot, that update fails when newer rows exist, so no row is silently missed.
+   * snapshot. The command must first update the parent row of the queried rows. Some stores cannot
+   * read past their snapshot. On those stores, the update of the parent row fails if newer rows
+   * exist, so no row is silently missed.
    */
   <R> R readLatest(Function<StoreQueries, R> query, Deadline deadline) {
     return lifecycle.track(() -> execution().readLatest(query, deadline));
   }
 
-  /** Finds a row and converts it, if it exists. */
+  /**
+   * Finds a row, and converts it with {@code view}. Returns an empty optional if there is no such
+   * row.
+   */
   <R, T> Optional<T> find(RowQuery<R> query, Function<? super R, ? extends T> view) {
     return find(query, Deadline.ofQuery(timeout)).map(view);
   }
@@ -215,7 +219,10 @@ public final class CommandGateway {
     @Nullable R row(StoreQueries queries);
   }
 
-  /** Finds a row by its external id and converts it, if it exists. */
+  /**
+   * Finds a row by its external id, and converts it with {@code view}. Returns an empty optional if
+   * there is no such row.
+   */
   <R, T> Optional<T> findByExternalId(
       Table<R> table, String externalId, Function<? super R, ? extends T> view) {
     Require.present("externalId", externalId);

@@ -103,8 +103,8 @@ public final class EngineCatalog implements Catalog {
   }
 
   /**
-   * Changes a product's name or brand. Runs a second time if an option was added concurrently,
-   * because that option may have copied the old name. Options that are added later get the new
+   * Changes a product's name or brand. If an option is added concurrently, it might copy the old
+   * name, so the change is then applied a second time. Options that are added later get the new
    * name.
    */
   private Outcome<Product> changeNameOrBrand(

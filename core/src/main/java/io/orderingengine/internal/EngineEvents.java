@@ -48,7 +48,7 @@ public final class EngineEvents implements Events {
     return deliverOnce(delivery);
   }
 
-  /** Delivers waiting events, and returns their number. */
+  /** Delivers the waiting events, and returns how many were delivered. */
   public int deliverOnce(Delivery delivery) {
     Require.present("delivery", delivery);
     return gateway.outsideTransaction(
@@ -138,8 +138,8 @@ public final class EngineEvents implements Events {
   }
 
   /**
-   * Retries the delayed events in chunks. Stops after the first chunk that is not full. Waiting for
-   * an empty chunk might never end, because new failures keep adding rows.
+   * Retries the delayed events in chunks, and stops after the first chunk that is not full. A loop
+   * that ran until a chunk was empty might never end, because new failures keep adding rows.
    */
   @Override
   public int retryAll() {

@@ -33,8 +33,8 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
   private static final Duration MAX_REFUND_AGE = Duration.ofHours(1);
 
   /**
-   * How long an order must be overdue to be reported. Running maintenance expires orders much
-   * sooner.
+   * How long an unpaid order must be past its deadline before it is reported as overdue. If
+   * maintenance is running, orders expire much sooner than this.
    */
   private static final Duration MAX_EXPIRY_DELAY = Duration.ofMinutes(5);
 

@@ -53,7 +53,9 @@ public final class OpenPaymentCloser {
     calls = payments.calls();
   }
 
-  /** Closes one batch of payments, and returns whether more may be due. */
+  /**
+   * Closes one batch of open payments, and returns whether more payments could be due for closing.
+   */
   public boolean run() {
     CommandGateway gateway = calls.gateway();
     List<OpenPaymentRow> due =

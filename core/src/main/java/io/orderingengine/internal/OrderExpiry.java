@@ -24,8 +24,8 @@ public final class OrderExpiry {
   private static final int MAX_ITEMS = 1_000;
 
   /**
-   * The maximum number of searches for overdue orders per batch. A search is repeated if other
-   * processes expired all of its results first.
+   * The maximum number of searches for overdue orders per batch. The search is repeated if other
+   * processes have already expired all the orders that it found.
    */
   private static final int MAX_SEARCHES = 100;
 
@@ -45,14 +45,15 @@ public final class OrderExpiry {
   }
 
   /**
-   * Returns a copy that never expires an order with open payments. Use the copy for one run only.
+   * Returns a copy of this object that never expires an order with open payments. Use the copy for
+   * only one maintenance run.
    */
   public OrderExpiry withEndlessGrace() {
     return new OrderExpiry(calls, Duration.between(Instant.EPOCH, gateway.now()));
   }
 
   /**
-   * Cancels up to {@code max} expired orders, and returns their number.
+   * Cancels up to {@code max} expired orders, and returns how many were cancelled.
    *
    * @param failedIds receives the ids of the orders that cannot be cancelled
    */

@@ -61,7 +61,7 @@ public record OrderGateway(
   }
 
   /**
-   * Runs an operation on the order that another row, such as a refund, belongs to.
+   * Runs an operation on the order that owns another row, such as a refund.
    *
    * @param owner looks up the order's id; if the result is empty, the call is rejected with {@code
    *     notFound}
@@ -79,7 +79,7 @@ public record OrderGateway(
     return gateway.run(lookup);
   }
 
-  /** Returns a query for the id of the order that a refund belongs to. */
+  /** Returns a query that finds the order id of the given refund. */
   public static Function<StoreQueries, Optional<Long>> ownerOfRefund(long id) {
     return queries ->
         Optional.ofNullable(queries.find(Table.REPAYMENTS, id)).map(RepaymentRow::orderId);
@@ -100,7 +100,10 @@ public record OrderGateway(
     };
   }
 
-  /** Runs a query for an order id, and returns that order if it is visible to the caller. */
+  /**
+   * Looks up an order id with the given query, and returns that order if it is visible to the
+   * caller.
+   */
   Optional<Order> find(Function<StoreQueries, Optional<Long>> id) {
     return gateway.read(
         queries ->

@@ -101,8 +101,9 @@ record OrderSearch(OrderQuery query, boolean isAmountDue) {
   }
 
   /**
-   * Returns whether the order may be in one of the requested states. This pre-check needs no
-   * ledger, so it tests the order's state both with and without an amount due.
+   * Returns whether the order might be in one of the requested states. The exact amount due is
+   * unknown until the ledger is read, so this pre-check also tests the state that the order would
+   * have if nothing were due.
    */
   private boolean mayHaveState(OrderRows rows) {
     var order = new OrderFacts(rows);
@@ -125,8 +126,8 @@ record OrderSearch(OrderQuery query, boolean isAmountDue) {
   }
 
   /**
-   * Returns the filters sorted by the order lifecycle, so that an order whose status advances
-   * between two queries is found by the later query.
+   * Returns the filters, sorted by status in lifecycle order. If an order's status advances between
+   * two queries, the later query therefore still finds the order.
    */
   private List<OrderFilter> filters() {
     if (!isInAnyState()) {

@@ -95,8 +95,8 @@ final class RefundSender {
   }
 
   /**
-   * Tries to send an order's next refund. Logs a corrupt ledger instead of throwing, so that it
-   * does not block the refunds of later orders.
+   * Tries to send an order's next refund. If the order's ledger is corrupt, logs the error instead
+   * of throwing it, so that the refunds of later orders are still sent.
    */
   private boolean tryOrder(OrderId order) {
     try {
@@ -129,8 +129,8 @@ final class RefundSender {
   }
 
   /**
-   * Fetches and records the provider's events for each payment in the lease. Returns the ids of the
-   * payments whose events the provider was able to list.
+   * Fetches and records the provider's events for each payment that the lease covers. Returns the
+   * ids of the payments for which the provider could list events.
    */
   private Set<String> recordEvents(OrderId order, Lease lease) throws Exception {
     Set<String> listed = new HashSet<>();

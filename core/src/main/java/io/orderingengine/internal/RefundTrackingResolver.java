@@ -48,15 +48,17 @@ public final class RefundTrackingResolver {
   }
 
   /**
-   * Returns whether refunds are tracked. Also true for a shop without provider payments, because
-   * its first payment enables tracking.
+   * Returns whether refunds are tracked. Unless tracking is explicitly off, also returns true for a
+   * shop that has no provider payments yet, because the first provider payment will enable
+   * tracking.
    */
   boolean isOn() {
     if (mode != RefundTrackingMode.AS_STORED || isStored) {
       return mode != RefundTrackingMode.OFF;
     }
-    // Read the payments before the setting. The first payment and the setting are committed
-    // together, so the opposite order could find the payment but miss the setting.
+    // Read the payments before the tracking setting. The first payment and the setting are
+    // committed together, so reading in the opposite order could miss the setting and then find the
+    // payment.
     boolean hasPayments =
         !gateway.read(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
     return isStored() || !hasPayments;

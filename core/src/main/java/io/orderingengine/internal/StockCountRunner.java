@@ -26,11 +26,11 @@ record StockCountRunner(CommandGateway gateway, @Nullable String reason) {
   /**
    * Records a physical stock count.
    *
-   * <p>A concurrent cancellation may restock units just before the count stores a shortage. No
-   * optimistic check detects that race, so the option ends up with both available units and a
-   * shortage. This method then records a second, backdated count, which only offsets the available
-   * units against the shortage. Later cancellations are safe, because their optimistic check covers
-   * the stored shortage.
+   * <p>A concurrent cancellation can restock units just before the stock count stores a shortage.
+   * No optimistic check detects that race, so the option ends up with both available units and a
+   * shortage. This method then records a second, backdated stock count, whose only effect is to
+   * offset the available units against the shortage. Later cancellations cannot cause this state,
+   * because their optimistic check includes the stored shortage.
    */
   Outcome<StockLevel> count(ProductOptionId id, long units, @Nullable Instant countedAt) {
     Require.present("id", id);

@@ -110,8 +110,9 @@ public record Order(
   }
 
   /**
-   * Creates an order, and derives what it holds. That assumes that refunds went to the provider
-   * payment before the balance, and that none was made outside the engine.
+   * Creates an order, and derives {@code heldFromBalance} and {@code heldFromProviders}. Assumes
+   * that refunds went to the provider payment before the balance, and that no refund was made
+   * outside the engine.
    *
    * @deprecated Use the canonical constructor.
    */

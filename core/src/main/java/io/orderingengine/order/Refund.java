@@ -73,7 +73,7 @@ public record Refund(
    *     toReturn}.
    */
   @Deprecated
-  @SuppressWarnings("NullAway") // the canonical constructor derives the null arguments
+  @SuppressWarnings("NullAway") // the canonical constructor replaces null with a computed value
   public Refund(
       long id,
       OrderId orderId,

@@ -214,8 +214,9 @@ public record CouponRow(
   }
 
   /**
-   * Returns the earliest of the given times, minus one microsecond. The subtraction ensures that
-   * concurrent changes of the end date store different values.
+   * Returns the earliest of the given times, minus one microsecond. The subtraction makes the
+   * stored value differ after every change of the coupon's end date, so that concurrent changes can
+   * be detected.
    */
   private static Instant justBeforeEarliest(Instant end, @Nullable Instant... others) {
     Instant first = end;

@@ -61,7 +61,8 @@ public record EventDelayRow(
    * failed with the same cause are retried together once that cause appears to be resolved.
    */
   public static String cause(String reason) {
-    // Use only the prefix, because a long reason may have been truncated when it was stored.
+    // Use only the start of the message, because a long message might have been truncated when it
+    // was stored.
     String start = reason.substring(0, Math.min(reason.length(), CAUSE_PREFIX_LENGTH));
     return start.replaceAll("\\w*\\d\\w*", "#");
   }

@@ -99,7 +99,7 @@ public final class TableColumn<R> {
     return isErasable;
   }
 
-  /** Returns whether the column is obsolete: only earlier versions stored it. */
+  /** Returns whether the column is retired, which means that only earlier versions stored it. */
   boolean isRetired() {
     return isRetired;
   }
@@ -139,8 +139,8 @@ public final class TableColumn<R> {
   }
 
   /**
-   * Returns whether this column's value in {@code after} can be stored as it is. Assumes that the
-   * stored row still equals {@code before}.
+   * Returns whether applying the update to {@code before} gives this column exactly the value that
+   * it has in {@code after}.
    */
   boolean hasFinalValue(R before, R after) {
     return switch (guard) {

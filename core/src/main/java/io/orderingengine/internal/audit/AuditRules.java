@@ -83,8 +83,8 @@ final class AuditRules {
   }
 
   /**
-   * Adds a stock adjustment. Units returned by an order are skipped here and counted with the
-   * order.
+   * Adds a stock adjustment to the expected stock. Units that were returned from an order are
+   * skipped here, because they are counted with that order.
    */
   void adjustment(StockAdjustmentRow row) {
     stock.expected(row.productDetailId(), row.orderId() == null ? row.units() : 0);
@@ -156,8 +156,8 @@ final class AuditRules {
   }
 
   /**
-   * Checks the sum of the item discounts and the order discount. The sum must equal the order's
-   * total discount, but may be lower if the order has a coupon.
+   * Checks the sum of the item discounts and the order discount. Without a coupon, the sum must
+   * equal the order's total discount. With a coupon, the sum must not exceed the total discount.
    */
   private void ownDiscounts(OrderRows rows) {
     OrderRow order = rows.order();

@@ -50,9 +50,9 @@ final class LedgerAuditRules {
   }
 
   /**
-   * Returns whether a row was completed after its last modification time, which indicates an edit
-   * outside the engine. Lump-sum refunds (rows without an idempotency key) are exempt, because
-   * their completion time is copied from another row.
+   * Returns whether a refund row's completion time is later than its modification time, which
+   * indicates an edit outside the engine. Lump-sum refunds (rows without an idempotency key) are
+   * exempt, because their completion time is copied from another row.
    */
   private static boolean wasClosedOutside(RepaymentRow row) {
     Instant doneAt = row.doneAt();
@@ -64,8 +64,8 @@ final class LedgerAuditRules {
   }
 
   /**
-   * Audits the ledgers of a chunk of orders. An order without provider payments is not recomputed,
-   * because the row sums already verify it.
+   * Audits the ledgers of a chunk of orders. The ledger of an order without provider payments is
+   * not recomputed, because comparing the sums of its rows is sufficient.
    */
   void orders(List<OrderRows> chunk) {
     Map<Long, List<OutsidePaymentRow>> payments =
@@ -108,8 +108,8 @@ final class LedgerAuditRules {
     }
     invalid.actual(id, ledger.refunds().filter(row -> !ledger.hasPayment(row.paymentId())).count());
 
-    // Engines on schema version 6 subtracted refunds and reversals from a payment even if the
-    // payment had not been received yet.
+    // Engines on schema version 6 subtracted a payment's refunds and reversals even before the
+    // payment was received. The audit therefore also accepts totals that were computed that way.
     long early = beforeReceipt(ledger);
     boolean countsEarly = order.held() == sumOfRows(source);
     outside.actual(id, countsEarly ? 0 : early);

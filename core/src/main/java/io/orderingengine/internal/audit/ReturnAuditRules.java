@@ -35,8 +35,8 @@ final class ReturnAuditRules {
   }
 
   /**
-   * Audits a refund. Needs extra queries only if the refund repays money that the customer had paid
-   * from the balance after a chargeback.
+   * Audits a refund. Runs extra queries only in one case: the customer settled a chargeback from
+   * the balance, and the refund returns that money.
    */
   void refund(RefundRow row) {
     long providerShare = row.amount() - requireNonNullElse(row.balanceAmount(), 0L);
@@ -52,8 +52,8 @@ final class ReturnAuditRules {
   }
 
   /**
-   * Returns how much the refund credited to the user's balance, beyond the balance's regular share
-   * of that refund.
+   * Returns the extra amount that a refund credited to the user's balance. This is the actual
+   * credit minus the part of the refund that normally goes to the balance.
    */
   private long creditedBeyondShare(RefundRow row, OrderRows order, long stored) {
     boolean isFromBalance = order.payment().reference() == null;
@@ -75,8 +75,9 @@ final class ReturnAuditRules {
   }
 
   /**
-   * Checks that the stock history restocks no more units than each order returned. Fewer are
-   * allowed, because returns before schema version 5 have no history entries.
+   * Checks that the stock history does not show more restocked units for an order than were
+   * returned. It is allowed to show fewer, because returns before schema version 5 have no stock
+   * history entries.
    */
   void adjustments(List<StockAdjustmentRow> chunk) {
     Map<Long, List<StockAdjustmentRow>> byOrder =

@@ -79,9 +79,9 @@ final class ShortageAuditRules {
   }
 
   /**
-   * Lowers the minimum expected shortage of the order's options by the units that the order may
-   * have written off. For a cancelled order, every unit that is not recorded as restocked may have
-   * been written off.
+   * Widens the accepted shortage range of each option in the order. The lower bound drops by the
+   * number of units that the order might have written off. For a cancelled order, these are all
+   * units that are not recorded as restocked.
    */
   void order(OrderRows rows) {
     OrderRow order = rows.order();
@@ -95,7 +95,10 @@ final class ShortageAuditRules {
     }
   }
 
-  /** Checks an option's shortage. An option that was never counted must have no shortage. */
+  /**
+   * Checks an option's stock shortage. An option that never had a stock count must have no
+   * shortage.
+   */
   void option(ProductOptionRow row) {
     long actual = Objects.requireNonNullElse(row.shortage(), 0L);
     long expected = row.countedAt() == null ? 0 : nearestPossible(row.id(), actual);

@@ -107,8 +107,8 @@ public final class StoreAuditor {
   }
 
   /**
-   * Audits a chunk of orders. Also detects orders without items or a payment, which {@code
-   * orderChunk} omits.
+   * Audits a chunk of orders. Also detects orders that have no items or no payment, because {@code
+   * orderChunk} does not return such orders.
    */
   private void orders(List<OrderRow> chunk, ShortageAuditRules shortages) {
     chunk.forEach(order -> rules.completeOrders.expected(order.id(), 1));

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All comparisons of one audit. */
+/** All comparisons of expected and actual sums in one audit. */
 final class SumComparisons {
   private final List<SumComparison> all = new ArrayList<>();
 
@@ -19,7 +19,8 @@ final class SumComparisons {
   }
 
   /**
-   * Prepares the second pass. Returns false if all sums match, so that no second pass is needed.
+   * Prepares the audit's second pass, which examines the sums that did not match. Returns false if
+   * all sums match, in which case no second pass is needed.
    */
   boolean prepareSecondPass() {
     return all.stream().filter(SumComparison::prepareSecondPass).count() > 0;

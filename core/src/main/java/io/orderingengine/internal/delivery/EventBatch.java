@@ -45,7 +45,7 @@ final class EventBatch {
   }
 
   /**
-   * Returns the number that identifies the entity that the events describe; see {@link
+   * Returns the numeric key of the entity that this batch's events belong to; see {@link
    * EventSubject}.
    */
   long subject() {
@@ -168,7 +168,7 @@ final class EventBatch {
       @Nullable String failure,
       boolean isRunning) {}
 
-  /** Prevents further events from starting, and returns the progress. */
+  /** Stops passing events to the handler, and returns the batch's progress. */
   synchronized Progress stop() {
     stopped = true;
     reportedRunning = thread != null && failure == null;

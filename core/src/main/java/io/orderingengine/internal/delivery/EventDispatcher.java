@@ -44,7 +44,7 @@ final class EventDispatcher {
   /**
    * Creates a dispatcher.
    *
-   * @param source claims at most the given number of events
+   * @param source a function that claims events from the outbox, given the maximum number to claim
    * @param threads the maximum number of concurrent handler calls
    */
   EventDispatcher(
@@ -57,8 +57,8 @@ final class EventDispatcher {
   }
 
   /**
-   * Returns whether work may remain, because the last round found events or handlers are still
-   * running.
+   * Returns whether the last round found events or handlers are still running. In either case,
+   * there might be more work.
    */
   boolean isBusy() {
     return foundEvents || !slow.isEmpty();
@@ -160,8 +160,8 @@ final class EventDispatcher {
   }
 
   /**
-   * Delivers batches from the queue until it is empty. Batches that are still queued when the round
-   * ends have been stopped, and deliver nothing.
+   * Delivers batches until the queue is empty. A batch that is still queued when the round ends is
+   * stopped, so it delivers no events.
    */
   private void deliver(Queue<EventBatch> queue, CountDownLatch done) {
     try {

@@ -56,8 +56,8 @@ public final class Outbox {
   private static final Duration LEASE = Duration.ofSeconds(30);
 
   /**
-   * The longest plausible lease. A longer lease was written by a process whose clock is ahead, and
-   * is ignored.
+   * The longest plausible lease. A longer lease is ignored, because it must have been written by a
+   * process whose clock runs ahead.
    */
   private static final Duration MAX_LEASE = LEASE.multipliedBy(10);
 
@@ -74,7 +74,7 @@ public final class Outbox {
   private static final int MAX_EARLY_RETRY_SCAN = 5_000;
 
   /**
-   * The lease expiry of an outbox partition that is not leased. This time is in the past on every
+   * The expiry time that marks an outbox partition as not leased. This time is in the past on every
    * clock.
    */
   private static final Instant FREE = Instant.EPOCH;
@@ -186,8 +186,8 @@ public final class Outbox {
   }
 
   /**
-   * Claims delayed events whose retry time has come, or whose cause of failure appears to be
-   * resolved.
+   * Claims the delayed events that are ready for a retry. An event is ready when its retry time has
+   * come, or when the cause of its failure appears to be resolved.
    */
   Claim claimDelayed(int limit) {
     Instant now = clock.instant();
@@ -235,8 +235,9 @@ public final class Outbox {
   }
 
   /**
-   * Commits the leases of a claim, and returns the claim. Returns an empty claim if another process
-   * took a lease first, or if the commit used up half of the lease time.
+   * Commits the leases for the claimed events, and returns {@code claim}. Returns an empty claim if
+   * another process took one of the leases first, or if the commit took at least half of the lease
+   * duration.
    */
   private Claim commitClaim(Changes.Builder changes, Claim claim) {
     Changes all = changes.build();

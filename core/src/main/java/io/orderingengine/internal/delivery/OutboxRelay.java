@@ -16,8 +16,8 @@ public final class OutboxRelay {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.events");
 
   /**
-   * The pause after a round that delivered events. It lets new events accumulate, because each
-   * round has a fixed cost.
+   * The pause after a round that delivered events. The pause lets new events accumulate, so that
+   * more events share the fixed cost of a round.
    */
   private static final Duration BUSY_PAUSE = Duration.ofMillis(100);
 
@@ -25,20 +25,20 @@ public final class OutboxRelay {
   private static final Duration FAILURE_PAUSE = Duration.ofSeconds(1);
 
   /**
-   * The extra time that closing allows for storing the results after the last handler has timed
-   * out.
+   * The extra time that {@code close} allows for storing delivery results after the last handler
+   * has timed out.
    */
   private static final Duration CLOSE_GRACE_PERIOD = Duration.ofSeconds(10);
 
   /**
-   * How long closing waits if no handler is running. Short, because a dispatcher may be blocked on
-   * an unreachable database.
+   * How long {@code close} waits for the dispatchers if no handler is running. The wait is short
+   * because a dispatcher might be blocked on an unreachable database.
    */
   private static final Duration IDLE_CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
   /**
-   * How long closing waits for interrupted threads to store their results and end, before the store
-   * is closed.
+   * How long {@code close} waits for interrupted threads to store their results and terminate. The
+   * store is closed after this wait.
    */
   private static final Duration TERMINATION_TIMEOUT = Duration.ofSeconds(1);
 
@@ -54,7 +54,7 @@ public final class OutboxRelay {
   private final Delivery delivery;
   private final List<EventDispatcher> dispatchers;
 
-  /** Creates a relay that is not started. */
+  /** Creates a relay without starting it. */
   public OutboxRelay(Outbox outbox, Delivery delivery) {
     this.delivery = delivery;
     int retries = Math.max(1, delivery.threads() / 4);
@@ -78,8 +78,8 @@ public final class OutboxRelay {
   }
 
   /**
-   * Delivers the waiting events, up to about {@link #MAX_EVENTS_PER_CALL}, and returns their
-   * number.
+   * Delivers the waiting events, up to about {@link #MAX_EVENTS_PER_CALL}, and returns how many
+   * were delivered.
    */
   public int deliverOnce() {
     int sum = 0;
@@ -129,7 +129,7 @@ public final class OutboxRelay {
     return running.getCount() == 0;
   }
 
-  /** Closes the relay, and waits for running handlers until their timeout. */
+  /** Closes the relay, and waits until the running handlers finish or time out. */
   public void close() {
     close(delivery.timeout().plus(CLOSE_GRACE_PERIOD));
   }

@@ -31,10 +31,10 @@ final class RecoveryDetector {
   private int consecutiveFailures;
 
   /**
-   * Records the result of a batch.
+   * Records the result of delivering a batch of events.
    *
-   * @param delay the {@code event_delay} row of a retried or slow batch, or null if the batch
-   *     contained new events
+   * @param delay the batch's {@code event_delay} row, which exists if the batch was retried or
+   *     slow; null for a batch of new events
    */
   synchronized void recordResult(@Nullable EventDelayRow delay, Progress progress) {
     if (!progress.delivered().isEmpty()) {

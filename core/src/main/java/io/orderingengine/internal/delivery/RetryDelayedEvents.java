@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Schedules an immediate retry for the events that the given {@code event_delay} rows hold back.
- * Skips rows whose event is being delivered. Returns the number of rows rescheduled.
+ * Schedules an immediate retry of the delayed events, given their {@code event_delay} rows. Skips a
+ * row if its event is currently being delivered. Returns the number of rows that were rescheduled.
  */
 public record RetryDelayedEvents(List<EventDelayRow> delays) implements Command<Integer> {
   @Override

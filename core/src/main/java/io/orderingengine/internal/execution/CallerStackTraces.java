@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  * only after a failure.
  */
 final class CallerStackTraces {
-  /** The limit on suppressed exceptions, because a store may throw the same instance repeatedly. */
+  /**
+   * The maximum number of suppressed exceptions to attach to one exception. Without a limit, the
+   * list would keep growing if a store threw the same instance repeatedly.
+   */
   private static final int MAX_SUPPRESSED = 16;
 
   private CallerStackTraces() {}
@@ -22,9 +25,9 @@ final class CallerStackTraces {
   }
 
   /**
-   * Returns one caller's copy of an exception that failed a whole group commit, with the caller's
-   * stack frames appended. If the exception cannot be copied, returns the original and attaches the
-   * frames as a suppressed exception.
+   * Copies the exception that failed a group commit, and appends the current caller's stack frames
+   * to the copy. If the exception cannot be copied, returns the original and attaches the frames as
+   * a suppressed exception.
    */
   static RuntimeException forGroupMember(RuntimeException failure) {
     RuntimeException copy = copy(failure);

@@ -13,8 +13,9 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services that commands need to run: the store, the clock and the id allocator. Each commit
- * goes through this class, which applies the settings for events and best sellers. Thread-safe.
+ * The services that are needed to run commands: the store, the clock and the id allocator. Each
+ * commit goes through this class, which applies the settings for events and best sellers.
+ * Thread-safe.
  *
  * @param clock the application's clock, truncated to microseconds like database timestamps
  * @param events whether commits include outbox events

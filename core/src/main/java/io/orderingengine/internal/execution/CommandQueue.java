@@ -34,7 +34,7 @@ final class CommandQueue {
   private final AtomicInteger running = new AtomicInteger();
   private final ReentrantLock takeLock = new ReentrantLock();
 
-  /** Whether a commit thread has been woken but has not yet taken its group. */
+  /** Whether a commit thread has been woken but has not yet taken commands from the queue. */
   private final AtomicBoolean wakeUpPending = new AtomicBoolean();
 
   private volatile long lastTaken = System.nanoTime();
@@ -178,7 +178,7 @@ final class CommandQueue {
         if (sum > maxRowsPerGroup && !group.isEmpty()) {
           break;
         }
-        group.add(next); // add before removing, because adding can run out of memory
+        group.add(next); // before dequeuing, because add() can run out of memory
         running.incrementAndGet();
         if (!remove(next)) {
           group.remove(group.size() - 1);
@@ -196,7 +196,10 @@ final class CommandQueue {
     }
   }
 
-  /** Rejects new and queued commands, and ends each commit thread after its last group. */
+  /**
+   * Closes the queue. New and queued commands are rejected, and each commit thread ends after
+   * committing its last group.
+   */
   void close() {
     closed = true;
     Stream.concat(waiting.stream(), locked.waiting().stream())

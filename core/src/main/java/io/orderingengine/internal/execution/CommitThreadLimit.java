@@ -45,7 +45,10 @@ final class CommitThreadLimit {
   private int candidate;
   private boolean triesMore = true;
 
-  /** Whether the next increase doubles the limit. True at first and after a successful increase. */
+  /**
+   * Whether the next increase doubles the thread limit. This is true initially, and after an
+   * increase that raised the throughput.
+   */
   private boolean isDoubling = true;
 
   private long pause = MIN_PAUSE_NANOS;
@@ -71,7 +74,7 @@ final class CommitThreadLimit {
     return current;
   }
 
-  /** Records that there is work for another commit thread while all permitted threads are busy. */
+  /** Records that work is waiting while all permitted commit threads are busy. */
   void recordSaturation() {
     if (!isSaturated && min < max) {
       isSaturated = true;

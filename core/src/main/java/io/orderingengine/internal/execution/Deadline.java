@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time by which a command, including its preparatory reads, must have run. Measured with {@link
+ * The deadline for running a command, including its preparatory reads. Measured with {@link
  * System#nanoTime}. Immutable.
  */
 public record Deadline(Duration timeout, long nanoTime) {
@@ -33,7 +33,11 @@ public record Deadline(Duration timeout, long nanoTime) {
     return remainingNanos() <= 0;
   }
 
-  /** Returns the exception for a command that timed out before it ran. The cause may be null. */
+  /**
+   * Returns the exception for a command that timed out before it ran.
+   *
+   * @param reason the cause of the exception, or null
+   */
   StoreTimeoutException timeoutException(@Nullable StoreTimeoutException reason) {
     return new StoreTimeoutException(
         "the command did not run within its timeout of " + timeout.toMillis() / 1_000.0 + " s",

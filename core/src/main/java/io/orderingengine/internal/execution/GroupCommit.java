@@ -48,7 +48,10 @@ final class GroupCommit {
     this.locked = locked;
   }
 
-  /** Runs a group until each member is completed or has been deferred because of a row lock. */
+  /**
+   * Runs a group of commands until each command has completed or has been deferred because of a row
+   * lock.
+   */
   void run(List<QueuedCommand<?>> members) {
     if (members.isEmpty()) {
       return;
@@ -89,10 +92,10 @@ final class GroupCommit {
 
   /** The state of one group across its commit attempts. */
   private final class Attempt {
-    /** The members that are neither completed nor deferred. */
+    /** The group's commands that are neither completed nor deferred. */
     private List<QueuedCommand<?>> members;
 
-    /** The known locked rows at the start of the latest attempt. */
+    /** The rows that were known to be locked when the latest commit attempt started. */
     private RowKeys knownLockedRows = locked.rows();
 
     private int guardFailures;
@@ -101,7 +104,7 @@ final class GroupCommit {
       this.members = members;
     }
 
-    /** Returns the latest deadline of all members. */
+    /** Returns the latest deadline among the group's commands. */
     Deadline deadline() {
       return members.stream()
           .map(QueuedCommand::deadline)
@@ -203,13 +206,17 @@ final class GroupCommit {
           throw failure;
         }
       } catch (StoreException missing) {
-        // A required row does not exist, such as an unknown user's balance. Read from the store.
+        // A required row does not exist, such as the balance of an unknown user. The command must
+        // run again on rows that are read from the store.
       }
       rowCache.remove(keys);
       return false;
     }
 
-    /** Fails the members that have timed out, and returns the members that still have to run. */
+    /**
+     * Fails the group's commands that have timed out, and returns the commands that still have to
+     * run.
+     */
     private List<QueuedCommand<?>> dropTimedOutMembers() {
       List<QueuedCommand<?>> runnable = new ArrayList<>(members.size());
       for (QueuedCommand<?> member : members) {
@@ -223,8 +230,8 @@ final class GroupCommit {
     }
 
     /**
-     * Decides all members and returns their merged changes. Defers the members that need a locked
-     * row.
+     * Decides each command of the group, and returns the merged changes. Defers the commands that
+     * need a locked row.
      */
     private Changes decide(Rows read, Instant now) {
       var rows = new UncommittedRowOverlay(read);

@@ -108,7 +108,7 @@ public final class GroupedExecution implements ExecutionStrategy {
     return result;
   }
 
-  /** Reads the result of a committed command, with a new timeout as long as the command's. */
+  /** Reads the result of a committed command. The command timeout starts again for this read. */
   private <R> R readResult(Function<StoreQueries, R> query) {
     R result = retry.run(() -> query.apply(context.store().queries()));
     rowCache.addResult(result);

@@ -40,7 +40,7 @@ public final class IdAllocator {
    * Allocates {@code count} consecutive ids, and returns the first. The ids that one thread
    * receives are ascending, provided that the store reserves ascending blocks.
    *
-   * @param store reserves a new block if too few ids are left
+   * @param store the store in which a new block is reserved if too few ids are left
    */
   public long allocate(int count, OrderingStore store) {
     for (; ; ) {

@@ -17,10 +17,11 @@ import java.util.function.Supplier;
 /**
  * Runs one call in the application's transaction. Not thread-safe.
  *
- * <p>The transaction may read from an old snapshot. A command is first decided on that snapshot.
- * This is safe because the commit's optimistic checks verify every row that the decision relied on.
- * If a check fails, the command is decided again on rows from {@link LockingReads}, if the store
- * supports them. The same applies to a decision without changes, because no commit verifies it.
+ * <p>The transaction can have an old snapshot. A command is first decided on that snapshot. This is
+ * safe because the commit's optimistic checks verify every row that the decision relied on. If a
+ * check fails, the command is decided again on rows from {@link LockingReads}, if the store
+ * supports them. A decision that writes nothing has no commit to verify it, so it is also checked
+ * against locking reads.
  *
  * <p>Rows that are requested by id are locked first. Unique keys are locked last, and only if
  * necessary, because reading a missing key takes a gap lock. Two transactions deadlock if both lock
@@ -94,11 +95,11 @@ public final class JoinedExecution extends DirectExecution {
   }
 
   /**
-   * Returns whether a decision without changes is still valid for the latest rows.
+   * Returns whether a decision that writes nothing is still valid for the latest rows.
    *
-   * <p>Missing unique keys are locked only if the snapshot may be stale. This still detects a
-   * duplicate of the command that committed after the snapshot, because the duplicate would also
-   * have changed an existing row.
+   * <p>Unique keys that were not found are reread with a lock only if the snapshot may be stale.
+   * That is enough to detect a duplicate command that was committed after the snapshot. Such a
+   * duplicate also changes an existing row, which reveals that the snapshot is stale.
    */
   private boolean isConfirmed(Decision<?> decision, RefreshableRows rows) {
     if (decision instanceof Decision.NeedsRows && !readsLatest) {
@@ -127,7 +128,7 @@ public final class JoinedExecution extends DirectExecution {
     }
     try {
       context.commit(changes);
-      readsLatest |= !writesAnything(changes); // only writes refresh the snapshot
+      readsLatest |= !writesAnything(changes); // unwritten rows can stay stale in the snapshot
       return true;
     } catch (StoreGuardException changed) {
       if (rows.refreshUpdated(changes) || rows.refreshUniqueKeys()) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the rows that other transactions have locked, and the commands that are deferred because
- * they need those rows. Groups continue without the deferred commands. A deferred command runs
- * again when the store reports that its rows are unlocked, or fails when it times out. Thread-safe;
- * only commit threads take the lock.
+ * they need those rows. Group commits proceed without the deferred commands. A deferred command
+ * runs again when the store reports that its rows are unlocked, or fails when it times out.
+ * Thread-safe; only commit threads acquire this tracker's own lock.
  */
 final class LockedRowTracker {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -97,7 +97,7 @@ final class LockedRowTracker {
     waiting.add(command);
   }
 
-  /** Returns a copy of the deferred commands. */
+  /** Returns a copy of the list of deferred commands. */
   List<QueuedCommand<?>> waiting() {
     return List.copyOf(waiting);
   }

@@ -104,8 +104,9 @@ public final class MonitoredCommand<T> implements Command<T> {
   }
 
   /**
-   * Returns the first id that the command reads from any of the given tables, or null. A balance's
-   * id is also its user's id.
+   * Returns the id of the first row that the command reads from any of the given tables, or null if
+   * there is none. The balances table can supply a user id, because a balance has the same id as
+   * its user.
    */
   private <I> @Nullable I firstId(LongFunction<I> type, Table<?>... tables) {
     return Stream.of(tables)

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that is waiting for a group commit or is part of one. A commit thread may decide the
+ * A command that is waiting for a group commit or is part of one. A commit thread can evaluate the
  * command several times, but completes it only once. Completion safely publishes the result to the
  * caller.
  */
@@ -31,7 +31,7 @@ final class QueuedCommand<T> {
   private @Nullable Decision<T> decision;
   private @Nullable Throwable failure;
 
-  /** True if this command's decision threw {@code failure}, false if the whole group failed. */
+  /** True if this command itself threw {@code failure}, false if the whole group failed. */
   private boolean isOwnFailure;
 
   private @Nullable StoreTimeoutException deferralReason;
@@ -69,11 +69,11 @@ final class QueuedCommand<T> {
   }
 
   /**
-   * Decides the command and returns the changes to write. If the decision throws, only this command
-   * fails.
+   * Evaluates the command and returns the changes to write. If the command throws an exception,
+   * only this command fails.
    *
-   * <p>A {@link StoreException} is rethrown instead. It means that ids could not be reserved, which
-   * affects the whole group.
+   * <p>The one exception that is rethrown is {@link StoreException}. It means that ids could not be
+   * reserved, which affects the whole group.
    */
   Changes decide(DecisionContext context) {
     decision = null;

@@ -65,7 +65,10 @@ final class RefreshableRows implements Rows {
     return !refreshed.isEmpty();
   }
 
-  /** Refreshes the requested rows, but skips unique keys that have no row in the snapshot. */
+  /**
+   * Refreshes the rows that the command requested. Skips unique keys that have no row in the
+   * snapshot.
+   */
   boolean refreshKnown() {
     RowKeys.Builder wanted = RowKeys.builder();
     keys.uniqueKeys().stream().filter(key -> find(key) != null).forEach(key -> add(key, wanted));
@@ -80,7 +83,8 @@ final class RefreshableRows implements Rows {
   }
 
   /**
-   * Refreshes all rows that are requested by unique key. Reading a missing key takes a gap lock.
+   * Refreshes all rows that the command requested by unique key. Reading a key that has no row
+   * takes a gap lock.
    */
   boolean refreshUniqueKeys() {
     RowKeys.Builder wanted = RowKeys.builder();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReliableExecutor implements Executor {
   private static final int THREADS = 8;
 
-  /** The interval for removing started tasks from the queue. */
+  /** How often started tasks are removed from the queue. */
   private static final long CLEANUP_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Queue<Task> unsubmitted = new ConcurrentLinkedQueue<>();

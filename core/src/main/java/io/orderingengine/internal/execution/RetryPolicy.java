@@ -42,8 +42,8 @@ public final class RetryPolicy {
 
   /**
    * Returns a policy for work in the application's transaction. This policy does not retry after an
-   * interrupt, which may have ended the transaction. Nor does it retry after a lock timeout,
-   * because the store has already waited until the deadline.
+   * interrupt, because the interrupt might have ended the transaction. It also does not retry after
+   * a lock timeout, because the store has already waited until the deadline.
    */
   public static RetryPolicy forJoinedTransaction(Duration timeout) {
     return new RetryPolicy(timeout, true);

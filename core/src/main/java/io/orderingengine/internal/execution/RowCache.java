@@ -135,8 +135,8 @@ final class RowCache {
 
   /**
    * Empties the cache after a store failure, so that the next commands begin with a read instead of
-   * a commit. If the store is still down, a failed read is harmless, but a failed commit may have
-   * an unknown outcome.
+   * a commit. If the store is still down, a failed read is harmless, whereas a failed commit can
+   * leave the command's outcome unknown.
    */
   void clear() {
     tables.values().forEach(BoundedRowMap::clear);

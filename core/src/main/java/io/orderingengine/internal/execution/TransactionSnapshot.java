@@ -60,9 +60,9 @@ final class TransactionSnapshot {
   }
 
   /**
-   * Returns whether the snapshot may be stale. This is true once a stale row has been found. It is
-   * also true once the transaction may have written rows, because its own writes can hide stale
-   * rows.
+   * Returns whether the snapshot might be stale. This is true once a stale row has been found. It
+   * is also true if the transaction might have written rows, because the transaction sees the
+   * latest version of those rows, which can conceal that other rows are stale.
    */
   boolean mayBeStale() {
     return isStale || (lockingReads != null && lockingReads.mayHaveWritten());

@@ -58,6 +58,6 @@ final class UncommittedRowOverlay implements Rows {
     }
     return key.equals(key.table().keyOf(updated))
         ? updated
-        : null; // null if the update cleared the key
+        : null; // the update cleared the row's unique key
   }
 }

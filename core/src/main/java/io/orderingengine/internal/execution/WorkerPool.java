@@ -66,7 +66,8 @@ final class WorkerPool {
    * Creates a pool.
    *
    * @param maxThreads the maximum number of threads
-   * @param limit how many threads may work at the same time; at least 1, and may change at any time
+   * @param limit supplies the number of threads that are allowed to work at the same time. The
+   *     number is at least 1, and can change at any time.
    * @param work performs one unit of work, and returns the delay in nanoseconds until it should run
    *     again
    */
@@ -97,7 +98,7 @@ final class WorkerPool {
       if (workers[i].wake()) {
         return true;
       }
-      // Any worker with a thread will see the work, because workers recheck before they park.
+      // A busy worker will find the new work, because it checks for wake-ups before it parks.
       hasThread |= workers[i].state.get() != State.ABSENT;
     }
     return hasThread;

@@ -9,16 +9,18 @@ import io.orderingengine.spi.OrderReasonRow;
 import java.util.List;
 
 /**
- * Attaches the reason given for an order change to the history step of that change. A reason with
- * no matching step becomes a separate step.
+ * Adds the reason that was given for an order change to the matching step in the order's history. A
+ * reason that matches no step becomes a step of its own.
  */
 final class HistoryReasons {
   private HistoryReasons() {}
 
   /**
-   * Attaches each reason to its step. A reason's id is greater than its step's id, because a
-   * command writes the reason last. @param steps the steps in recording order, which this method
-   * preserves
+   * Attaches each reason to its history step. A reason's id is greater than the id of its step,
+   * because a command writes the reason last.
+   *
+   * @param steps the history steps, in the order in which they were recorded. This method keeps
+   *     that order
    */
   static void add(List<OrderReasonRow> reasons, List<HistoryStep> steps) {
     for (OrderReasonRow reason : reasons) {
@@ -42,8 +44,9 @@ final class HistoryReasons {
   }
 
   /**
-   * Returns whether the step sends a pending refund. Such a step reuses the id of the pending
-   * refund, so it can be mistaken for a step of the command that created the refund.
+   * Returns whether the history step records that a pending refund was sent. Such a step has the id
+   * of the pending refund, so it could be mistaken for a step of the command that created the
+   * refund.
    */
   private static boolean isSentByEngine(HistoryStep step) {
     return step.wasOwed && step.is(OrderHistoryType.REFUND_SENT);

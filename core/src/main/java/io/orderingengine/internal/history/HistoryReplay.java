@@ -101,8 +101,9 @@ final class HistoryReplay {
   }
 
   /**
-   * Returns whether the replay can mark the order as paid now. A coupon change or an acceptance
-   * must be replayed first, even if clock skew has dated it after the payment.
+   * Returns whether the replay can mark the order as paid now. A coupon change or the acceptance of
+   * the unpaid order must be replayed first, even if clock skew gave that step a later timestamp
+   * than the payment.
    */
   private boolean isPayable() {
     return paidAt != null
@@ -182,8 +183,9 @@ final class HistoryReplay {
   }
 
   /**
-   * Adds entries for the refunds that no step has caused, such as imported refunds. Then adds an
-   * {@code UNEXPLAINED} entry if the replayed amounts differ from the stored amounts.
+   * Adds history entries for the refunds that no replayed step accounts for, such as imported
+   * refunds. Then adds an {@code UNEXPLAINED} entry if the replayed amounts differ from the stored
+   * amounts.
    */
   private void finish() {
     payments.forEach(

@@ -64,8 +64,8 @@ record HistoryRows(
   }
 
   /**
-   * Reads the history rows of several orders. Skips the rows that do not affect an order's amounts
-   * after it was paid. If an order changes concurrently, its rows may be inconsistent.
+   * Reads the history rows of several orders. Skips the rows that do not affect the amounts of a
+   * paid order. If an order changes during the read, its rows can be inconsistent.
    */
   static List<HistoryRows> readMoney(RowIds ids, StoreQueries queries) {
     List<PrefetchedOrder> orders = PrefetchedOrder.withLedgers(queries.orders(ids), queries);
@@ -88,7 +88,7 @@ record HistoryRows(
   }
 
   /**
-   * Returns whether a chargeback may have been paid from the customer's balance. If not, the
+   * Returns whether the customer might have covered a chargeback with the balance. If not, the
    * balance changes of a paid order can be derived from its refunds.
    */
   private static boolean mayHaveSettled(PrefetchedOrder known) {

@@ -32,7 +32,7 @@ final class HistoryStep {
   final OrderHistoryType type;
   final Instant time;
 
-  /** The id of the step's row, or 0 if it has none. */
+  /** The id of the row that this history step was derived from, or 0 if there is no such row. */
   final long id;
 
   long amount;
@@ -53,7 +53,7 @@ final class HistoryStep {
    */
   long sent;
 
-  /** Whether the step must come after the order's payment. */
+  /** Whether this history step must come after the step in which the order was paid. */
   boolean followsPayment;
 
   /**
@@ -103,8 +103,8 @@ final class HistoryStep {
   }
 
   /**
-   * Returns whether the step is an event of an already received payment, such as a refund or a
-   * chargeback.
+   * Returns whether this history step must come after the receipt of a provider payment, as a
+   * refund or a chargeback must.
    */
   boolean followsReceipt() {
     return paymentId != null && !is(PAYMENT_RECEIVED);

@@ -70,8 +70,9 @@ final class LedgerHistorySteps {
 
   /**
    * Estimates when a payment was received in full, because earlier versions did not store its
-   * instalments. Uses the row's last modification time. If the row existed when the order was paid
-   * and changed later, uses the time at which the order was paid.
+   * instalments. The estimate is normally the row's last modification time. If the row was created
+   * before the order was paid and modified afterwards, the estimate is the time at which the order
+   * was paid.
    */
   private Instant timeOfTotal(OutsidePaymentRow row) {
     Instant paidAt = source.rows().payment().paidAt();
@@ -103,8 +104,8 @@ final class LedgerHistorySteps {
   }
 
   /**
-   * Adds the steps of a sent or failed refund. A refund made while refund tracking was off gets no
-   * step, because the replay treats it as sent immediately.
+   * Adds the history steps of a sent or failed refund. No step is added for a refund that was made
+   * while refund tracking was off, because the replay treats such a refund as sent immediately.
    */
   private void addRefund(ProviderRefund refund, ReplayedPayment payment) {
     Instant sentAt = Objects.requireNonNull(refund.progress().closedAt());

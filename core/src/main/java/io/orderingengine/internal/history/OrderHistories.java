@@ -20,9 +20,9 @@ public final class OrderHistories {
   }
 
   /**
-   * Passes each order and its history to {@code each}. The amounts in a history may be inexact
-   * until the order is paid. An order with inconsistent rows is read again, because it may have
-   * changed concurrently.
+   * Passes each order and its history to the consumer. The amounts in a history might be inexact
+   * for the time before the order was paid. An order with inconsistent rows is read again, because
+   * it might have changed concurrently.
    */
   static void forEach(
       RowIds ids, StoreQueries queries, BiConsumer<OrderRows, List<OrderHistoryEntry>> each) {

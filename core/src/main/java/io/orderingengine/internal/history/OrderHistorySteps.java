@@ -41,8 +41,8 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Returns the step that places the order. Uses the payment time if that is earlier than the
-   * creation time, which can happen in imported orders.
+   * Returns the history step for the order's placement. Uses the payment time if that is earlier
+   * than the creation time, which can happen in imported orders.
    */
   private HistoryStep placed() {
     Instant paidAt = source.rows().payment().paidAt();
@@ -102,8 +102,8 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Creates the step for a shipment. A shipment of the whole order has no id of its own, so its
-   * step uses the id of the {@code SHIPPED} change row.
+   * Creates the history step for a shipment. A shipment of the whole order has no id of its own, so
+   * the step then uses the id of the order's {@code SHIPPED} change row.
    */
   private HistoryStep step(OrderHistoryType type, Instant time, Shipment shipment) {
     long id = shipment.id() == order().id() ? idOf(OrderChangeRow.Kind.SHIPPED) : shipment.id();
@@ -118,8 +118,9 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Returns the steps of a refund. A refund that exceeds the amount due is split into two steps,
-   * because the order becomes paid between them.
+   * Returns the history steps of a refund. If only part of the refund was deducted from the amount
+   * due, there are two steps: the deduction, which makes the order paid, and the refund of the
+   * rest.
    */
   private Stream<HistoryStep> steps(RefundRow row) {
     long deducted = Objects.requireNonNullElse(row.deductedAmount(), 0L);
@@ -140,9 +141,9 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Returns the number of units in a refund. If exactly one refund has no stored number, its number
-   * is derived from the order's total of refunded units. If several refunds have none, returns 0
-   * for them.
+   * Returns the number of units in a refund. Older refund rows do not store this number. If only
+   * one of the order's refunds lacks the number, it is derived from the order's total of refunded
+   * units. If several refunds lack it, the result is 0.
    */
   private long unitsOf(RefundRow refund) {
     if (refund.units() != null) {
@@ -156,9 +157,9 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Infers the cancellation time from the modification time of the payment row. For a fully
-   * refunded order, uses the modification time of the order, because cancelling such an order
-   * leaves the payment row unchanged.
+   * Returns the cancellation time, which is normally the modification time of the payment row.
+   * Cancelling a fully refunded order leaves that row unchanged, so the order's modification time
+   * is used in that case.
    */
   private Instant timeOfCancellation() {
     Instant time = source.rows().payment().modifiedAt();

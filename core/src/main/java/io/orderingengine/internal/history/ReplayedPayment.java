@@ -8,8 +8,8 @@ final class ReplayedPayment {
   private long reversed;
 
   /**
-   * The total of the refunds that have no recorded sending time and are not yet replayed. The
-   * replay treats them as sent as soon as the shop owes the money.
+   * The total of the refunds that are not yet replayed and have no recorded sending time. The
+   * replay treats these refunds as sent at the moment when the shop owes the money.
    */
   long sentWhenOwed;
 
@@ -35,8 +35,8 @@ final class ReplayedPayment {
   }
 
   /**
-   * Replays the refunds that have no recorded sending time, up to the amount {@code owed}. That
-   * limit does not apply if the shop refused the payment.
+   * Counts up to {@code owed} of the amount in {@code sentWhenOwed} as sent. If the shop refused
+   * the payment, the whole amount counts as sent.
    */
   void send(long owed) {
     long amount = isReceived() ? Math.min(sentWhenOwed, isRefused ? sentWhenOwed : owed) : 0;

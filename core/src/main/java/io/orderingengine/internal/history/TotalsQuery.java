@@ -42,7 +42,7 @@ public final class TotalsQuery {
           OrderHistoryType.EXPIRED,
           OrderHistoryType.UNEXPLAINED);
 
-  /** Runs a query, and retries it after a conflict. */
+  /** A runner for store queries that retries each query after a conflict. */
   public interface Reader {
     <R> R read(Function<StoreQueries, R> query);
   }

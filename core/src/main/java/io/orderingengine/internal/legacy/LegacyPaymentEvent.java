@@ -63,8 +63,9 @@ record LegacyPaymentEvent(String paymentId, String id, Money amount) {
   }
 
   /**
-   * Returns whether this failure shows that a ledger entry of unknown type is a chargeback. That is
-   * the case if only part of the amount failed, because a refund cannot fail partially.
+   * Returns whether this failure event proves that a ledger entry of unknown type is a chargeback.
+   * A failure of only part of the entry's amount proves this, because a refund cannot fail
+   * partially.
    */
   private boolean isPartOfChargeback(ProviderRefund known) {
     return known.match().isUntyped() && known.is(State.SENT) && amount.amount() < known.amount();

@@ -58,8 +58,8 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
               Instant now = update.order().ledger().now();
               boolean isFree = refund.isPending() && !refund.isLeased(now);
               if (isFree) {
-                // Do not mark the refund as being sent, because callers of claim() never report
-                // failures.
+                // Lease the refund without marking it as being sent, because callers of claim()
+                // never report that sending has failed.
                 refund.attempts().claim(now.plus(time));
               }
               return isFree;
@@ -110,9 +110,9 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
   }
 
   /**
-   * Returns whether a provider event has already recorded this withdrawn refund. A refund can be
-   * withdrawn while a job is sending it. If no event has recorded the refund, {@link #done} marks
-   * it as sent.
+   * Returns whether the provider has already reported this withdrawn refund in a payment event.
+   * That is possible because a refund can be withdrawn while a job is sending it. If the provider
+   * has not reported the refund, {@link #done} marks it as sent.
    */
   private static boolean wasReported(PaymentLedger ledger, ProviderRefund withdrawn) {
     return ledger

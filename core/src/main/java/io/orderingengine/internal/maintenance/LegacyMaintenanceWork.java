@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 
 /**
- * The maintenance operations for a custom {@code OrderingEngine}, such as a decorator, that does
- * not override {@code maintenance()}. Uses only the engine's public methods.
+ * Implements maintenance for a custom {@code OrderingEngine} that does not override {@code
+ * maintenance()}, such as a decorator. Uses only the engine's public methods.
  */
 @SuppressWarnings("deprecation") // a custom engine offers only the deprecated maintenance methods
 public record LegacyMaintenanceWork(
@@ -61,7 +61,7 @@ public record LegacyMaintenanceWork(
     try {
       var unused = catalog.get().bestSellers(Duration.ofHours(1), 1);
     } catch (IllegalStateException off) {
-      // Best sellers are disabled. This exception is the only way to detect that.
+      // The best sellers feature is disabled. The engine reveals this only through the exception.
     }
     return false;
   }

@@ -39,15 +39,15 @@ public interface MaintenanceWork {
 
   boolean countsSales();
 
-  /** Returns whether the engine is known to write events. */
+  /** Returns true if the engine writes events, and false if it does not or if this is unknown. */
   boolean writesEvents();
 
   /** Starts an event relay, and returns the action that closes it. */
   Runnable startRelay(Delivery delivery);
 
   /**
-   * Runs a call. Throws instead if the engine is closed or if the calling thread is in a
-   * transaction.
+   * Runs {@code call}. Throws without running it if the engine is closed or the calling thread is
+   * in a transaction.
    */
   <R> R outsideTransaction(Supplier<R> call);
 }

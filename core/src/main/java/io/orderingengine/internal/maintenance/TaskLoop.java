@@ -34,7 +34,7 @@ final class TaskLoop {
     }
   }
 
-  /** Ends the current pause, or skips the next one if the task is running. */
+  /** Ends the current pause between runs. If the task is running, skips the next pause instead. */
   void wake() {
     wakeUps.release();
   }

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Reads and compacts the rows that hold the units sold per product in each 15-minute period.
  * Compaction merges small rows, and deletes rows older than the longest query window. Thread-safe.
  *
- * <p>Returns are subtracted from sales per hour instead of per period. This is because a row from
- * before schema version 5 may hold a whole hour's sales, while their returns are stored in
- * 15-minute periods.
+ * <p>Returned units are subtracted from sold units per hour instead of per period. The reason is
+ * that a row from before schema version 5 can hold a whole hour's sales, while the returns of those
+ * units are stored in 15-minute periods.
  */
 public final class SalesLedger {
   /**
@@ -33,7 +33,10 @@ public final class SalesLedger {
    */
   public static final Duration MAX_WINDOW = Duration.ofDays(62);
 
-  /** The maximum number of rows to read before merging them. */
+  /**
+   * The row limit for reading one day's sales. If a read reaches this limit, the rows are merged if
+   * possible, and the day is read again.
+   */
   private static final int MAX_READ = 100_000;
 
   /** The maximum number of rows that one transaction replaces or deletes. */
@@ -58,7 +61,7 @@ public final class SalesLedger {
    * The result of a best-seller query.
    *
    * @param rows the number of rows read
-   * @param top the product ids with their units sold, highest first
+   * @param top the product ids and their units sold, with the best seller first
    */
   public record Sales(int rows, List<Map.Entry<Long, Long>> top) {}
 
@@ -81,9 +84,11 @@ public final class SalesLedger {
   }
 
   /**
-   * Deletes expired rows and merges recent rows. Merging starts one hour before the previous
-   * compaction. Does nothing while another thread is compacting. @param removed receives the net
-   * number of rows removed @return whether more expired rows may remain
+   * Deletes expired rows, and merges the rows of recent periods, going back to one hour before the
+   * previous compaction. Does nothing while another thread is compacting.
+   *
+   * @param removed receives the net number of rows removed
+   * @return whether more expired rows may remain
    */
   public boolean compact(Instant now, StoreQueries queries, IntConsumer removed) {
     if (!compacting.compareAndSet(false, true)) {

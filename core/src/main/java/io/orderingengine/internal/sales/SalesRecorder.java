@@ -40,7 +40,7 @@ public final class SalesRecorder {
     this.started = started;
   }
 
-  /** Merges a commit's sales rows. Rows are grouped by order time into 15-minute periods. */
+  /** Merges the sales rows of a commit whose order times fall into the same 15-minute period. */
   public Changes merge(Changes changes, StoreQueries queries, LongSupplier ids) {
     List<SalesRow> counts = changes.inserts(Table.SALES);
     Instant begin = since(changes, queries);
@@ -66,7 +66,8 @@ public final class SalesRecorder {
       boolean isFirst = queries.sales(Instant.EPOCH, FOREVER, 1).isEmpty();
       since.compareAndSet(null, isFirst ? started.minus(MAX_CLOCK_SKEW) : Instant.EPOCH);
     }
-    // If the clock was set back, a new order can predate the recording start. Use its time then.
+    // If the clock was set back, a new order can be older than the start of sales recording. The
+    // start is then moved back to that order's time.
     Instant earliest =
         changes.inserts(Table.ORDER_ITEMS).stream()
             .map(OrderItemRow::createdAt)

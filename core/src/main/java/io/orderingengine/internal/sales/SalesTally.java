@@ -52,8 +52,8 @@ final class SalesTally {
   }
 
   /**
-   * Adds one hour's sales, net of returns. A negative total counts as zero. It occurs when the
-   * returned units were sold before recording began.
+   * Adds one hour's sales, net of returns. A product's negative total counts as zero. A total can
+   * be negative if the returned units were sold before the engine began to record sales.
    */
   void addSold(SalesTally hour) {
     hour.units.forEach((product, sum) -> add(product, Math.max(0, sum)));
