@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that each architecture rule fails on a class that violates it. The violating classes are
- * compiled at run time. As test sources, they would be published with the contract tests and would
- * fail {@link ContractArchitectureTest}.
+ * compiled at run time. If they were ordinary test sources, they would be published with the
+ * contract tests and would fail {@link ContractArchitectureTest}.
  */
 class ArchitectureViolationsTest {
   /**

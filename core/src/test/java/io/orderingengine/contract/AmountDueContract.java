@@ -104,7 +104,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   }
 
   @Test
-  void customerCannotPayLessFromBalanceAfterOrderIsAccepted() {
+  void customerCannotReduceBalancePaymentAfterOrderIsAccepted() {
     shipOnInvoice(600);
     UserOrders own = engine.orders().forUser(ada);
     assertRejected(

@@ -166,19 +166,19 @@ public abstract class AuditContract {
   }
 
   @Test
-  void detectsStockChangeWithoutAdjustment() {
+  void detectsStockChangeWithoutAdjustmentRecord() {
     assertDrifts(stock(-1), drift("stock of option", red, 42, 43));
   }
 
   @Test
-  void detectsAdjustmentWithoutStockChange() {
+  void detectsStockAdjustmentRecordWithoutStockChange() {
     var row = new StockAdjustmentRow(id(), red, 7, StoreContract.START);
     assertDrifts(
         changes().insert(Table.STOCK_ADJUSTMENTS, row), drift("stock of option", red, 43, 50));
   }
 
   @Test
-  void detectsThatCouponQuantityFellAlthoughNoneWasIssued() {
+  void detectsReducedCouponQuantityWithoutIssuedCoupon() {
     long other = shop.coupon(1, 5).value();
     assertDrifts(
         updateDirectly(Table.COUPONS, other, row -> row.plus(-1, StoreContract.START)),
@@ -302,7 +302,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void detectsRefundRowMissingFromOrderAmounts() {
+  void detectsRefundThatIsNotIncludedInOrderAmounts() {
     var row = new RefundRow(id(), paid.id().value(), 4, StoreContract.START);
     assertDrifts(
         changes().insert(Table.REFUNDS, row), drift("refunds of order", paid.id().value(), 4, 0));
@@ -319,8 +319,8 @@ public abstract class AuditContract {
   }
 
   /**
-   * The audit rechecks mismatches before it reports them, but only up to a limit. The 2,000 users
-   * without a balance row exceed that limit.
+   * The audit rechecks each mismatch before reporting it, but rechecks only a limited number of
+   * mismatches. The 2,000 users without a balance row exceed that limit.
    */
   @Test
   void driftListIsTruncatedWhenManyRowsAreInconsistent() {

@@ -88,7 +88,10 @@ public final class BackgroundCall<R> {
     }
   }
 
-  /** Waits until the call has consumed its interrupt and is parked again, or has returned. */
+  /**
+   * Waits until the call has returned, or until its thread has cleared the interrupt flag and
+   * parked again.
+   */
   void awaitInterruptSeen() {
     await("notices its interrupt", () -> !thread.isInterrupted() || future.isDone());
     awaitQueuedOrDone();

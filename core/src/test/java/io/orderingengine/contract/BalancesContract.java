@@ -100,7 +100,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
-  void keysAreSensitiveToCaseAndTrailingSpaces() {
+  void idempotencyKeysAreSensitiveToCaseAndTrailingSpaces() {
     UserId user = user(0);
     for (String key : List.of("k", "K", "k ", "ｋ")) {
       engine.balances().topUp(user, Money.of(1), key).orElseThrow();
@@ -109,7 +109,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
-  void keyOfRejectedTopUpCanBeReused() {
+  void idempotencyKeyOfRejectedTopUpCanBeReused() {
     UserId user = user(Long.MAX_VALUE);
     String key = "k";
     assertThat(engine.balances().topUp(user, Money.of(1), key).isAccepted()).isFalse();

@@ -71,8 +71,8 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   /**
-   * Cancelling or refunding an order that was placed before counting began must not subtract its
-   * units.
+   * If an order was placed before the engine began counting sales, cancelling or refunding the
+   * order must not reduce the units sold.
    */
   @Test
   void ordersAreIgnoredIfPlacedBeforeRankingWasEnabled() {
@@ -134,8 +134,8 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   /**
-   * A return is subtracted from the period in which the order was placed, not from the current
-   * period.
+   * Also checks that cancelled units are subtracted from the period in which the order was placed,
+   * not from the current period.
    */
   @Test
   void ordersOlderThanTheWindowAreExcluded() {
@@ -190,8 +190,8 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   /**
-   * The second merge must fail its optimistic check, because otherwise each unit would be counted
-   * twice.
+   * The second of two concurrent merges must fail its optimistic check, because otherwise each unit
+   * would be counted twice.
    */
   @Test
   void unitsAreCountedOnceWhenSalesRowsAreMergedConcurrently() {
@@ -206,8 +206,8 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   /**
-   * Half of the callers query the best sellers, which merges sales rows, while the other half place
-   * orders.
+   * Half of the callers place orders, while the other half query the best sellers. The query merges
+   * sales rows as a side effect.
    */
   @Test
   void totalStaysCorrectWhenSalesRowsAreMergedDuringCheckouts() {

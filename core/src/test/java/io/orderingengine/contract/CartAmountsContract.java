@@ -105,8 +105,8 @@ public abstract class CartAmountsContract extends StoreContract {
   }
 
   /**
-   * Older versions accepted a cart with conflicting amounts and ignored some of them. The stored
-   * idempotency key therefore matches the cart without the ignored amounts.
+   * Older versions accepted a cart with conflicting amounts and ignored some of those amounts. They
+   * stored the idempotency key as if the cart had not contained the ignored amounts.
    */
   @Test
   @SuppressWarnings("deprecation")

@@ -257,7 +257,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void sameKeyCreatesOneOrderPerUser() {
+  void sameIdempotencyKeyCreatesOneOrderPerUser() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     String key = "cart-17";
@@ -316,7 +316,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void checkoutSucceedsAndKeepsInterruptFlagWhenInterrupted() {
+  void checkoutOnInterruptedThreadSucceedsAndKeepsInterruptFlag() {
     Checkout cart = cart(user(100), option(10, 5), 1);
     Thread.currentThread().interrupt();
     boolean accepted = engine.orders().checkout(cart).isAccepted();

@@ -97,7 +97,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
     var transfer = PaymentEvent.received("bank", Money.of(900));
     engine.payments().withReason("statement 7").record(order, transfer).orElseThrow();
     byKim.ship(order).orElseThrow();
-    byKim.ship(order).orElseThrow(); // already shipped, so no reason is stored
+    byKim.ship(order).orElseThrow(); // already shipped, so no second reason is stored
     assertThat(byKim.cancel(order).isAccepted()).isFalse();
     refund(1); // creates version 5, without a reason
     byKim.refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();

@@ -140,7 +140,7 @@ public abstract class CopiedRowsContract extends StoreContract {
   }
 
   @Test
-  void failedEventOfUserDoesNotBlockProductOrOrderWithSameId() {
+  void failedUserEventDoesNotBlockEventsOfOtherEntitiesWithSameId() {
     List<EventType> types =
         List.of(EventType.USER_REGISTERED, EventType.PRODUCT_ADDED, EventType.ORDER_PAID);
     Changes.Builder copied = Changes.builder();

@@ -200,7 +200,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void onlyOneOrderGetsCouponWhenAppliedConcurrently() {
+  void onlyOneOfTwoConcurrentOrdersGetsTheCoupon() {
     for (int round = 0; round < 5; round++) {
       IssuedCouponId coupon = issued(ada, 100);
       order = place(0);

@@ -61,8 +61,9 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   /**
-   * If a coupon is valid for exactly as long as its campaign lasts, the engine stores one extra
-   * microsecond as a marker. The expiry time must not include that microsecond.
+   * A validity period equal to the campaign's length is stored with one extra microsecond, to
+   * distinguish it from "valid until the campaign ends". The coupon's expiry time must not include
+   * that microsecond.
    */
   @Test
   void expiryIsExactWhenValidityEqualsCampaignLength() {
@@ -104,7 +105,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void extensionIsCappedByValidityPeriod() {
+  void issuedCouponIsNotExtendedBeyondItsValidityPeriod() {
     CouponId sale = created(SALE.validFor(Duration.ofDays(5)).usableUntil(day(10)));
     IssuedCouponId first = issue(sale);
     clock.set(day(8));
@@ -145,8 +146,8 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   /**
-   * Older versions shortened a coupon's validity period to the campaign's length. The original
-   * period is lost, so the coupon stays valid until the campaign ends.
+   * Older versions capped a coupon's validity period at the campaign's length when they stored it.
+   * The original period is lost, so such a coupon is treated as valid until the campaign ends.
    */
   @Test
   void legacyCouponGetsNewEndDateIfValidityEqualsCampaignLength() {
@@ -258,7 +259,7 @@ public abstract class CouponEndsContract extends StoreContract {
     }
   }
 
-  /** The last change must win, both for the campaign and for its issued coupons. */
+  /** The end date that is set last must apply to both the campaign and its issued coupons. */
   @Test
   void lastChangeWinsWhenEndDateIsChangedConcurrently() {
     CouponId sale = created(SALE.usableUntil(day(10)));

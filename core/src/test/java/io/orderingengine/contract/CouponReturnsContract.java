@@ -129,8 +129,8 @@ public abstract class CouponReturnsContract extends StoreContract {
   }
 
   /**
-   * Simulates the first version of the library, which had no shipments and could therefore cancel a
-   * shipped order.
+   * The test writes the cancellation directly to the store. This simulates the library's first
+   * version, which had no shipments and could therefore cancel a shipped order.
    */
   @Test
   void cancelledOrderCannotReleaseCouponThatWasUsedAgain() {
@@ -180,7 +180,7 @@ public abstract class CouponReturnsContract extends StoreContract {
 
   /** Four callers return the coupon while four other callers try to spend it. */
   @Test
-  void couponIsReleasedOnceWhenReturnedConcurrently() {
+  void concurrentCouponReturnsReleaseCouponOnlyOnce() {
     for (int i = 0; i < 10; i++) {
       OrderId order = returnedOrder();
       List<Outcome<Order>> outcomes =

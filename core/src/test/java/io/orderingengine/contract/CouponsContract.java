@@ -192,8 +192,8 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   /**
-   * Every query for issued coupons must return the campaign's name and terms. Loading them may take
-   * only one extra query per page.
+   * Every query for issued coupons must return the campaign's name and terms. Loading the campaigns
+   * must take only one extra query per page.
    */
   @Test
   void issuedCouponIncludesCampaignNameAndTerms() {

@@ -41,7 +41,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void eachCustomerBuysUpToTheLimit() {
+  void eachCustomerCanBuyUpToTheLimit() {
     UserId ada = user(1_000);
     ProductOptionId red = limited(3);
     assertLeft(ada, red, 3);
@@ -57,7 +57,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void refundedCancelledAndExpiredUnitsCanBeBoughtAgain() {
+  void unitsCanBeBoughtAgainAfterRefundCancellationOrExpiry() {
     UserId ada = user(1_000);
     ProductOptionId red = limited(3);
     Order paid = engine.orders().checkout(cart(ada, red, 3)).orElseThrow();
@@ -152,7 +152,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void limitIsNotAppliedIfAnyOptionIsUnknown() {
+  void settingLimitIsRejectedIfAnyOptionIsUnknown() {
     ProductOptionId red = option(10, 5);
     ProductOptionId unknown = ProductOptionId.of(99);
     assertRejected(

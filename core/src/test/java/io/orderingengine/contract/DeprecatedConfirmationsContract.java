@@ -65,7 +65,10 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
     assertThat(rejection.message()).endsWith("The 10 that was paid must go back to the payer.");
   }
 
-  /** A provider may collect a payment in parts, and send the running total after each part. */
+  /**
+   * Partial amounts must be rejected, because some providers collect a payment in parts and report
+   * the running total after each part.
+   */
   @Test
   void confirmationRequiresExactAmountDue() {
     OrderId order = placed(user(5), option(10, 5), 2);
@@ -85,7 +88,7 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
   }
 
   @Test
-  void cancelledOrderContainsAmountThatApplicationMustRefund() {
+  void cancellationReturnsAmountThatApplicationMustRefund() {
     UserId ada = user(5);
     ProductOptionId red = option(10, 5);
     OrderId order = placed(ada, red, 3);

@@ -70,7 +70,7 @@ abstract class DeprecatedJobsContract extends StoreContract {
   }
 
   @Test
-  void keysAreDeletedInBatchesOldestFirst() {
+  void idempotencyKeysAreDeletedInBatchesOldestFirst() {
     UserId ada = user(100);
     Checkout cart = cart(ada, option(10, 5), 1);
     for (String key : List.of("a", "b", "c")) {

@@ -83,7 +83,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void sendingRefundsReturnsTheNumberOfAttempts() {
+  void sendRefundsReturnsNumberOfSendAttempts() {
     long paid = received("c", 1_000).version();
     assertThatThrownBy(() -> engine.payments().ifVersion(paid).sendRefunds(provider, 1))
         .hasMessageContaining("ifVersion");
@@ -108,7 +108,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void claimedRefundIsNotSentButCanBePaidManually() {
+  void refundClaimedThroughDeprecatedApiIsNotSentButCanBePaidManually() {
     received("c", 1_000);
     refund(300);
     long id = pending().get(0).id();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContractBase {
 
   @Test
-  void refundIsCountedOnceIfWebhookArrivesBeforeItIsMarkedDone() {
+  void refundIsCountedOnceIfWebhookArrivesBeforeRepaymentIsMarkedDone() {
     pay("c", PRICE);
     refund(300);
     Repayment sent = owed().get(0);
@@ -140,8 +140,8 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   /**
-   * The second refund sorts before the first, because another process with a slower clock and lower
-   * ids creates it. The webhook must still match the first refund.
+   * The second refund is created by a process with a slower clock and lower ids, so it sorts before
+   * the first refund. The webhook must still be matched to the first refund.
    */
   @Test
   void webhookIsMatchedToSentRefundWhenResponseIsLost() {
@@ -207,8 +207,8 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   /**
-   * The balance paid for the whole order. A confirmation without an amount therefore counts as a
-   * payment of zero, which needs no refund.
+   * The whole order was paid from the balance. A confirmation without an amount therefore counts as
+   * a payment of zero, which needs no refund.
    */
   @Test
   void confirmationCreatesNoRepaymentIfOrderWasPaidFromBalance() {
@@ -218,7 +218,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   @Test
-  void onlyOneOrderIsPaidWhenPaymentIsReportedForTwoConcurrently() {
+  void onlyOneOrderIsPaidWhenTwoOrdersRaceForSamePaymentReference() {
     for (int i = 0; i < 20; i++) {
       List<OrderId> both = List.of(placed(), placed());
       String reference = "c" + i;
@@ -307,7 +307,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContract
   }
 
   @Test
-  void claimIsExclusiveUntilItExpires() {
+  void repaymentCannotBeClaimedAgainUntilFirstClaimExpires() {
     pay("c", 1_200);
     var interleaving = new InterleavingStore(store);
     try (OrderingEngine slow =

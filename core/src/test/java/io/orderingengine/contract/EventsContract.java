@@ -276,7 +276,10 @@ public abstract class EventsContract extends StoreContract {
     assertThat(Set.copyOf(received)).isEqualTo(Set.copyOf(lost));
   }
 
-  /** A lease written by a process whose clock was a year ahead must not block other processes. */
+  /**
+   * An event lease must not block other processes if it was written by a process whose clock was a
+   * year ahead.
+   */
   @Test
   void leaseFromFarFutureIsIgnored() {
     user(100);

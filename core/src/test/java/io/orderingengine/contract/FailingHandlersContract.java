@@ -185,8 +185,8 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   /**
-   * Pays 600 by bank transfer and 400 by card, cancels the order, and returns a handler that can
-   * refund only the card payment.
+   * Pays 600 by bank transfer and 400 by card, and cancels the order. Returns a handler that
+   * refunds the card payment and throws for any other payment.
    */
   private RefundHandler cardsOnly(Function<String, RuntimeException> forOthers) {
     received("transfer", 600);
@@ -225,7 +225,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void refusedRequestIsRetriedWithANewKey() {
+  void refusedRefundIsRetriedWithNewIdempotencyKey() {
     received("c", 1_000);
     refund(100);
     RefundHandler replaysRefusal =
@@ -262,7 +262,7 @@ public abstract class FailingHandlersContract extends AbstractLedgerContract {
   }
 
   @Test
-  void refusedRequestKeepsItsKeyIfEarlierOutcomeIsUnknown() {
+  void refusedRefundKeepsIdempotencyKeyIfEarlierOutcomeIsUnknown() {
     received("c", 1_000);
     refund(100);
 

@@ -55,7 +55,7 @@ public final class GroupCommitHarness implements AutoCloseable {
     return store;
   }
 
-  /** Returns a gate that blocks every group that reaches {@code step}. */
+  /** Returns a gate that blocks each group of commands at the given step of its group commit. */
   CommitThreadGate blockAt(Step step) {
     var gate = new CommitThreadGate();
     gates.add(gate);

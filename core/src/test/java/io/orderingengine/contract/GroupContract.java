@@ -107,8 +107,8 @@ public abstract class GroupContract extends StoreContract {
   }
 
   /**
-   * Returns the user ids of each group that has started since the test last blocked the commit
-   * thread.
+   * Returns one list of user ids per group of commands. Includes only the groups that have started
+   * since the test last blocked the commit thread.
    */
   final List<List<Long>> userIdsByGroup() {
     return harness.store().observedGroups().stream().map(ObservedGroup::users).toList();

@@ -135,9 +135,9 @@ public abstract class GroupDecisionsContract extends GroupContract {
     assertThat(stock(red)).isEqualTo(2);
   }
 
-  /** A later command in the group can use the key of a rejected command. */
+  /** A later command in the group can use the idempotency key of a rejected command. */
   @Test
-  void keyOfRejectedCommandCanBeReused() {
+  void idempotencyKeyOfRejectedCommandCanBeReused() {
     UserId ada = user(0);
     ProductOptionId red = option(10, 5);
     List<Outcome<?>> outcomes =
@@ -182,8 +182,8 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   /**
-   * One group cancels an order, spends its coupon again, and tries to issue the coupon to the same
-   * user again.
+   * A single commit group cancels an order, uses its coupon for a new order, and tries to issue a
+   * second copy of the coupon to the same user.
    */
   @Test
   void couponCanBeReusedInSameGroupAfterCancellation() {

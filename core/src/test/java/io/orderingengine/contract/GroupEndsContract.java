@@ -34,7 +34,7 @@ public abstract class GroupEndsContract extends GroupContract {
   }
 
   @Test
-  void onlyTheRunningGroupCompletesWhenEngineIsClosed() {
+  void onlyRunningGroupCommitCompletesWhenEngineIsClosed() {
     harness =
         open(ONE_COMMIT_THREAD, builder -> builder.executor(task -> new Thread(task).start()));
     List<UserId> users = users(4);

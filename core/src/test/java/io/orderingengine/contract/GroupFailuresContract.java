@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 public abstract class GroupFailuresContract extends GroupContract {
   private static final int MEMBERS = 16;
 
-  /** The size of each part when the group is split into eight parts. */
+  /** The number of commands in each subgroup after the group is split into eight subgroups. */
   private static final int PAIR = MEMBERS / 8;
 
   private static final int MAX_RUNS = 100;
@@ -45,7 +45,7 @@ public abstract class GroupFailuresContract extends GroupContract {
    */
   private static final Integer[] SIZES_WHEN_INDEX_5_FAILS = {16, 2, 2, 2, 1, 1, 2, 2, 2, 2, 2};
 
-  /** The group's members. Each user's command tops up that user's balance by one. */
+  /** One user for each command in the group. Each command adds 1 to its user's balance. */
   private List<UserId> users;
 
   private List<BackgroundCall<Outcome<?>>> topUpTogether() {
@@ -114,7 +114,8 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   /**
-   * The first accepted command makes the engine reserve ids while the group is still being decided.
+   * The first accepted command makes the engine reserve ids before it has processed the rest of the
+   * group.
    */
   @Test
   void wholeGroupIsRetriedAfterConflictInIdReservation() {
@@ -131,7 +132,10 @@ public abstract class GroupFailuresContract extends GroupContract {
     assertAllFail(calls, StoreException.class, "planted");
   }
 
-  /** The top-up has committed. If it were reported as failed, the caller would repeat it. */
+  /**
+   * The top-up has committed. If the engine reported a failure, the caller would top up a second
+   * time.
+   */
   @Test
   void outcomeIsUnknownWhenResultCannotBeReadAfterCommit() {
     for (Grouping grouping : List.of(ONE_COMMIT_THREAD, Grouping.none())) {
@@ -157,7 +161,7 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void conflictingGroupIsTriedAtMostHundredTimes() {
+  void conflictingGroupIsTriedAtMost100Times() {
     List<BackgroundCall<Outcome<?>>> calls =
         topUpWithFault(
             Step.READ, failing(1_000, () -> skipBackoff(new StoreConflictException("planted"))));
@@ -246,7 +250,7 @@ public abstract class GroupFailuresContract extends GroupContract {
     assertOneFails(Step.READ, 5, () -> new StoreException("planted"), SIZES_WHEN_INDEX_5_FAILS);
   }
 
-  /** The timeout does not identify a row, so any member could be the cause. */
+  /** The timeout does not identify a row, so any command in the group could be the cause. */
   @Test
   void groupIsSplitWhenCommitTimesOut() {
     List<BackgroundCall<Outcome<?>>> calls =
@@ -256,7 +260,8 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   /**
-   * Simulates waiting for a unique key that another transaction has inserted but not yet committed.
+   * Simulates a commit that waits because another transaction has inserted the same unique key and
+   * has not committed yet.
    */
   @Test
   void commandIsRetriedAloneWhenBlockedByUnknownLock() {
@@ -379,7 +384,7 @@ public abstract class GroupFailuresContract extends GroupContract {
     assertThat(calls.get(MEMBERS - 1).failure()).isInstanceOf(OutcomeUnknownException.class);
   }
 
-  // Random faults
+  // Tests with randomly injected faults
 
   private static final int CALLERS = 32;
   private static final int CALLS = 6;

@@ -57,7 +57,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void commandsAreNotGroupedIfRowLimitWouldBeExceededByOne() {
+  void commandsAreNotGroupedIfGroupWouldBeOneRowOverLimit() {
     harness = open(Grouping.of(1, 2 * ROWS_PER_TOP_UP - 1), builder -> builder);
     List<UserId> users = users(2);
     assertThat(accepted(topUpTogether(users))).containsOnly(true);
@@ -100,8 +100,8 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   /**
-   * Normally, while commits are fast, the engine does not use an extra commit thread for a single
-   * command.
+   * This case is an exception: while commits are fast, the engine does not use an extra commit
+   * thread for a single command.
    */
   @Test
   void idleCommitThreadTakesCommandWhileOtherThreadIsBlocked() {
@@ -132,7 +132,7 @@ public abstract class GroupsContract extends GroupContract {
     assertThat(accepted(calls)).containsOnly(true);
   }
 
-  /** A released commit thread must become available again exactly once. */
+  /** A commit thread that has finished a group must be marked as available exactly once. */
   @Test
   void commitThreadsAreNeitherLeakedNorDuplicated() {
     for (int round = 0; round < 3; round++) {
@@ -142,7 +142,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void acceptedAndRejectedCallsDoNotReturnBeforeGroupCommits() {
+  void callsWaitForGroupCommitWhetherAcceptedOrRejected() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 1);
     CommitThreadGate gate = harness.blockCommitThread();

@@ -24,8 +24,9 @@ final class GuardSkippingStore extends SeededBugStore {
   private final ReentrantLock commitLock = new ReentrantLock();
 
   /**
-   * The last value written to each timestamp column, keyed by column and row id. Reads use this map
-   * because the delegate always keeps the latest timestamp, which would hide the bug.
+   * The last value written to each timestamp column, keyed by column and row id. Reads use this
+   * map, because the delegate never moves a timestamp backwards and would therefore hide the seeded
+   * bug.
    */
   private final Map<List<Object>, Object> lastWrittenTimes = new ConcurrentHashMap<>();
 

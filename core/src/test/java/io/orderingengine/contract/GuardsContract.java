@@ -122,8 +122,8 @@ public abstract class GuardsContract extends StoreContract {
   }
 
   /**
-   * Asserts that an update based on a stale value fails, even if it writes the current value or
-   * changes nothing.
+   * Asserts that an update fails if it is based on a stale value of the column. The update must
+   * fail even if it writes the currently stored value or does not change the column.
    */
   private <R extends Row> void assertState(MutableColumn<R> column, R seen) {
     R stale = column.with(seen, differentValue(column.column(), seen));
@@ -136,9 +136,9 @@ public abstract class GuardsContract extends StoreContract {
   }
 
   /**
-   * Keeps an order's discount and payment amount adding up to its total, as the database
-   * constraints require. If one of the two has changed, adjusts the other. Returns any other row
-   * unchanged.
+   * Adjusts an order row so that its discount and payment amount still add up to its total, as the
+   * database constraints require. If one of the two columns has changed, the other is adjusted. Any
+   * other row is returned unchanged.
    */
   private static <R extends Row> R withConsistentAmounts(MutableColumn<R> changed, R row) {
     List<String> amounts = List.of("discount_amount", "payment_amount");
@@ -215,8 +215,8 @@ public abstract class GuardsContract extends StoreContract {
   }
 
   /**
-   * The updates leave the order's status unchanged, as refunds do. Only the version check can then
-   * stop two concurrent updates from both committing.
+   * Like a refund, these updates leave the order's status unchanged. Only the version check can
+   * then prevent the second update from committing.
    */
   @Test
   void secondUpdateOfSameOrderVersionFails() {

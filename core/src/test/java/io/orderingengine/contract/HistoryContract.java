@@ -64,9 +64,10 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   /**
-   * Asserts that the history adds up to the order's held amounts, and returns one line per entry.
-   * The format is {@code "<type> <amount> <balanceChange>/<providerChange>"}, followed by the
-   * units, payment id, reference and reason, if present.
+   * Returns the order's history, with one line per entry. Also asserts that the entries add up to
+   * the money that the shop holds for the order. The line format is {@code "<type> <amount>
+   * <balanceChange>/<providerChange>"}, followed by the units, payment id, reference and reason, if
+   * present.
    */
   private List<String> history() {
     List<OrderHistoryEntry> entries = engine.orders().history(order);
@@ -98,7 +99,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void historyOfBalancePaidOrderNeedsNoOrderChangeRows() {
+  void historyIsDerivedWithoutChangeRowsWhenOrderIsPaidFromBalance() {
     order = engine.orders().checkout(cart(ada, mug, 4)).orElseThrow().id();
     orders()
         .withReason("dented")

@@ -113,7 +113,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void acceptanceShipmentAndVoidingAreListedInSequence() {
+  void acceptedShippedAndVoidedEntriesAreListedInCallOrder() {
     behind().acceptUnpaid(order).orElseThrow();
     behind().ship(order).orElseThrow();
     behind().voidShipment(order, engine.orders().shipments(order).get(0).id()).orElseThrow();

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A store that runs a competing command at a chosen point: just before the next commit, or just
- * before a given query. It also counts the commits that fail a guard.
+ * before a given query. It also counts the commits that fail a guard (an optimistic check).
  */
 final class InterleavingStore extends SeededBugStore {
   /**

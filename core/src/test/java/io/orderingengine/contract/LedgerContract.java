@@ -86,7 +86,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void duplicatePaymentIsNotRefundedIfFirstWasRefundedInDashboard() {
+  void secondPaymentIsKeptIfFirstPaymentWasRefundedInDashboard() {
     received("a", 1_000);
     received("b", 1_000);
     provider.refund("a", 1_000);
@@ -196,9 +196,9 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   /**
-   * The expected amounts come from the ledger's formulas, which ignore the sequence of events.
-   * There is one exception: if an order has two payments, the sequence determines whether the order
-   * was ever fully paid.
+   * The expected amounts do not depend on the sequence of events, with one exception. If an order
+   * has two payments, the sequence determines whether the order was ever fully paid, which affects
+   * the amount due.
    */
   @Test
   void shuffledAndDuplicatedEventsGiveExpectedAmounts() {
@@ -256,8 +256,9 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   /**
-   * Sums {@code amount} over all payments that have a RECEIVED event. {@code amount} is applied to
-   * each payment's totals by event type.
+   * Sums a per-payment amount over all payments that have a RECEIVED event.
+   *
+   * @param amount computes the amount from one payment's totals, which are keyed by event type
    */
   private static long sum(
       List<PaymentEvent> events, ToLongFunction<Map<PaymentEvent.Type, Long>> amount) {
@@ -291,7 +292,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void lostPendingRefundIsNotRecreatedByCancellation() {
+  void cancellationDoesNotRecreateMissingPendingRefund() {
     received("c", 1_000);
     refund(300);
     RepaymentRow sent = store.queries().repayments(order.value()).get(0);

@@ -161,7 +161,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void acceptedOrderKeepsItsAuthorizationUntilItIsCancelled() {
+  void paymentOfAcceptedUnpaidOrderStaysOpenUntilOrderIsCancelled() {
     open("c");
     engine.orders().acceptUnpaid(order).orElseThrow();
 
@@ -212,7 +212,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void openingAlreadyReceivedPaymentHasNoEffect() {
+  void openingAPaymentHasNoEffectIfItWasAlreadyReceived() {
     received("c", 1_000);
 
     open("c");
@@ -260,7 +260,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void allPaymentsAreClosedWhenOpeningRacesWithCancellation() {
+  void paymentsOpenedDuringOrderCancellationAreAllClosed() {
     ConcurrentCallers.run(9, i -> i == 4 ? cancel() : open("pi_" + i));
 
     stateAfter(Duration.ZERO, CloseResult.cancelled());

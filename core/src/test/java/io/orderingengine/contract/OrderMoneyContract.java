@@ -89,7 +89,10 @@ public abstract class OrderMoneyContract extends StoreContract {
         .toList();
   }
 
-  /** Only some lines carry a charge, as when one unit is engraved and another is not. */
+  /**
+   * The cart has several lines for one option, and only some of them have a charge, such as for
+   * engraving.
+   */
   @Test
   void quantitiesAndChargesOfSameOptionAreSummed() {
     Order order =

@@ -56,7 +56,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void payIsRejectedAfterConcurrentCancellation() {
+  void paymentIsRejectedAfterConcurrentCancellation() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 1)).orElseThrow().id();
     interleaving.beforeNextCommit(() -> engine.orders().cancel(order).orElseThrow());
@@ -99,7 +99,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void partialBalancePaymentIsRefundedWhenRacingWithExpiry() {
+  void partialPaymentFromBalanceIsRefundedIfOrderExpiresConcurrently() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 2)).orElseThrow().id();
     clock.advance(UNPAID_FOR);
@@ -135,7 +135,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void onlyRemainderIsRefundedWhenCancellingAfterConcurrentRefund() {
+  void cancellationRefundsOnlyTheRemainderAfterConcurrentRefund() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 3)).orElseThrow().id();
@@ -233,8 +233,8 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   /**
-   * {@code stop} expires the issued coupons in a second commit. They must already be unusable after
-   * the first commit.
+   * Stopping a campaign takes two commits, and only the second commit expires the issued coupons.
+   * The coupons must already be unusable after the first commit.
    */
   @Test
   void couponIsUnusableWhileCampaignIsStillBeingStopped() {
@@ -293,7 +293,10 @@ public abstract class OvertakenContract extends StoreContract {
     assertThat(balance(ada)).isEqualTo(80);
   }
 
-  /** The first attempt has stored both the external id and the key, so the retry is a replay. */
+  /**
+   * The first attempt stores both the external id and the idempotency key, so the retry returns the
+   * first attempt's result.
+   */
   @Test
   void retryIsNotRejectedAsDuplicateExternalId() {
     NewCoupon coupon = NewCoupon.of(Money.of(1), 5).externalId("launch");

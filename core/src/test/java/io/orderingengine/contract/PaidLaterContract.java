@@ -216,7 +216,7 @@ public abstract class PaidLaterContract extends StoreContract {
     assertThat(find(order).toPay()).isEqualTo(Money.ZERO);
   }
 
-  /** The order can still be shipped, as a gift. */
+  /** A fully refunded order no longer awaits shipping, but the shop can still ship it as a gift. */
   @Test
   void fullyRefundedOrderNoLongerAwaitsShipping() {
     UserId ada = user(100);
@@ -254,8 +254,9 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   /**
-   * An earlier goodwill refund reduces the refund for the last unit. That last refund does not
-   * include the amount that the shop withheld for the first unit.
+   * The order costs 100, and 20 is refunded as goodwill. The shop keeps 5 of the first unit's price
+   * of 50. The second unit's refund is reduced by the goodwill refund, and does not include the 5
+   * that the shop kept.
    */
   @Test
   void shopCanKeepPartOfItemRefundAfterGoodwillRefund() {

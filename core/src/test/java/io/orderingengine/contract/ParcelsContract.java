@@ -331,7 +331,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void writeOffIsSubtractedOnceWhenRacingWithStockCount() {
+  void writeOffIsSubtractedOnceDuringConcurrentStockCount() {
     countWhile(0, () -> engine.orders().withoutRestocking().cancel(order).orElseThrow());
 
     assertLevel(0, 0, 0);

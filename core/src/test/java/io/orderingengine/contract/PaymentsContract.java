@@ -164,7 +164,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void payIsRejectedForUnknownOrderLowBalanceOrWrongStatus() {
+  void paymentIsRejectedIfOrderIsUnknownBalanceIsLowOrStatusIsWrong() {
     UserId ada = user(10);
     UserId bob = user(10);
     Order order = placed(ada, 11);
@@ -333,7 +333,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void onlyOneSucceedsWhenPaymentRacesWithConditionalCancellation() {
+  void onlyOneCallSucceedsWhenPaymentRacesWithConditionalCancellation() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 100);
     for (int i = 0; i < 20; i++) {

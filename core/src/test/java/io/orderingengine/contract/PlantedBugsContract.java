@@ -138,7 +138,7 @@ public abstract class PlantedBugsContract {
     return MutableColumn.all();
   }
 
-  /** Also checks that the guards of the table's other columns still work. */
+  /** Also verifies that the optimistic checks on the table's other columns still work. */
   @ParameterizedTest
   @MethodSource("mutableColumns")
   <R extends Row> void detectsSkippedOptimisticCheckOnEachColumn(MutableColumn<R> skipped) {

@@ -258,8 +258,9 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /**
-   * Renames the product and orders it. Returns the expected item name, followed by the order's
-   * actual item name. Names sort from oldest to newest, so a stale name makes the list unsorted.
+   * Renames the product and then orders it. Returns two names: the expected item name and the name
+   * in the order. Newer names sort after older names, so the list is out of order if the order has
+   * a stale name.
    */
   private List<String> renameAndOrder(ProductId mug, int number, UserId user, ProductOptionId sku) {
     String name = "Mug %06d".formatted(number);
@@ -326,8 +327,8 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /**
-   * Lets the given number of users race for 100 coupons. Each user sends the request twice with the
-   * same idempotency key.
+   * Lets {@code people} users race for 100 coupons. Each user sends the request twice with the same
+   * idempotency key.
    */
   void firstComeFirstServed(int people) {
     CouponId coupon = engine.coupons().create(NewCoupon.of(Money.of(1), 100)).orElseThrow().id();
@@ -372,8 +373,8 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /**
-   * Runs 64 callers that increment one balance and one stock, and checks the values that the calls
-   * return.
+   * Runs 64 callers that top up the same balance and add stock to the same option. Checks the
+   * balances and stock levels that the calls return.
    */
   void returnedCounters() {
     UserId ada = user(0);
@@ -400,8 +401,8 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /**
-   * Asserts that each returned value includes the caller's own increment. After sorting, the nth
-   * value must be at least n, and the largest value must equal {@code last}.
+   * Asserts that each result includes its caller's own increment. After sorting, the nth result
+   * must be at least n, and the largest result must equal {@code last}.
    */
   private static void assertIncludesOwnIncrement(List<Long> results, long last) {
     List<Long> ascending = results.stream().sorted().toList();

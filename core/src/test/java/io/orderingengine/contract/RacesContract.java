@@ -55,7 +55,7 @@ public abstract class RacesContract {
   }
 
   @Test
-  void exactlyTheAvailableCouponsAreIssuedToConcurrentCallers() {
+  void concurrentCallersReceiveExactlyTheAvailableCoupons() {
     race(races -> races.firstComeFirstServed(people()));
   }
 

@@ -117,7 +117,10 @@ final class RandomOrderCommands {
     return new Parcel(shipment.id(), units, parcel.reference(), now, isMistake);
   }
 
-  /** Voids a random shipment that was recorded by mistake. The shipment may already be voided. */
+  /**
+   * Voids one of the shipments that were recorded by mistake, chosen at random. The chosen shipment
+   * might already be voided.
+   */
   private void voidMistake() {
     List<Parcel> mistakes = order.parcels.stream().filter(parcel -> parcel.isMistake).toList();
     if (order.finalState == null && !mistakes.isEmpty()) {

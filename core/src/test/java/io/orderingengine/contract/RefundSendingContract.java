@@ -44,7 +44,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void equalRefundsAreEachSentOnceWhenResponseIsLost() {
+  void refundsOfSameAmountAreEachSentOnceWhenResponseIsLost() {
     for (boolean forgets : List.of(false, true)) {
       refund(200);
       provider.responsesToLose = 1;
@@ -94,7 +94,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void attemptIsRetriedWithSameKeyIfProviderCannotListRefunds() {
+  void refundIsRetriedWithSameKeyIfProviderCannotListRefunds() {
     provider.supportsListing = false;
     provider.responsesToLose = 2;
     refund(300);
@@ -222,7 +222,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void noRefundIsSentIfListingProviderEventsFails() {
+  void noRefundIsSentIfFetchingProviderEventsFails() {
     refund(300);
     RefundHandler listingFails =
         new RefundHandler() {

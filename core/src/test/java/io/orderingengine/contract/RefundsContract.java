@@ -91,7 +91,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void refundIsRejectedForUnknownOrderWrongStatusOrExcessUnits() {
+  void refundIsRejectedIfOrderIsUnknownStatusIsWrongOrQuantityIsTooHigh() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     ProductOptionId blue = option(10, 5);
@@ -156,7 +156,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void exactPriceIsRefundedWhenCancellationRacesWithRefunds() {
+  void orderIsRefundedExactlyOnceWhenCancellationRacesWithItemRefunds() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 5)).orElseThrow().id();

@@ -55,8 +55,9 @@ public abstract class RepaymentsContract extends AbstractLedgerContract {
   }
 
   /**
-   * The oldest pending refund may already be in flight. A replacement would get a new idempotency
-   * key, so the provider would make the refund twice.
+   * The oldest pending refund must stay unchanged, because it might already be in flight. Replacing
+   * it with a smaller refund would create a new idempotency key, and the provider would execute
+   * both refunds.
    */
   @Test
   void dashboardRefundReducesNewestPendingRefund() {

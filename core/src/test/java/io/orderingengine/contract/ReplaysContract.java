@@ -132,7 +132,7 @@ public abstract class ReplaysContract extends StoreContract {
   }
 
   @Test
-  void allButOneCallAreReplayedWhenSameKeyIsUsedConcurrently() {
+  void concurrentCallsWithSameKeyAreExecutedOnceAndOtherwiseReplayed() {
     List<Outcome<Order>> outcomes =
         ConcurrentCallers.run(16, caller -> engine.orders().checkout(cart(ada, mug, 1), "k"));
 

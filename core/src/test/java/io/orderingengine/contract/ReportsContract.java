@@ -177,7 +177,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void refundNeedingOperatorIsReportedAsStuckImmediately() {
+  void refundThatNeedsAnOperatorIsImmediatelyReportedAsStuck() {
     engine.orders().cancel(payByCard("card")).orElseThrow();
     MaintenanceSettings.of(engine.maintenance())
         .refundHandler(
@@ -246,7 +246,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void shortageIsListedUntilItIsRestocked() {
+  void shortageIsListedUntilOptionIsRestocked() {
     engine.orders().checkout(cart(ada, mug, 3)).orElseThrow();
     engine.catalog().setStockOnHand(mug, 1).orElseThrow();
 

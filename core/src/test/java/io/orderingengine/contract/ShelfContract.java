@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class ShelfContract extends StoreContract {
   /**
-   * Slow stores run only two simulations. Seeds 3 and 4 together cover late counts, voided
-   * shipments and races.
+   * The default first seed. Slow stores run only two simulations, and seeds 3 and 4 together cover
+   * late stock counts, voided shipments and races.
    */
   private static final long FIRST_SEED = 3;
 

@@ -9,8 +9,8 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 
 /**
- * A store that reads a command's idempotency key and its other rows separately, and runs a hook
- * between the two reads. Reading the key last is correct; reading it first is a seeded bug.
+ * A store that reads a command's idempotency key separately from the command's other rows, and runs
+ * a hook between the two reads. Reading the key last is correct; reading it first is a seeded bug.
  */
 final class SplitReadStore extends SeededBugStore {
   private final boolean keyFirst;

@@ -54,7 +54,7 @@ public abstract class StatementsContract extends StoreContract {
   }
 
   @Test
-  void balanceIsNotSummedAgainForLaterPagesOfOldEntries() {
+  void runningBalanceIsNotRecomputedForLaterPagesOfOldEntries() {
     clock.advance(Duration.ofHours(1));
     PageRequest second = second(PageRequest.newestFirst(2));
     engine.balances().topUp(ada, Money.of(1)).orElseThrow();

@@ -90,7 +90,7 @@ public abstract class StockHistoryContract extends StoreContract {
   }
 
   @Test
-  void differenceIsRecordedInHistoryWhenStockIsSet() {
+  void settingStockRecordsChangeFromOldStockInHistory() {
     ProductOptionId red = option(10, 5);
     Catalog catalog = engine.catalog();
     assertThat(catalog.setStock(red, 12).orElseThrow().stock()).isEqualTo(12);

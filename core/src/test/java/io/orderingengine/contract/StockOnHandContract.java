@@ -74,7 +74,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void shortageIsCoveredBeforeNewUnitsBecomeAvailable() {
+  void addedStockIsUsedToCoverShortageFirst() {
     assertThat(count(0)).isEqualTo(new StockLevel(mug, 0, 3, 0, 3));
     clock.advance(UNPAID_FOR);
     assertThat(expire(engine)).isEqualTo(1);
@@ -115,7 +115,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void stockCountStaysCorrectWhenOtherCommandsCommitFirst() {
+  void stockOnHandIsSetCorrectlyWhenOtherCommandsCommitFirst() {
     countWhile(9, () -> count(9));
     assertLevel(9, 3, 6, 0);
     countWhile(8, () -> buy(1));
@@ -128,7 +128,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void stockIsNotOversoldWhenCountedDuringOrdersAndCancellations() {
+  void stockCountRacingWithOrdersDoesNotCauseOverselling() {
     count(12);
     ConcurrentCallers.run(
         10,

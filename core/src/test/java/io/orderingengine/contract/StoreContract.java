@@ -138,8 +138,8 @@ public abstract class StoreContract {
   }
 
   /**
-   * Makes one attempt to deliver the pending events fail, so that the engine delays their next
-   * delivery.
+   * Delivers the pending events to a failing handler, so that the engine delays the next delivery
+   * attempt.
    */
   final void delayEvents() {
     Delivery failing =
@@ -151,8 +151,8 @@ public abstract class StoreContract {
   }
 
   /**
-   * Inserts a provider payment that the order cannot use, and a pending refund of that payment. An
-   * engine with refund tracking would write the same rows.
+   * Inserts a provider payment that was refused for the order, and a pending refund of that
+   * payment. An engine with refund tracking would write the same rows.
    */
   final void insertPendingRefund(OrderId order) {
     long id = store.reserveIds(2);

@@ -83,7 +83,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void existingUserIsReturnedForKnownExternalIdEvenWithNewKey() {
+  void knownExternalIdReturnsExistingUserEvenWithNewIdempotencyKey() {
     User first = engine.users().register(NewUser.named("Ada").externalId("u-1")).orElseThrow();
     NewUser retried = NewUser.named("Ada").externalId("u-1");
     assertThat(engine.users().register(retried, "form-2").orElseThrow()).isEqualTo(first);

@@ -117,7 +117,8 @@ final class WarehouseSimulation {
 
   /**
    * Runs a command that moves no physical units. Only such a command can safely race with a stock
-   * count that has no timestamp, because the engine may apply the two in either order.
+   * count that has no timestamp, because the engine can apply the command and the stock count in
+   * either order.
    */
   private void runCommandThatMovesNoUnits() {
     if (random.nextBoolean()) {
@@ -128,8 +129,8 @@ final class WarehouseSimulation {
   }
 
   /**
-   * Runs {@code slow} on the second engine, and runs {@code fast} on the first engine just before
-   * the slow command's commit or stock query.
+   * Runs the command {@code slow}, which uses the second engine. Just before that command commits
+   * or queries the stock, runs the command {@code fast}, which uses the first engine.
    */
   private void interleave(Runnable slow, Runnable fast) {
     Runnable overtaking =
@@ -275,8 +276,8 @@ final class WarehouseSimulation {
   }
 
   /**
-   * Voids all mistaken shipments and counts each shelf, then asserts that the stock on hand equals
-   * the physical units.
+   * Voids all mistaken shipments and records a stock count for each shelf. Then asserts that the
+   * stock on hand equals the number of physical units.
    */
   private void reconcile() {
     expire(first);

@@ -63,7 +63,7 @@ class TableTest {
   }
 
   @Test
-  void uniqueKeyIsExtractedFromRowIfPresent() {
+  void keyOfReturnsUniqueKeyOrNullIfRowHasNone() {
     var held = new IssuedCouponRow(5, 1, 2, IssuedCouponStatus.ISSUED, null, LATER, EARLIER);
     assertThat(Table.ISSUED_COUPONS.keyOf(held)).isEqualTo(Table.ISSUED_COUPONS.key(1L, 2L));
     assertThat(Table.PRODUCT_OPTIONS.keyOf(AS_READ)).as("a row without external id").isNull();

@@ -41,7 +41,7 @@ class OutcomeTest {
   }
 
   @Test
-  void rejectionIsPresentOnlyIfRejected() {
+  void onlyRejectedOutcomeHasRejection() {
     assertThat(rejected.rejection()).contains(REASON);
     assertThat(accepted.rejection()).isEmpty();
   }

@@ -9,8 +9,8 @@ public enum ApiVersion {
   /** Schema version 6 with the payment ledger. */
   LEDGER,
   /**
-   * Schema version 6 with the deprecated repayments API. In that API, a refund has either no type
-   * or no id.
+   * Schema version 6 with the deprecated repayments API. A refund recorded through that API lacks
+   * either a type or an id.
    */
   REPAYMENTS,
   /** Schema version 6 without refund tracking. */

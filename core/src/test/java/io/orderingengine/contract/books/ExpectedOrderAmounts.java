@@ -45,7 +45,7 @@ final class ExpectedOrderAmounts {
    * payment event:
    *
    * <ul>
-   *   <li>in schema version 6, an event that arrives before its payment;
+   *   <li>an event that arrives before its payment is received (only in schema version 6);
    *   <li>an event that the deprecated API matches to a refund by amount;
    *   <li>a refund event for a refund that was first recorded without a type.
    * </ul>
@@ -90,7 +90,7 @@ final class ExpectedOrderAmounts {
         : Math.min(refunded, part);
   }
 
-  /** Returns the amount of provider payments that the shop is entitled to keep. */
+  /** Returns how much of the provider payments the shop is entitled to keep. */
   long expected() {
     return (isCancelled ? 0 : invoice.amount() - paidFromBalance - providersShareOfRefunds())
         - paidForChargebacks;
@@ -111,9 +111,7 @@ final class ExpectedOrderAmounts {
         : shortfall;
   }
 
-  /**
-   * Returns money to the user's balance once that money is no longer needed to cover a chargeback.
-   */
+  /** Refunds balance payments that are no longer needed to cover a chargeback. */
   void release() {
     long beyondChargebacks = api == ApiVersion.CURRENT ? paidForChargebacks - chargebacks() : 0;
     paidForChargebacks -= Math.min(paidForChargebacks, Math.max(owed(), beyondChargebacks));

@@ -18,8 +18,8 @@ final class ExpectedOrderHistory {
   final List<Posting> postings = new ArrayList<>();
 
   /**
-   * Whether the expected history is approximate, because schema version 6 did not store the time or
-   * the units of some entry.
+   * Whether the expected history is only approximate. This is the case if an entry was written
+   * under schema version 6, and that version did not store its time or its units.
    */
   boolean isApproximate;
 
@@ -44,15 +44,18 @@ final class ExpectedOrderHistory {
    */
   record Step(OrderHistoryType type, long amount, long units, String payment, String reference) {}
 
-  /** Sets the time and reason for the next call. Only the call's first entry gets the reason. */
+  /**
+   * Sets the time and the reason of the next engine call. If the call adds several history entries,
+   * only the first entry gets the reason.
+   */
   void begin(Instant time, String callReason) {
     now = time;
     reason = callReason;
   }
 
   /**
-   * Removes the placeholder entry for an event that arrived before its payment. The next entry that
-   * is added gets the event's reason.
+   * Removes the placeholder history entry of a payment event that arrived before the payment
+   * itself. The next history entry to be added gets {@code eventReason} as its reason.
    */
   void removePlaceholder(String eventReason) {
     entries.removeIf(entry -> eventReason != null && eventReason.equals(entry.reason()));

@@ -172,7 +172,10 @@ final class OrderCallGenerator {
         sometimes(item.line.price()));
   }
 
-  /** Returns a random payment of the order, or sometimes a new payment. */
+  /**
+   * Returns a random payment of the order. Returns a new payment instead if the order has none, or
+   * with probability {@code 1/newOneIn}.
+   */
   private ExpectedPayment payment(ExpectedOrder order, int newOneIn) {
     List<ExpectedPayment> known = List.copyOf(order.money.payments.values());
     return known.isEmpty() || oneIn(newOneIn) ? new ExpectedPayment(name("pi_")) : oneOf(known);

@@ -113,7 +113,10 @@ public final class RandomShopActivity {
     }
   }
 
-  /** Simulates an upgrade by dropping the expected details that schema version 6 did not store. */
+  /**
+   * Simulates an upgrade from schema version 6. Removes from the expected results any details that
+   * version 6 did not store.
+   */
   public void upgrade() {
     log("upgrade");
     for (ExpectedOrder order : books.orders) {

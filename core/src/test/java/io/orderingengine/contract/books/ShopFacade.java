@@ -9,7 +9,10 @@ import java.util.function.Function;
  * older release in another class loader.
  */
 public interface ShopFacade {
-  /** The operation of a {@link Call}. The first five constants are the types of payment event. */
+  /**
+   * The operation of a {@link Call}. The first five constants each record a payment event of that
+   * type.
+   */
   enum Operation {
     RECEIVED,
     REFUNDED,

@@ -10,7 +10,7 @@ import java.util.List;
  */
 sealed interface Call {
   /**
-   * Returns whether the engine for these calls is built without an explicit refund tracking
+   * Returns whether these calls need an engine that is built with the default refund tracking
    * setting.
    */
   static boolean usesAutoTracking(List<Call> calls) {
@@ -197,9 +197,11 @@ sealed interface Call {
     TIMES_OUT,
     /** Throws like {@code FAILS}, and also throws when asked to list events. */
     IS_DOWN,
-    /** Refuses each refund with a definite error. */
+    /** Rejects each refund request with an error that proves that no refund was made. */
     REFUSES,
-    /** Reports the payment as unknown, both for refunds and when asked to list events. */
+    /**
+     * Responds that the payment is unknown, both to refund requests and to requests to list events.
+     */
     DOES_NOT_KNOW
   }
 
@@ -215,10 +217,13 @@ sealed interface Call {
   /** Retries an order's oldest or newest pending refund. */
   record RetryRefund(long order, boolean isOldest) implements OnSending {}
 
-  /** Records that an operator has manually paid an order's oldest or newest pending refund. */
+  /**
+   * Records that an operator has paid a pending refund manually. {@code isOldest} selects the
+   * order's oldest pending refund instead of its newest.
+   */
   record ManualRefund(long order, boolean isOldest) implements OnSending {}
 
-  /** Records the success or failure webhook for the provider's latest refund of an order. */
+  /** Records a webhook that reports the success or failure of an order's latest provider refund. */
   record RefundWebhook(long order, boolean hasFailed) implements OnSending {}
 
   record Returned(long option, long quantity, boolean restocked, long kept) {

@@ -240,8 +240,8 @@ final class CallSequenceGenerator {
   }
 
   /**
-   * Returns one of {@code amounts} about once in {@code oneIn} calls, and zero otherwise. Very
-   * rarely returns a negative or huge amount instead.
+   * Returns one of {@code amounts} with a probability of about 1 in {@code oneIn}, and zero
+   * otherwise. Very rarely returns a negative or huge amount instead.
    */
   private long occasionalAmount(int oneIn, long... amounts) {
     if (random.nextInt(200) == 0) {
@@ -367,8 +367,8 @@ final class CallSequenceGenerator {
   }
 
   /**
-   * Returns an option number up to {@code max}, or occasionally the number of an option that may
-   * not exist.
+   * Returns a random option number up to {@code max}. Occasionally uses a wider range, which can
+   * include options that do not exist.
    */
   private long option(int max) {
     return 1L + random.nextInt(isEdgeCase() ? 9 : max);
@@ -399,8 +399,8 @@ final class CallSequenceGenerator {
   }
 
   /**
-   * Returns true about once in 16 calls, and then stores one of {@code values} in {@link
-   * #edgeValue}.
+   * Returns true with a probability of 1 in 16. When it returns true, it also stores one of {@code
+   * values} in {@link #edgeValue}.
    */
   private boolean isEdgeCase(long... values) {
     boolean now = random.nextInt(16) == 0;

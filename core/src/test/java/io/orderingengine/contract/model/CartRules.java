@@ -35,7 +35,10 @@ final class CartRules {
       return new MergedLine(units + other.units, charge + other.charge, discount + other.discount);
     }
 
-    /** Returns whether a value is out of range. A sum that has overflowed is negative. */
+    /**
+     * Returns whether the units, charge or discount are out of range. This also detects an overflow
+     * from merging lines, because the sum is then negative.
+     */
     boolean isInvalid() {
       return units < 1 || units > MAX_UNITS || charge < 0 || discount < 0;
     }
@@ -160,7 +163,7 @@ final class CartRules {
     return model.rows.options.get(line.getKey()).price * line.getValue().units();
   }
 
-  /** Returns a line's own discount, capped at the price of its units. */
+  /** Returns the application's discount on a cart line, capped at the price of the line's units. */
   private long ownDiscount(Map.Entry<Long, MergedLine> line) {
     return Math.min(line.getValue().discount(), price(line));
   }

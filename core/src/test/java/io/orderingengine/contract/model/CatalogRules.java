@@ -110,9 +110,10 @@ final class CatalogRules {
   }
 
   /**
-   * Sets or removes a purchase limit. If several options are missing, the engine reports the lowest
-   * id. The model therefore reports the highest number, because a missing option's id is {@code
-   * Long.MAX_VALUE} minus its number.
+   * Sets or removes a purchase limit. If several options do not exist, the engine's rejection names
+   * the one with the lowest id. The model's rejection therefore names the one with the highest
+   * entity number, because the id of a nonexistent option is {@code Long.MAX_VALUE} minus its
+   * number.
    */
   String limit(Limit c) {
     List<Long> numbers = c.options().stream().distinct().sorted().toList();

@@ -69,9 +69,9 @@ final class CouponRules {
   }
 
   /**
-   * Recalculates the validity period of a coupon that is valid until its end date. The period runs
-   * from the coupon's creation to the end date, or is unlimited if the end date is before the
-   * creation.
+   * Recalculates the validity period of a coupon that has an end date instead of a fixed period.
+   * The period runs from the coupon's creation to the end date. If the end date is before the
+   * creation, the period is unlimited.
    */
   private static void followEnd(Coupon coupon) {
     if (coupon.followsEnd) {
@@ -140,8 +140,8 @@ final class CouponRules {
 
   /**
    * Updates an issued coupon's expiry after the campaign's end date has changed. If the old end
-   * date had shortened the validity, restores the full validity first. The expiry never exceeds the
-   * new end date.
+   * date cut the coupon's validity period short, this method first restores the full period. The
+   * new expiry is never later than the new end date.
    */
   private void change(Issued issued, Instant old) {
     Instant whole = issued.created.plusSeconds(issued.coupon.validSeconds);

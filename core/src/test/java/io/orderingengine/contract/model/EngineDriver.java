@@ -41,16 +41,19 @@ final class EngineDriver {
   private final UnpaidOrderDriver unpaid;
 
   /**
-   * Creates a driver with its own entity numbers.
+   * Creates a driver that has its own numbering of entities.
    *
    * @param verifiesResults whether to compare each returned value with a fresh lookup; must be
-   *     false if other calls can run in between
+   *     false if another call can run between a call and its lookup
    */
   EngineDriver(OrderingEngine engine, ContractClock clock, boolean verifiesResults) {
     this(engine, clock, verifiesResults, new EntityNumbers());
   }
 
-  /** Creates a driver that shares entity numbers with other engines on the same store. */
+  /**
+   * Creates a driver that shares its numbering of entities with the drivers of other engines on the
+   * same store.
+   */
   EngineDriver(
       OrderingEngine engine, ContractClock clock, boolean verifiesResults, EntityNumbers numbers) {
     this.numbers = numbers;
@@ -199,8 +202,8 @@ final class EngineDriver {
     }
   }
 
-  // Result formatting. An entity that the engine returns must equal the result of looking it up
-  // again by id.
+  // The methods below format results. They also check that each returned entity equals the result
+  // of looking it up again by id.
 
   private <T> String verified(String answer, T returned, Supplier<Optional<T>> find) {
     if (!verifiesResults) {
@@ -279,7 +282,7 @@ final class EngineDriver {
         refund.alreadyReturned());
   }
 
-  // Engine calls.
+  // The methods below call the engine.
 
   static <T> Outcome<T> keyed(
       String key, Supplier<Outcome<T>> call, Function<String, Outcome<T>> keyed) {

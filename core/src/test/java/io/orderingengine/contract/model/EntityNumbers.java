@@ -25,7 +25,7 @@ final class EntityNumbers {
   private final Map<Kind, Map<Long, Long>> numbers = new EnumMap<>(Kind.class);
   private final Set<Long> limited = new HashSet<>();
 
-  /** The order versions that have no counterpart in the model, by order id. */
+  /** The version numbers that an order had in the store but not in the model, keyed by order id. */
   private final Map<Long, Set<Long>> skipped = new HashMap<>();
 
   private boolean ignoresVersions;
@@ -37,7 +37,7 @@ final class EntityNumbers {
     }
   }
 
-  /** Returns the number for an id, assigning the next number if the id is new. */
+  /** Returns the entity number for a store id. Assigns the next number if the id is new. */
   long register(Kind kind, long id) {
     Map<Long, Long> known = numbers.get(kind);
     known.computeIfAbsent(id, any -> (long) known.size() + 1);
@@ -76,8 +76,8 @@ final class EntityNumbers {
   }
 
   /**
-   * Returns the number for an id. An unknown id maps to {@code Long.MAX_VALUE - id}, which is the
-   * inverse of {@link #id}.
+   * Returns the entity number for a store id; the inverse of {@link #id}. An unknown id maps to
+   * {@code Long.MAX_VALUE - id}.
    */
   long number(Kind kind, long id) {
     return numbers.get(kind).getOrDefault(id, Long.MAX_VALUE - id);
@@ -87,7 +87,10 @@ final class EntityNumbers {
     return ids.get(kind).containsKey(number);
   }
 
-  /** Returns the id for a number. For an unknown number, returns a huge id that no store uses. */
+  /**
+   * Returns the store id for an entity number. For an unknown number, returns a huge id that no
+   * store uses.
+   */
   long id(Kind kind, long number) {
     return ids.get(kind).getOrDefault(number, Long.MAX_VALUE - number);
   }

@@ -65,8 +65,8 @@ final class ModelComparison {
   }
 
   /**
-   * Runs the calls one at a time, and describes the first difference. Returns empty if there is
-   * none.
+   * Runs the calls one at a time, and describes the first difference between the engine and the
+   * model. Returns empty if there is no difference.
    */
   Optional<String> difference(List<Call> calls) {
     var clock = new ContractClock(START);
@@ -94,7 +94,8 @@ final class ModelComparison {
   }
 
   /**
-   * Runs consecutive calls in one group commit where possible, and describes the first difference.
+   * Runs consecutive calls in one group commit where possible, and describes the first difference
+   * between the engine and the model.
    */
   Optional<String> differenceInGroups(List<Call> calls, UnaryOperator<Rows> rowsDecorator) {
     var clock = new ContractClock(START);

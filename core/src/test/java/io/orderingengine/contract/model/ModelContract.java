@@ -66,7 +66,10 @@ public abstract class ModelContract {
             .anyMatch(kind -> !covered.contains(kind));
   }
 
-  /** Returns the kind of a result: its first word, plus the code for a rejection. */
+  /**
+   * Returns the kind of a result, which is the result's first word. For a rejection, the kind also
+   * includes the rejection code.
+   */
   private static String kind(String answer) {
     String[] words = answer.split(" ", 3);
     return words[0].equals("no") || words[0].equals("bad") ? words[0] + " " + words[1] : words[0];
@@ -148,8 +151,8 @@ public abstract class ModelContract {
   }
 
   /**
-   * Runs fewer sequences than the ungrouped test, because each call in a group needs its own
-   * thread.
+   * Runs fewer sequences than the test without group commit, because each call in a group needs its
+   * own thread.
    */
   @Test
   void groupedCommandsMatchModel() {
@@ -190,7 +193,10 @@ public abstract class ModelContract {
     };
   }
 
-  /** Verifies that the comparison detects a bug that affects only the later commands of a group. */
+  /**
+   * Verifies that the comparison with the model detects a bug that affects only the later commands
+   * in a group commit.
+   */
   @Test
   void corruptRowWithinGroupCommitIsDetected() {
     var comparison = new ModelComparison(this::newFixture, ReferenceModel::new, answer -> {});

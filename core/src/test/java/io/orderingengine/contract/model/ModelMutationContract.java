@@ -53,8 +53,8 @@ public abstract class ModelMutationContract {
 
   /**
    * Asserts that some call sequence detects the mutant. For speed, the sequence is found and shrunk
-   * by comparing the mutant with the correct model. The difference is then confirmed against the
-   * engine.
+   * by comparing the mutant with the correct model. The shrunk sequence is then run against the
+   * engine, to confirm that the engine also disagrees with the mutant.
    */
   private void assertDetected(
       String name, BasicRuleMutants.MutantFactory factory, String expectedText, Topic topic) {

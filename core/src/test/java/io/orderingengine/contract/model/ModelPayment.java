@@ -23,8 +23,8 @@ final class ModelPayment {
   long received;
 
   /**
-   * The total of the refunds that were marked as sent without an id and are not yet matched to a
-   * webhook.
+   * The total of the refunds that were marked as sent without a refund id, and that no payment
+   * event has matched yet.
    */
   long sentWithoutId;
 

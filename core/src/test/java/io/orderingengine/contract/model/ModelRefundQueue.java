@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The model's pending refunds for an order with one payment, and the refunds that the provider has
- * made for that order.
+ * The model's refund state for an order that has one payment. Holds the pending refunds and the
+ * refunds that the provider has made.
  */
 final class ModelRefundQueue {
   /** The pending refunds, oldest first. */
@@ -17,20 +17,19 @@ final class ModelRefundQueue {
   final List<ProviderRefund> providerRefunds = new ArrayList<>();
 
   /**
-   * The refund whose last attempt has an unknown outcome, or null. That refund may no longer be
-   * pending.
+   * The refund whose last send attempt has an unknown outcome, or null. This refund is not
+   * necessarily still pending.
    */
   Pending unknown;
 
   /**
-   * The start time of the first attempt to send the {@link #unknown} refund that ended without a
-   * definite result.
+   * The time at which an attempt to send the {@link #unknown} refund first had an unknown outcome.
    */
   Instant unknownSince;
 
   /**
-   * The refund that most recently took the order's lease and kept it after a failed attempt, or
-   * null.
+   * The refund that last held the order's lease, or null. A refund keeps the lease after a send
+   * attempt with an unknown outcome.
    */
   Pending leased;
 

@@ -11,14 +11,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The model's state: its entities by number, and its history entries and events. */
+/**
+ * The state of the reference model: its numbered entities, its balance and stock histories, and its
+ * events.
+ */
 final class ModelState {
   final Map<Long, User> users = new LinkedHashMap<>();
   final Map<Long, Product> products = new LinkedHashMap<>();
   final Map<Long, Option> options = new LinkedHashMap<>();
 
   /**
-   * The purchase limit that was in force at a user's latest order, keyed by user and purchase
+   * The purchase limit that applied to each user's latest order, keyed by user and purchase limit
    * counter.
    */
   final Map<LimitKey, Long> limits = new HashMap<>();
@@ -71,8 +74,8 @@ final class ModelState {
     Long perCustomer;
 
     /**
-     * The option under which purchases of this option are counted, or null if there is no purchase
-     * limit. Options with a shared limit are counted under the same option.
+     * The option whose purchase limit counter this option uses, or null if there is no purchase
+     * limit. Options with a shared limit use the same counter.
      */
     Option counter;
 
@@ -111,8 +114,9 @@ final class ModelState {
   }
 
   /**
-   * An order item. {@code counter} is the option under which the item counts towards a purchase
-   * limit, as of the time of the order.
+   * An order item.
+   *
+   * @param counter the option whose purchase limit counter applied when the order was placed
    */
   record Item(
       Option option,
@@ -123,8 +127,9 @@ final class ModelState {
       long share,
       long charge) {
     /**
-     * Returns the refund for the first {@code units} units: their price, minus their share of the
-     * discounts, plus their share of the charge. Both shares are rounded down.
+     * Returns the refund for returning the given number of units: their price, minus their share of
+     * the item's discounts, plus their share of the item's extra charge. Both shares are rounded
+     * down.
      */
     BigInteger returned(long units) {
       return BigInteger.valueOf(unitPrice)
@@ -144,7 +149,7 @@ final class ModelState {
     }
   }
 
-  /** The number of units of one item that were refunded and that were restocked. */
+  /** The refunded units and the restocked units of one order item. */
   record ReturnedCount(long refunded, long restocked) {
     static final ReturnedCount NONE = new ReturnedCount(0, 0);
 
@@ -193,10 +198,7 @@ final class ModelState {
 
     boolean isExpired;
 
-    /**
-     * The partial payment from the balance, or null. It was made while the rest of the price was
-     * still due.
-     */
+    /** The amount paid from the balance while the rest of the price was still due, or null. */
     Long prepaid;
 
     /** The amount refunded without returned items, or null. */
@@ -205,7 +207,7 @@ final class ModelState {
     /** The amount that the shop withheld from item refunds. */
     long withheld;
 
-    /** When the order was accepted unpaid, or null. */
+    /** The time at which the shop accepted the order without payment, or null. */
     Instant accepted;
 
     /** The refunded and restocked units, by option number. */
@@ -216,7 +218,7 @@ final class ModelState {
 
     final List<ModelPayment> payments = new ArrayList<>();
 
-    /** The amount of the final balance payment that completed the order's payment. */
+    /** The last amount paid from the balance, which covered the rest of the order's price. */
     long finalBalancePayment;
 
     /** The amount paid from the balance to cover chargebacks. */
@@ -303,8 +305,9 @@ final class ModelState {
   record LimitKey(User user, Option counter) {}
 
   /**
-   * Returns an order's version. Returns zero if there is a refund handler, because it is
-   * unspecified how often a refund attempt increments the version.
+   * Returns an order's version, or zero if the engine has a refund handler. With a handler, the
+   * version is unpredictable, because the API does not specify how often sending a refund
+   * increments it.
    */
   long version(Order order) {
     return hasHandler ? 0 : order.version;
@@ -393,7 +396,7 @@ final class ModelState {
         .sum();
   }
 
-  /** Adds a line with the remaining allowance of each user who has ordered a limited option. */
+  /** Adds one line per user and purchase limit, showing how many units the user can still buy. */
   private void addLimits(List<String> lines) {
     limits.forEach(
         (counted, most) -> {

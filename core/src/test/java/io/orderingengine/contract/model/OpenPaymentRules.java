@@ -23,7 +23,10 @@ final class OpenPaymentRules {
     String reference;
     boolean isOpen = true;
 
-    /** The time of the next status check. Used only if the order no longer needs this payment. */
+    /**
+     * When to check this payment's status at the provider next. Used only if the order is cancelled
+     * or has no amount due.
+     */
     Instant checkAt = Instant.MIN;
   }
 
@@ -72,8 +75,9 @@ final class OpenPaymentRules {
   }
 
   /**
-   * Updates the open payments to match their orders. A received payment is closed once its order is
-   * fully paid. A payment's next check time is cleared while its order still has an amount due.
+   * Updates the open payments to match their orders. A payment that has received money is closed
+   * once its order is fully paid. While an order still has an amount due, the {@code checkAt} time
+   * of its payments is reset.
    */
   void syncWithOrders() {
     for (OpenedPayment payment : opened.values()) {
@@ -92,8 +96,9 @@ final class OpenPaymentRules {
   }
 
   /**
-   * Expires overdue orders. If {@code max} is null, simulates maintenance, which waits for open
-   * payments. Otherwise, expires up to {@code max} orders and ignores open payments.
+   * Expires overdue orders. If {@code max} is null, simulates the maintenance task, which postpones
+   * the expiry of orders with open payments. Otherwise, expires up to {@code max} orders and
+   * ignores open payments.
    */
   String expire(Integer max) {
     if (max != null) {

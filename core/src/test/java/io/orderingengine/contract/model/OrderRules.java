@@ -53,7 +53,10 @@ final class OrderRules {
     return more == 0 ? ResultFormat.line("order", order.id) : take(order, more);
   }
 
-  /** Pays {@code more} from the balance for an unpaid order. A negative amount is refunded. */
+  /**
+   * Pays an additional amount from the balance for an unpaid order. If the amount is negative,
+   * refunds it to the balance instead.
+   */
   private String take(Order order, long more) {
     if (order.user.balance < more) {
       return ResultFormat.rejection(
@@ -74,7 +77,7 @@ final class OrderRules {
     return payments.isCovered(order) ? payments.paid(order, null) : moneyChanged(order);
   }
 
-  /** Uses the balance to pay the amount that a chargeback left due. */
+  /** Pays from the balance the amount that became due because of a chargeback. */
   private String settle(Order order) {
     long due = payments.due(order);
     if (order.user.balance < due) {

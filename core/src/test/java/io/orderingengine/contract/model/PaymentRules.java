@@ -89,7 +89,8 @@ final class PaymentRules {
   }
 
   /**
-   * Returns how much provider money the shop will hold after the order's pending refunds are sent.
+   * Returns the net amount from provider payments that the shop will keep after the order's pending
+   * refunds are sent.
    */
   private long kept(Order order) {
     return Math.min(held(order), entitled(order));
@@ -131,8 +132,9 @@ final class PaymentRules {
   }
 
   /**
-   * Returns the amount that a cancellation credits back to a customer who covered a chargeback from
-   * the balance. The amount is reduced if the order's net provider payments are negative.
+   * Returns the amount to credit to the balance when the order is cancelled. This is the amount
+   * that the customer paid from the balance to cover chargebacks, reduced if the order's net
+   * provider payments are negative.
    */
   long releasableOnCancel(Order order) {
     return Math.max(0, order.settled + Math.min(0, held(order)));
@@ -268,7 +270,8 @@ final class PaymentRules {
     payment.modified = model.modified(payment.modified);
     if (order.is("PLACED") && before == 0 && !payment.isRefused && total >= due) {
       sendUntracked(order);
-      return paid(order, payment); // refunds and reversals that arrived early apply afterwards
+      // Refunds and chargebacks that arrived before the payment apply after the order is paid.
+      return paid(order, payment);
     }
     return changed(order, payment, kept(order) != kept || releasable(order) > 0, true);
   }
@@ -311,7 +314,7 @@ final class PaymentRules {
   /**
    * Marks an order as paid.
    *
-   * @param last the payment whose event completed the order's payment, or null
+   * @param last the provider payment that made the order fully paid, or null
    */
   String paid(Order order, ModelPayment last) {
     order.status = "PAID";

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * A simple reference implementation of the engine's rules, single-threaded and backed by plain
- * maps. It was written from the design, independently of the engine's code. Each rule that a mutant
- * overrides is a separate method.
+ * maps. It was written from the design, independently of the engine's code. Some rules are separate
+ * methods, so that mutant subclasses can override them to introduce deliberate bugs.
  */
 class ReferenceModel {
   final ModelState rows = new ModelState();
@@ -42,7 +42,10 @@ class ReferenceModel {
   /** Whether the engine was built with {@code repayments(true)}. */
   boolean hasRepaymentsEnabled;
 
-  /** Whether refund tracking is automatic, because the engine was built without configuring it. */
+  /**
+   * Whether the engine turns on refund tracking automatically, because tracking was not configured
+   * explicitly.
+   */
   boolean autoTracking;
 
   /** Whether provider refunds stay pending until they are recorded as sent. */
@@ -327,7 +330,10 @@ class ReferenceModel {
     return Math.max(0, option.perCustomer - rows.bought(user, option.counter));
   }
 
-  /** Returns the product option that stores the purchase count for a group with a shared limit. */
+  /**
+   * Returns the product option that stores the purchase count for a group of options that share one
+   * purchase limit.
+   */
   Option counter(List<Option> options) {
     return options.get(0);
   }
@@ -363,8 +369,8 @@ class ReferenceModel {
   }
 
   /**
-   * Returns the amount that a percentage coupon applies to: the discounted goods, without fees or
-   * charges.
+   * Returns the amount that a percentage coupon applies to: the discounted price of the goods,
+   * without fees or charges.
    */
   long percentageBase(long goods, Order order) {
     return goods;
@@ -383,9 +389,10 @@ class ReferenceModel {
   }
 
   /**
-   * Returns how much of an order's total refunds goes through the provider. The rest is credited to
-   * the balance. If {@code sharesRefunds} is set, refunds are split proportionally and the
-   * provider's share is rounded down. Refunds that only lowered the amount due are not split.
+   * Returns the part of an order's total refunds that is paid through the provider. The rest is
+   * credited to the customer's balance. If {@code sharesRefunds} is set, refunds are split in
+   * proportion to how the order was paid, and the provider's part is rounded down. Refunds that
+   * only lowered the amount due of an unpaid order are not split.
    */
   long providerShare(Order order, long returned) {
     if (!sharesRefunds || returned <= order.deducted) {
@@ -411,7 +418,10 @@ class ReferenceModel {
     return payment.received > 0;
   }
 
-  /** Returns the amount due on a paid order. Only a chargeback can make an amount due again. */
+  /**
+   * Returns the amount due on an order that was already paid. That amount is zero unless there was
+   * a chargeback.
+   */
   long dueAfterChargeback(long shortfall, long unsettledReversals) {
     return Math.min(shortfall, unsettledReversals);
   }
@@ -425,7 +435,10 @@ class ReferenceModel {
         0, payment.sum(PaymentEvent.Type.REVERSED) - payment.sum(PaymentEvent.Type.REINSTATED));
   }
 
-  /** Returns how much of a reported refund was already marked as sent without a refund id. */
+  /**
+   * Returns how much of a refund event's amount matches earlier refunds that were marked as sent
+   * without a refund id.
+   */
   long matchedAmount(ModelPayment payment, long amount) {
     return Math.min(payment.sentWithoutId, amount);
   }
@@ -435,8 +448,8 @@ class ReferenceModel {
   }
 
   /**
-   * Returns how much of an overpayment is credited to the balance. The limit is the amount that the
-   * customer paid from the balance to cover chargebacks.
+   * Returns how much of an overpayment is credited to the customer's balance. The credit is capped
+   * at the amount that the customer paid from the balance to cover chargebacks.
    */
   long released(Order order, long surplus) {
     return Math.min(order.settled, surplus);

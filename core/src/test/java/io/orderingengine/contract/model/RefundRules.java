@@ -140,7 +140,7 @@ final class RefundRules {
   /**
    * Returns how much of the latest refund is credited to the balance.
    *
-   * @param before the order's total refunds before the latest refund
+   * @param before the order's total refunded amount before the latest refund
    */
   private long toBalance(Order order, long before) {
     return balanceShare(order, model.totalRefunds(order))
@@ -165,10 +165,10 @@ final class RefundRules {
   }
 
   /**
-   * Applies the effects of a refund.
+   * Applies a new refund to the model, and returns the formatted result.
    *
-   * @param before the order's total refunds before this refund
-   * @param owed the order's pending refunds before this refund
+   * @param before the order's total refunded amount before this refund
+   * @param owed the order's pending refund amount before this refund
    */
   private String grant(Order order, long before, long owed, long deducted) {
     long amount = model.totalRefunds(order) - before;

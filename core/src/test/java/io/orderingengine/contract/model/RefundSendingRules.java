@@ -115,7 +115,8 @@ final class RefundSendingRules {
 
   /**
    * Returns whether a refund can be sent now. A refund with an unknown outcome blocks the order's
-   * other refunds. That refund can be retried only until its idempotency key expires.
+   * other refunds. The blocking refund can itself be retried only until its idempotency key
+   * expires.
    */
   private boolean maySend(Order order, Pending refund) {
     Pending unknown = order.pending.unknown;
@@ -224,8 +225,9 @@ final class RefundSendingRules {
   }
 
   /**
-   * Applies an operator's retry. If automatic retries had stopped, also clears any unknown outcome,
-   * because the operator is assumed to have checked with the provider.
+   * Applies an operator's request to retry a refund. If automatic retries had stopped, an unknown
+   * outcome of an earlier attempt is cleared too, because the operator is assumed to have checked
+   * with the provider.
    */
   private void retry(Order order, Pending refund) {
     if (needsOperator(refund) && !order.pending.isLeased(model.now)) {

@@ -58,8 +58,8 @@ final class RefundSequenceGenerator {
   }
 
   /**
-   * Adds a manual refund. Records the provider's latest refund first, so that no refund is paid
-   * twice.
+   * Adds a call that records a manual refund. First adds the webhook for the provider's latest
+   * refund, so that no refund is paid twice.
    */
   private void payManually(long order) {
     calls.add(new Call.RefundWebhook(order, false));

@@ -38,7 +38,7 @@ final class RejectionFormatter {
     if (reason instanceof AmountOutOfRange range
         && range.field().equals(ResultFormat.ORDER_MONEY)) {
       return ResultFormat.rejection(
-          reason.code(), range.field()); // omits the amount, which is just the maximum value
+          reason.code(), range.field()); // omits the amount, because it is always the maximum
     }
     if (reason instanceof ConflictingPaymentEvent conflict) {
       PaymentEvent event = conflict.event();

@@ -60,8 +60,8 @@ public final class SerializabilityChecker {
   /**
    * A rejected call.
    *
-   * @param from the number of commits when the call began
-   * @param until the number of commits when the call ended
+   * @param from the number of commits that existed when the call began
+   * @param until the number of commits that existed when the call ended
    */
   private record RejectedCall(
       String key, Call call, String reason, int from, int until, Instant begun, Instant ended) {}
@@ -206,10 +206,10 @@ public final class SerializabilityChecker {
   /**
    * Reorders the commits so that the model accepts them, if possible.
    *
-   * <p>A group commit may buy one unit and restock another, leaving the stock unchanged. Such a
-   * group succeeds even if other commits have sold out the stock since the group read it. The
-   * result is the same as if the group had run first, so the group is moved earlier. A call is
-   * never moved ahead of a commit that finished before the call began.
+   * <p>A group commit can buy one unit and restock another, which leaves the stock unchanged. Such
+   * a group succeeds even if other commits have sold all units since the group read the stock. The
+   * result is the same as if the group had run before those commits, so this method moves the group
+   * ahead of them. A call is never moved ahead of a commit that finished before the call began.
    */
   private List<CommandKeyRow> reordered(List<CommandKeyRow> commits) {
     List<CommandKeyRow> order = new ArrayList<>();
@@ -232,7 +232,9 @@ public final class SerializabilityChecker {
     return order;
   }
 
-  /** Filters out events, because the store deletes them after delivery. */
+  /**
+   * Filters out the lines that describe events, because the store deletes events after delivery.
+   */
   private static List<String> withoutEvents(List<String> lines) {
     return lines.stream().filter(line -> !line.startsWith("event ")).toList();
   }
@@ -249,9 +251,9 @@ public final class SerializabilityChecker {
   }
 
   /**
-   * Returns whether the rejection is valid within a group commit. A call in a group sees the first
-   * {@code read} commits, plus the earlier commands of its own group. Other concurrent commits are
-   * treated as if they came after the group.
+   * Returns whether the model gives the same rejection if the call ran in a group commit. Such a
+   * call sees the commits before index {@code read}, plus the earlier commands of its own group.
+   * Other concurrent commits are treated as if they came after the group.
    */
   private boolean isJustifiedInGroup(RejectedCall call, List<CommandKeyRow> commits, int read) {
     for (int first = read + 1; first < call.until(); first++) {
@@ -270,8 +272,9 @@ public final class SerializabilityChecker {
   }
 
   /**
-   * Returns whether the model rejects the call after the given commits. Tries the call's start time
-   * and end time, because the engine may have read the clock at any point.
+   * Returns whether the model rejects the call after the given commits. Checks at both the call's
+   * start time and its end time, because the engine could have read the clock at any point during
+   * the call.
    */
   private boolean isJustifiedAfter(RejectedCall call, List<CommandKeyRow> before) {
     return Stream.of(call.begun(), call.ended())

@@ -55,8 +55,8 @@ final class UnpaidOrderRules {
 
   /**
    * Returns whether the requested coupon change has already been made. Applying the same coupon
-   * again succeeds even on a paid order, because the discount may have covered the remaining amount
-   * due.
+   * again succeeds even on a paid order, because the coupon itself could have completed the payment
+   * by reducing the amount due to zero.
    */
   private static boolean isRepeat(Order order, Long coupon) {
     return coupon == null

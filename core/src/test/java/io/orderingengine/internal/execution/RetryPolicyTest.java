@@ -16,8 +16,8 @@ class RetryPolicyTest {
   private final AtomicInteger runs = new AtomicInteger();
 
   /**
-   * Throws a conflict until attempt number {@code run}. Unparks the thread to skip the backoff,
-   * because 100 backoffs would take seconds.
+   * Throws a conflict exception on every attempt before attempt number {@code run}. Unparks the
+   * thread to skip the backoff, because 100 backoffs would take seconds.
    */
   private String conflictUntil(int run) {
     if (runs.incrementAndGet() < run) {
