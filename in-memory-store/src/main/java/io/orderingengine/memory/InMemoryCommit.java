@@ -117,9 +117,9 @@ final class InMemoryCommit {
   }
 
   /**
-   * Stores the checked rows. The tables are written in reverse order, so that an order is inserted
-   * before its balance entry. The entry has the higher id, so both rows can be appended to the
-   * user's timeline.
+   * Stores the checked rows. The tables are written in reverse sequence, so that an order row is
+   * inserted before its balance history row. The two rows then arrive in id order, and can be
+   * appended to the user's timeline.
    */
   void write() {
     List<Table<?>> inserted = changes.inserted();

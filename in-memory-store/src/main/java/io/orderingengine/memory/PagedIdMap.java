@@ -26,9 +26,9 @@ final class PagedIdMap<V> {
   private final ConcurrentNavigableMap<Long, V> distant = new ConcurrentSkipListMap<>();
   private volatile PageRange<V> nearby = new PageRange<>(0, pages(0));
 
-  /** A range of consecutive pages. A page's number is the upper bits of the ids in that page. */
+  /** A range of consecutive pages. The upper bits of an id select its page number. */
   private static final class PageRange<V> {
-    /** The number of the first page. */
+    /** The page number at which this range starts. */
     final long first;
 
     final @Nullable AtomicReferenceArray<V>[] all;

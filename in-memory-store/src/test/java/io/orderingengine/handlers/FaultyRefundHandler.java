@@ -38,8 +38,8 @@ final class FaultyRefundHandler implements RefundHandler {
   private final Map<String, List<PaymentEvent>> knownAtFirstUse = new HashMap<>();
 
   /**
-   * The wrong refund ids that this handler returned, limited to those that the engine cannot
-   * recognize as wrong.
+   * The wrong refund ids that this handler has returned and that the engine cannot recognize as
+   * wrong.
    */
   final Set<String> undetectedWrongIds = new HashSet<>();
 

@@ -19,7 +19,10 @@ final class PaymentRecords {
   /** The payment id of a bank transfer. The refund handler rejects this id as unknown. */
   static final String TRANSFER = "transfer";
 
-  /** All payment events so far. A refund has an idempotency key only if the engine requested it. */
+  /**
+   * All payment events so far. A refund has an idempotency key only if the engine requested the
+   * refund.
+   */
   final List<PaymentEvent> events = new ArrayList<>();
 
   /** The events that a webhook or an operator has recorded in the engine. */
@@ -44,7 +47,7 @@ final class PaymentRecords {
     return events.stream().filter(event -> event.type() == type);
   }
 
-  /** Returns the refunds that have not failed and the chargebacks that were not reinstated. */
+  /** Returns all refunds and chargebacks, except failed refunds and reinstated chargebacks. */
   Stream<PaymentEvent> outflows() {
     return Stream.concat(
         outstanding(PaymentEvent.Type.REFUNDED, PaymentEvent.Type.REFUND_FAILED), chargebacks());
@@ -66,8 +69,9 @@ final class PaymentRecords {
   }
 
   /**
-   * Returns the amount that the shop holds beyond what it may keep. A refund or chargeback is
-   * deducted only if it matches the predicate.
+   * Returns the amount that the shop holds in excess of {@code entitled}.
+   *
+   * @param counts selects the refunds and chargebacks to deduct from the amount received
    */
   long excess(Predicate<PaymentEvent> counts) {
     return sum(all(PaymentEvent.Type.RECEIVED))
@@ -77,9 +81,9 @@ final class PaymentRecords {
   }
 
   /**
-   * Returns the total of the chargebacks that were reinstated before their chargeback webhook was
-   * delivered. Until that webhook arrives, the engine may apply the reinstatement to a different
-   * chargeback.
+   * Returns the total of the chargebacks that are already reinstated, although the chargeback's own
+   * webhook has not been delivered. Until that webhook arrives, the engine might apply the
+   * reinstatement to a different chargeback.
    */
   long earlyReinstatements() {
     return sum(all(PaymentEvent.Type.REVERSED).filter(event -> !delivered.contains(event)))

@@ -29,11 +29,14 @@ enum RefundHandlerFault {
   FOREIGN_ID,
   INVENTED_ID,
   /**
-   * Concurrent actions run after the provider makes the refund and before the response arrives. The
-   * lease does not expire.
+   * The scenario's concurrent actions run after the provider makes the refund, but before the
+   * response arrives. The lease does not expire.
    */
   OVERTAKEN,
-  /** The response arrives after the lease has expired. Concurrent actions run in the meantime. */
+  /**
+   * The response arrives after the lease has expired. The scenario's concurrent actions run during
+   * the wait.
+   */
   SLOW_RESPONSE,
   /**
    * The request is delayed. Before it reaches the provider, the lease expires and a second engine
@@ -43,6 +46,9 @@ enum RefundHandlerFault {
   LISTING_THROWS,
   LISTING_ERROR,
   LISTING_NULL,
-  /** The list of events arrives after the lease has expired, and is stale by then. */
+  /**
+   * The handler returns the payment's events only after the lease has expired, so the list is
+   * stale.
+   */
   SLOW_LISTING
 }

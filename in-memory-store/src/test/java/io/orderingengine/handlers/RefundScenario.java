@@ -160,7 +160,7 @@ final class RefundScenario implements AutoCloseable {
     }
   }
 
-  /** Fails a refund, or reinstates a chargeback. */
+  /** Makes a refund fail at the provider, or reinstates the funds of a chargeback. */
   private void undo(PaymentEvent event) {
     PaymentEvent.Type type =
         event.type() == PaymentEvent.Type.REFUNDED
@@ -233,9 +233,9 @@ final class RefundScenario implements AutoCloseable {
   }
 
   /**
-   * Runs the refund task until no refund is waiting. Reports a violation if that takes too many
-   * runs. The limit grows with the number of undelivered webhooks, because the engine may find
-   * those events at the provider and create a refund for each.
+   * Runs the refund task until no refund is waiting, and reports a violation if that takes too many
+   * runs. Each undelivered webhook raises the limit on runs, because the engine can find the
+   * webhook's event at the provider and create another refund.
    */
   private void sendUntilNothingWaits() {
     int refunds =
@@ -254,8 +254,8 @@ final class RefundScenario implements AutoCloseable {
 
   /**
    * Lets the operator resolve all stuck refunds. If the engine has accepted a wrong refund id, the
-   * operator pays manually, because every retry may find a conflict between the provider's events
-   * and the ledger.
+   * provider's events can conflict with the ledger on every retry. The operator therefore pays
+   * manually after the first round.
    */
   private void resolveAll() {
     for (int round = 0; round < OPERATOR_ROUNDS; round++) {
@@ -285,8 +285,8 @@ final class RefundScenario implements AutoCloseable {
   }
 
   /**
-   * Returns whether the engine has accepted a wrong refund id that is the id of a failed refund. In
-   * that case, the engine is right to send the money again.
+   * Returns whether the handler returned the id of a failed refund by mistake, and the engine
+   * accepted that id. In that case, the engine is right to send the money again.
    */
   private boolean wrongIdBelongsToFailedRefund() {
     return books

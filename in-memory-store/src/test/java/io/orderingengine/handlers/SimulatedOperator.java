@@ -9,8 +9,8 @@ record SimulatedOperator(RefundScenario scenario, Payments payments, boolean loo
   /**
    * Retries a refund, or pays it by bank transfer.
    *
-   * @param isListed whether the handler can list the provider's events. If so, the operator can
-   *     retry without first looking up the provider's refunds.
+   * @param isListed whether the refund handler can list the provider's events. If so, the operator
+   *     can retry without first looking up the provider's refunds.
    */
   void resolve(PendingRefund refund, boolean paysManually, boolean isListed) {
     boolean isManual = paysManually || refund.paymentId().equals(PaymentRecords.TRANSFER);

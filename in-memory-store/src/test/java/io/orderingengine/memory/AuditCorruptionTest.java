@@ -203,7 +203,7 @@ class AuditCorruptionTest {
   }
 
   @Test
-  void missingShortageValueIsReportedEvenAfterStockIsWrittenOff() {
+  void nullInShortageColumnIsReportedEvenAfterStockIsWrittenOff() {
     assertThat(
             corruptions()
                 .filter(corruption -> corruption.column().equals("product_details.shortage")))

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the context class loader of application callbacks. It must come from the thread that built
- * the engine or started the event delivery.
+ * Tests that application callbacks run with the context class loader of the thread that built the
+ * engine or started the event delivery.
  */
 class ContextClassLoaderTest {
   private final Thread thread = Thread.currentThread();

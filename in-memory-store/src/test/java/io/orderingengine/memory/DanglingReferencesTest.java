@@ -28,7 +28,7 @@ class DanglingReferencesTest {
   private final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
 
   @Test
-  void ordersWithDeletedOptionDoNotBlockExpiryOfOthers() {
+  void ordersWithDeletedOptionDoNotBlockExpiryOfOtherOrders() {
     try (OrderingEngine engine = OrderingEngine.builder().store(store).clock(clock).build()) {
       var shop = ShopFixtures.over(engine);
       var ada = shop.user("Ada", 100).id();

@@ -94,7 +94,7 @@ final class JavadocClaimsTest {
   }
 
   @Test
-  void partlyPaidOrderIsChargedFullPriceOrRemainderDependingOnMethod() {
+  void payChargesFullPriceButPayFromBalanceChargesOnlyTheRemainder() {
     OrderId whole = partlyPaid("first");
     assertThat(orders.findByPaymentReference("first").orElseThrow().toPay())
         .isEqualTo(Money.of(700));

@@ -119,7 +119,8 @@ class LegacyStoreEventsTest {
   }
 
   /**
-   * A new event is delivered despite the backlog, and its success triggers a retry of the backlog.
+   * A new event is delivered despite the backlog. That successful delivery triggers a retry of the
+   * backlog.
    */
   @Test
   void backlogOfFailedEventsDoesNotBlockNewEvent() {

@@ -218,7 +218,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void purgingKeysDoesNotReadMoreKeysThanItDeletes() {
+  void purgeReadsNoMoreIdempotencyKeysThanItDeletes() {
     OrderingStore real = InMemoryStore.create();
     List<Object> read = new ArrayList<>();
     StoreQueries queries =
@@ -277,7 +277,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void maintenanceStartedTwiceIsStoppedWhenEngineCloses() throws InterruptedException {
+  void closingEngineStopsMaintenanceThatWasStartedTwice() throws InterruptedException {
     BlockingQueue<Thread> senders = new LinkedBlockingQueue<>();
     settings.refundHandler(
         request -> {
@@ -307,7 +307,8 @@ final class MaintenanceTest {
     String first = sent.take();
     createPendingRefund();
     for (PendingRefund refund : pending()) {
-      var unused = engine.payments().retryRefund(refund.id()); // rejected if already being sent
+      // The retry is rejected if the refund is already being sent.
+      var unused = engine.payments().retryRefund(refund.id());
     }
     assertThat(sent.poll(20, SECONDS)).isNotNull().isNotEqualTo(first);
   }

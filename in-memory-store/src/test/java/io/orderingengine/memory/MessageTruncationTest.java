@@ -117,8 +117,8 @@ class MessageTruncationTest {
   }
 
   /**
-   * Returns a sample argument of the given type, or null if there is no sample. The called method
-   * may reject the null before it checks the huge argument.
+   * Returns a sample argument of the given type, or null if there is no sample. With a null, the
+   * method under test might throw before it checks the huge argument.
    */
   private static Object argument(Class<?> type, Map<Class<?>, Object> arguments) {
     return type == boolean.class ? true : arguments.get(type);

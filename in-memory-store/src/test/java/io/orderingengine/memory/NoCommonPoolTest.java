@@ -36,8 +36,8 @@ class NoCommonPoolTest {
   }
 
   /**
-   * Makes one async call. The wait is shorter than the engine's timeout for a stuck executor, so
-   * that timeout cannot hide a failure.
+   * A main class that makes one async call. It waits for less time than the engine waits for a
+   * stuck executor, so that the engine's timeout cannot hide a failure.
    */
   static final class CallerMain {
     private CallerMain() {}

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * sent.
  */
 @Isolated // installs a filter on the engine's logger
-@SuppressWarnings("deprecation") // only deprecated calls leave refunds untracked
+@SuppressWarnings("deprecation") // only deprecated methods can leave a refund untracked
 class RefundTrackingSettingTest {
   private static final Money PRICE = Money.of(1_000);
   private static final RefundHandler HANDLER = request -> "re_" + request.key();
@@ -103,7 +103,7 @@ class RefundTrackingSettingTest {
   }
 
   @Test
-  void engineExposesWhetherRefundsAreCurrentlyTracked() {
+  void tracksRefundsMethodReflectsCurrentSetting() {
     assertThat(plain.payments().tracksRefunds()).isTrue();
     paidWithoutTracking();
     assertThat(plain.payments().tracksRefunds()).isFalse();
@@ -114,7 +114,7 @@ class RefundTrackingSettingTest {
   }
 
   @Test
-  void pendingRefundWithoutHandlerIsLoggedHourly() {
+  void warningIsLoggedHourlyIfRefundIsPendingWithoutHandler() {
     OrderId order = place();
     plain.payments().record(order, PaymentEvent.received("pi", PRICE)).orElseThrow();
     plain.orders().cancel(order).orElseThrow();

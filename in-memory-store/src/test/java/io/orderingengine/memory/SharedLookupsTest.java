@@ -135,8 +135,8 @@ class SharedLookupsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void callersSucceedWhetherOrNotSharedQueryFails(boolean fails) throws InterruptedException {
-    // Repeats until a query is shared, because on a busy machine the callers may stop waiting
-    // before the first lookup continues.
+    // Repeat until several callers have shared one query. On a busy machine, the callers can stop
+    // waiting for the blocked first lookup before the test unblocks it.
     while (batches.stream().noneMatch(size -> size > 1)) {
       batches.clear();
       firstIsReading = new CountDownLatch(1);

@@ -66,7 +66,7 @@ class VirtualThreadsTest {
       NewProduct mug = NewProduct.of("Acme", "Mug").option("red", Money.of(1), CALLERS / 2);
       ProductOptionId red = engine.catalog().add(mug).orElseThrow().options().get(0).id();
       // Warm up first, because class loading pins threads. JFR must record during the warm-up,
-      // because the engine loads some classes only then.
+      // because the engine loads some classes only while JFR is recording.
       Checkout tooMany = Checkout.by(ada).item(red, CALLERS);
       pinnedDuring(
           folder.resolve("warm-up.jfr"),

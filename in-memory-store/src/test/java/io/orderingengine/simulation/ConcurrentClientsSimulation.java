@@ -102,7 +102,8 @@ public final class ConcurrentClientsSimulation
     }
 
     /**
-     * Delivers events until all clients have finished, and then delivers the rest without faults.
+     * Delivers events until all clients have finished, and then delivers the remaining events
+     * without injected faults.
      */
     private void relay() {
       while (activeClients > 0) {

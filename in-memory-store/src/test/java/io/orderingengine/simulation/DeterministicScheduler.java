@@ -224,7 +224,7 @@ public final class DeterministicScheduler {
     return time.withZone(ZoneOffset.UTC);
   }
 
-  // Replacements for the JDK methods that the engine calls.
+  // The following methods replace the JDK methods that the engine calls.
 
   public static long nanoTime() {
     return currentTask().scheduler.now;
@@ -290,7 +290,7 @@ public final class DeterministicScheduler {
     return latch.getCount() == 0;
   }
 
-  /** Ignores the limit, because no simulation has enough tasks to reach it. */
+  /** Ignores the thread limit, because no simulation has enough tasks to reach that limit. */
   public static ExecutorService newFixedThreadPool(int limit, ThreadFactory threads) {
     return newCachedThreadPool(threads);
   }

@@ -60,7 +60,7 @@ final class RefundChecker {
     }
   }
 
-  /** Checks that a refund that the provider is about to make does not exceed the amount owed. */
+  /** Checks that the provider's next refund does not exceed the amount owed. */
   void checkRefund(RefundRequest request, String refundId, Set<PaymentEvent> known) {
     Map<String, List<PaymentEvent>> payments =
         provider.events(request.orderId()).stream()
@@ -82,8 +82,9 @@ final class RefundChecker {
   }
 
   /**
-   * Returns the largest amount of a payment that the engine could consider still held by the shop.
-   * The engine may ignore refunds and chargebacks until it has recorded the payment itself.
+   * Returns an upper bound for how much of a payment the shop still holds from the engine's point
+   * of view. Until the engine has recorded the payment itself, it is allowed to ignore the
+   * payment's refunds and chargebacks.
    */
   private static long maxHeld(List<PaymentEvent> events, Set<PaymentEvent> known) {
     boolean isReceived = ofType(events, PaymentEvent.Type.RECEIVED).anyMatch(known::contains);
@@ -150,7 +151,8 @@ final class RefundChecker {
 
   /**
    * Checks an order after all webhooks and refunds are complete. The shop must hold exactly the
-   * amount that it may keep. It may hold less only after a dashboard refund or a chargeback.
+   * amount that it is entitled to. A smaller amount is allowed only after a dashboard refund or a
+   * chargeback.
    */
   void checkAtEnd(OrderId id) {
     Order order = order(id);

@@ -61,7 +61,7 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
     SENDS_NEW_KEYS,
     /** The operator retries a refund without looking it up at the provider. */
     RETRIES_WITHOUT_LOOKING,
-    /** Failed refunds are not recorded. */
+    /** The application does not record failed refunds. */
     IGNORES_FAILED_REFUNDS
   }
 
@@ -94,10 +94,10 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
     private UserId customer;
     private ProductOptionId mug;
 
-    /** The number of running threads for customers, incidents and webhooks. */
+    /** The number of running threads that simulate customers, provider incidents or webhooks. */
     private int activities;
 
-    /** The number of running threads for refund senders and operators. */
+    /** The number of running threads that send refunds or simulate operators. */
     private int jobs;
 
     private boolean isReliable;
@@ -161,8 +161,8 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
     }
 
     /**
-     * Sleeps for a random time, from milliseconds to minutes. The range is wide so that the next
-     * step can fall within a short call or within a long lease.
+     * Sleeps for a random time, from milliseconds to minutes. The range is wide, so that the thread
+     * sometimes wakes during another thread's short call, and sometimes during a long refund lease.
      */
     private void pause() {
       DeterministicScheduler.sleep(
@@ -221,8 +221,8 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
     }
 
     /**
-     * Causes failed refunds, dashboard refunds, chargebacks and reinstatements at the provider. A
-     * third of the runs have only failed refunds.
+     * Causes random incidents at the provider: failed refunds, dashboard refunds, chargebacks and
+     * reinstatements. In a third of the runs, the only incidents are failed refunds.
      */
     private void causeIncidents() {
       int kinds = random.nextInt(3) == 0 ? 1 : 4;
@@ -320,7 +320,10 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
       last.audit().drifts().forEach(drift -> servers.violations.append(drift).append('\n'));
     }
 
-    /** Waits until all activities and jobs have finished and all delayed requests have arrived. */
+    /**
+     * Waits until the threads counted in {@code activities} and {@code jobs} have finished, and all
+     * delayed requests have reached the provider.
+     */
     private void awaitIdle() {
       for (int quiet = 0; quiet < 2; quiet = activities + jobs == 0 ? quiet + 1 : 0) {
         DeterministicScheduler.sleep(SimulatedRefundHandler.LEASE.toNanos());

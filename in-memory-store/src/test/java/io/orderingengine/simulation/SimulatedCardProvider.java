@@ -23,11 +23,14 @@ import java.util.function.Predicate;
 final class SimulatedCardProvider {
   /** The kinds of provider that can be simulated. */
   enum Kind {
-    /** Can list a payment's events, but may discard an idempotency key at any time. */
+    /**
+     * A provider that can list a payment's events, but might discard an idempotency key at any
+     * time.
+     */
     FORGETS_KEYS,
     /**
-     * Cannot list a payment's events, except in its dashboard. Keeps each idempotency key for
-     * exactly the key lifetime.
+     * A provider that lists a payment's events only in its dashboard, not through its API. It keeps
+     * each idempotency key for exactly the configured lifetime.
      */
     CANNOT_LIST
   }
@@ -128,7 +131,7 @@ final class SimulatedCardProvider {
             id -> bookRefund(PaymentEvent.refunded(id, nextId("re"), upTo(payments.get(id).held))));
   }
 
-  /** Fails a random earlier refund. */
+  /** Makes a randomly chosen earlier refund fail. */
   void failRefund() {
     if (!refundsThatMayFail.isEmpty()) {
       PaymentEvent refund = refundsThatMayFail.remove(random.nextInt(refundsThatMayFail.size()));
@@ -157,8 +160,8 @@ final class SimulatedCardProvider {
   }
 
   /**
-   * Records that charged-back money was returned to the shop. The first such event of a payment has
-   * the same id as the payment's first chargeback.
+   * Records that charged-back money was returned to the shop. A payment's first reinstatement has
+   * the same event id as its first chargeback.
    */
   private void reinstate(String paymentId, Payment payment) {
     boolean isFirst =

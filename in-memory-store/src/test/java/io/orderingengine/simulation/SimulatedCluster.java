@@ -79,7 +79,10 @@ final class SimulatedCluster {
     clock = scheduler.clock(Instant.parse("2026-03-01T10:00:00Z"));
   }
 
-  /** Starts one fault-free engine, and runs {@code work} and every thread that it starts. */
+  /**
+   * Starts one fault-free engine, and then runs {@code work} on the deterministic scheduler,
+   * together with all threads that {@code work} starts.
+   */
   void run(Runnable work) {
     scheduler.run(
         () -> {
@@ -88,7 +91,10 @@ final class SimulatedCluster {
         });
   }
 
-  /** Starts a client thread in its own process, so that the client survives server crashes. */
+  /**
+   * Starts a client thread in a separate simulated process, so that the client survives server
+   * crashes.
+   */
   void start(Runnable client) {
     scheduler.start(new Thread(client), new ServerProcess());
   }
@@ -142,7 +148,8 @@ final class SimulatedCluster {
   /**
    * Makes a call on a random engine, and retries until the call succeeds.
    *
-   * @param commands the number of commands in the call, by which the time limit is multiplied
+   * @param commands the number of commands that the call runs. The call's time limit is multiplied
+   *     by this number
    */
   void callWithRetry(Object call, int commands, Consumer<OrderingEngine> action) {
     boolean[] isDone = {false};

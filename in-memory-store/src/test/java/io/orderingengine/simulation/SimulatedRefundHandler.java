@@ -20,8 +20,8 @@ import java.util.Set;
  */
 final class SimulatedRefundHandler implements RefundHandler {
   /**
-   * The duration of a sender's lease on a refund. It is longer than the sum of one commit, one
-   * provider request and the clock skew.
+   * How long an engine holds the lease on a refund that it is sending. The lease is longer than one
+   * commit, one provider request and the clock skew combined.
    */
   static final Duration LEASE = Duration.ofMinutes(1);
 
@@ -35,8 +35,8 @@ final class SimulatedRefundHandler implements RefundHandler {
   private final boolean isReliable;
 
   /**
-   * The payment events that were visible to this sender. The sender must take these events into
-   * account.
+   * The payment events that the sending engine could have seen. The engine must take these events
+   * into account when it requests a refund.
    */
   private final Set<PaymentEvent> known;
 

@@ -47,8 +47,8 @@ final class SimulatedStore extends ForwardingStore {
     /** Optimistic checks are skipped for updates of issued coupons. */
     UNGUARDED_COUPONS,
     /**
-     * An order row's count of open payments is not stored, so expiry does not wait for those
-     * payments.
+     * The number of open payments is not stored in the order row, so an order can expire while its
+     * payments are still open.
      */
     HIDES_OPEN_PAYMENTS
   }
@@ -125,9 +125,9 @@ final class SimulatedStore extends ForwardingStore {
   }
 
   /**
-   * Simulates a bug that writes the pending refunds in a second commit. Often crashes the process
-   * before that commit. A rare crash could go unnoticed, because any later command on the order
-   * adds the missing refund.
+   * Simulates a bug that writes the pending refunds in a second commit, and often crashes the
+   * process before that commit. The crashes must be frequent, because any later command on the
+   * order adds the missing refund and hides the bug.
    */
   private void commitRefundsSeparately(Changes changes) {
     if (faults.crashes() > 0 && !changes.inserts(Table.REPAYMENTS).isEmpty() && happens(300)) {

@@ -33,7 +33,7 @@ class SimulationTest {
   private final Function<Map<String, String>, List<String>> simulation =
       simulated(ConcurrentClientsSimulation.class);
 
-  @SuppressWarnings("unchecked") // the same class from another class loader
+  @SuppressWarnings("unchecked") // the class is reloaded by another class loader
   private static <T> T simulated(Class<? extends T> simulation) {
     try {
       return (T)
@@ -98,8 +98,8 @@ class SimulationTest {
       simulated(RefundSimulation.class);
 
   /**
-   * Splits the seeds evenly between the two kinds of provider. Prints the log if only one seed is
-   * run.
+   * Half of the seeds use a provider that forgets idempotency keys. The other half use a provider
+   * that cannot list payment events. Prints the log if only one seed is run.
    */
   @Test
   void everyRefundIsSentOnce() {

@@ -115,7 +115,10 @@ public final class UnpaidOrdersSimulation implements Function<Map<String, String
           });
     }
 
-    /** Sleeps either very briefly, so that commands overlap, or for up to the payment deadline. */
+    /**
+     * Sleeps for a random time. Half of the pauses are very short, so that commands overlap. The
+     * other pauses can be as long as the time allowed for payment.
+     */
     private void pause() {
       DeterministicScheduler.sleep(
           1
@@ -198,7 +201,8 @@ public final class UnpaidOrdersSimulation implements Function<Map<String, String
           COMMANDS_PER_RUN,
           engine -> {
             engine.maintenance().runOnce(MaintenanceTask.EXPIRY);
-            // Throw again if the process was killed, because runOnce catches that error.
+            // If the process was killed, runOnce has swallowed the ProcessKilledError. Yielding
+            // throws that error again.
             DeterministicScheduler.letOthersRun();
           });
     }

@@ -128,7 +128,7 @@ final class OrderingEngineExtensionTest {
       }
 
       @Test
-      void outerAndInnerInstancesShareOneShop(TestShop shop) {
+      void outerAndNestedTestInstancesShareOneShop(TestShop shop) {
         assertThat(List.of(ofOuter, ofInner)).containsOnly(shop);
       }
     }

@@ -79,7 +79,7 @@ final class RaceFixturesTest {
   }
 
   @Test
-  void raceFailsWhenStoredOrderWasNotReturned() {
+  void raceFailsWhenNoPurchaseReturnsTheStoredOrder() {
     assertRaceFails(
         "is stored, but no purchase returned it",
         buyer -> {
@@ -89,7 +89,7 @@ final class RaceFixturesTest {
   }
 
   @Test
-  void raceFailsWhenReturnedOrderWasNotStored() {
+  void raceFailsWhenPurchaseReturnsAnUnstoredOrder() {
     try (TestShop other = TestShop.open()) {
       ProductOption hat = other.product("Hat", 1_000, 5);
       User bob = other.user("Bob", 10_000);
