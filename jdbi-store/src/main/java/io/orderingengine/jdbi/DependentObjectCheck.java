@@ -62,7 +62,8 @@ final class DependentObjectCheck {
   /**
    * Checks that the scripts newer than {@code version} break no dependent object.
    *
-   * @throws SchemaException listing each affected object and the reason
+   * @throws SchemaException if any object would break. The message lists each affected object and
+   *     the reason
    */
   static void requireNoneAffected(
       Handle handle, StoreTables tables, List<MigrationScript> scripts, int version)

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** Configures a {@link JdbiStore}. Not thread-safe. */
 public final class JdbiStoreBuilder {
   /**
-   * The default lock timeout in the engine's own transactions. When it elapses, the blocked command
-   * is retried later, so that other commands can proceed.
+   * The default lock timeout in the engine's own transactions. When the timeout elapses, the
+   * blocked command is set aside for a later retry, so that other commands can proceed.
    */
   private static final Duration DEFAULT_LOCK_TIMEOUT = Duration.ofMillis(250);
 

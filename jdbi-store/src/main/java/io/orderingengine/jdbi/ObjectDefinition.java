@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /**
  * The tokenized SQL text of a view, trigger or other schema object, used to find the tables and
  * columns that the object references. The text must be parsed because only PostgreSQL tracks column
- * dependencies, and not for routines. Case, quotes, comments and string literals are ignored.
+ * dependencies, and even PostgreSQL does not track them for routines. Case, quotes, comments and
+ * string literals are ignored.
  */
 final class ObjectDefinition {
   private static final String WORD = "\"[^\"]*+\"|`[^`]*+`|[\\p{L}\\p{N}_$]++";
@@ -72,7 +73,10 @@ final class ObjectDefinition {
     return SqlFragment.parse(punctuatedTokens.iterator()).split(";");
   }
 
-  /** Returns whether this object is defined on the table, as an index or a trigger is. */
+  /**
+   * Returns whether this object is an index, trigger or similar object that is defined on the given
+   * table.
+   */
   boolean belongsTo(String schema, String table) {
     return isIn(schema) && normalize(object.table()).equals(table);
   }

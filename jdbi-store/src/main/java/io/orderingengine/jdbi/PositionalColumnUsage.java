@@ -76,10 +76,11 @@ final class PositionalColumnUsage {
   }
 
   /**
-   * Returns whether a statement inserts all columns of the table into another table, and would fail
-   * after the upgrade.
+   * Returns whether a statement would fail after the upgrade because it inserts all of the table's
+   * columns into another table.
    *
-   * @param hasNewColumns tests whether the named target table already has the new columns
+   * @param hasNewColumns tests whether the target table with the given name already has the new
+   *     columns
    */
   boolean insertsAllColumns(Predicate<List<String>> hasNewColumns) {
     return inserts()
@@ -101,7 +102,10 @@ final class PositionalColumnUsage {
         .anyMatch(select -> select.after("into").findAny().isPresent() && listsAll(select));
   }
 
-  /** Returns each INSERT and REPLACE statement, starting at the name of the target table. */
+  /**
+   * Returns the part of each INSERT and REPLACE statement that starts at the name of the target
+   * table.
+   */
   private Stream<SqlFragment> inserts() {
     return after("insert", "replace")
         .map(rest -> rest.skip(INSERT_MODIFIERS))

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Schema {
   /**
-   * The lock timeout for schema operations. Altering a table that is in use has a shorter timeout.
+   * The lock timeout for schema operations. A shorter timeout applies when a table is altered while
+   * it is in use.
    */
   static final Duration LOCK_TIMEOUT = Duration.ofSeconds(60);
 

@@ -29,9 +29,9 @@ final class SchemaMigrator {
   private static final Duration ONLINE_LOCK_TIMEOUT = Duration.ofMillis(300);
 
   /**
-   * The lock timeout for offline upgrades, and for the second attempt to alter a table online. It
-   * is longer than 1 s, because PostgreSQL cancels an autovacuum that has blocked a statement for 1
-   * s.
+   * The lock timeout for offline upgrades. An online upgrade also uses it on its second attempt to
+   * alter a table. It is longer than 1 s, because PostgreSQL cancels an autovacuum only after the
+   * autovacuum has blocked a statement for 1 s.
    */
   private static final Duration VACUUM_LOCK_TIMEOUT = Duration.ofMillis(1_200);
 
@@ -46,8 +46,8 @@ final class SchemaMigrator {
   private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
 
   /**
-   * The oldest schema version that can be upgraded online. For older versions, the application is
-   * stopped first.
+   * The oldest schema version that can be upgraded while the application is running. To upgrade an
+   * older version, the application must be stopped first.
    */
   private static final int FIRST_ONLINE_VERSION = 5;
 
@@ -156,8 +156,8 @@ final class SchemaMigrator {
 
   /**
    * Runs a script's statements one by one, and stops at the first failure. A JDBC batch is unsafe
-   * here: drivers continue after a failure and some databases commit each DDL statement, so the
-   * last statement could record a version whose tables do not exist.
+   * here, because drivers continue after a failure and some databases commit each DDL statement.
+   * The script's last statement could then record a schema version whose tables were never created.
    */
   private int execute(Handle handle, String script) throws SQLException {
     List<String> statements = handle.createScript(script).getStatements();

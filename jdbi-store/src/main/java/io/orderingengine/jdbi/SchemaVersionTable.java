@@ -110,8 +110,9 @@ record SchemaVersionTable(StoreTables tables, List<MigrationScript> scripts) {
   }
 
   /**
-   * Returns the newest version whose columns are all in {@code found}. If {@code found} has further
-   * columns, the tables must be empty, because only then can the scripts safely run again.
+   * Returns the newest schema version whose columns are all in {@code found}. If {@code found} also
+   * has columns that this version lacks, the tables must be empty, because only then can the
+   * migration scripts safely run again.
    */
   private int versionOf(Handle handle, Set<QualifiedColumn> found) {
     int version = newest();

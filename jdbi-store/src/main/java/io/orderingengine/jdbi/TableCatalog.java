@@ -167,10 +167,10 @@ record TableCatalog(SortedMap<String, String> entries) {
     }
 
     /**
-     * Returns whether a metadata row belongs to the connection's schema. The driver may return rows
+     * Returns whether a metadata row belongs to the connection's schema. The driver can return rows
      * of other schemas, because it treats {@code _} in a schema name as a wildcard, and escaping
-     * does not work in every session. A row without a schema is accepted, because its driver uses
-     * catalogs instead and has searched only the given catalog.
+     * does not work in every session. A row without a schema is accepted, because such a row comes
+     * from a driver that uses catalogs instead of schemas and searches only the given catalog.
      */
     private boolean isInSchema(ResultSet found) throws SQLException {
       String other = found.getString("TABLE_SCHEM");
@@ -214,9 +214,9 @@ record TableCatalog(SortedMap<String, String> entries) {
     }
 
     /**
-     * Returns the column's length or precision in parentheses, or "" if the type has neither. The
-     * precision of a datetime is derived from its formatted length, because MariaDB's driver
-     * reports that length.
+     * Returns the column's length or precision in parentheses, or "" if the type has neither. For a
+     * datetime column, MariaDB's driver reports the length of the formatted value, so the precision
+     * is derived from that length.
      */
     private static String size(String type, ResultSet column) throws SQLException {
       if (type.contains("timestamp")) {

@@ -36,13 +36,13 @@ public interface Database {
   Database check(Handle handle) throws SQLException;
 
   /**
-   * Logs a warning if the server may lose acknowledged commits, or may not see commits made on
-   * other cluster nodes.
+   * Logs a warning if the server could lose acknowledged commits, or could fail to see commits made
+   * on other cluster nodes.
    */
   default void warnAboutSettings(Handle handle) {}
 
   /**
-   * Logs a warning about settings that are unsafe only when commands join the application's
+   * Logs a warning if a database setting is unsafe for commands that join the application's
    * transactions.
    */
   default void warnAboutJoining(Handle handle) {}
@@ -53,8 +53,8 @@ public interface Database {
   }
 
   /**
-   * Returns a query for the table, name and condition of every check constraint in a schema,
-   * regardless of the table's owner.
+   * Returns a query that lists the table, name and condition of every check constraint in a schema,
+   * regardless of who owns the table.
    */
   String checkConstraintsQuery();
 
@@ -83,8 +83,8 @@ public interface Database {
   }
 
   /**
-   * Returns whether the driver can be configured to report an update's changed rows instead of its
-   * matched rows.
+   * Returns whether the driver has an option that makes an UPDATE count only the rows that it
+   * changed, instead of all rows that it matched.
    */
   default boolean mayCountOnlyChangedRows() {
     return false;
@@ -159,8 +159,8 @@ public interface Database {
   }
 
   /**
-   * Returns the group commit settings for this database. They were the fastest in benchmarks on
-   * servers of all sizes.
+   * Returns the group commit settings for this database. These settings gave the best benchmark
+   * results on servers of all sizes.
    */
   default Grouping grouping() {
     return Grouping.between(2, 32, 2_000);

@@ -16,16 +16,17 @@ final class H2ErrorClassifier implements SqlErrorClassifier {
 
   private static final Map<SqlErrorKind, Set<Integer>> ERROR_KINDS =
       Map.of(
-          // Deadlock, concurrent update, exclusive mode.
+          // A deadlock or a concurrent update occurred, or the database is in exclusive mode.
           SqlErrorKind.SERIALIZATION_FAILURE,
           Set.of(40_001, 90_131, 90_135),
-          // Broken or closed connection, closed database.
+          // The connection is broken or closed, or the database is closed.
           SqlErrorKind.UNREACHABLE,
           Set.of(90_007, 90_067, 90_098, 90_121),
-          // Duplicate key, number out of range; table, index or constraint created concurrently.
+          // A key is a duplicate, a number is out of range, or another session has concurrently
+          // created a table, index or constraint.
           SqlErrorKind.GUARD_FAILED,
           Set.of(23_505, 22_003, 42_101, 42_111, 90_045),
-          // Lock timeout, cancelled statement.
+          // A lock wait timed out, or the statement was cancelled.
           SqlErrorKind.TIMEOUT,
           Set.of(LOCK_TIMEOUT, 57_014));
 
@@ -37,8 +38,8 @@ final class H2ErrorClassifier implements SqlErrorClassifier {
   }
 
   /**
-   * Checks the error class: 22 is a data error, 23 a constraint violation, and 40 a transaction
-   * conflict.
+   * Checks the SQLSTATE class. Class 22 is a data error, class 23 is a constraint violation, and
+   * class 40 is a transaction conflict.
    */
   @Override
   public boolean provesNotCommitted(SQLException e) {

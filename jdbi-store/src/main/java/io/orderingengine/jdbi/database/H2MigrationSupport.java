@@ -54,9 +54,9 @@ final class H2MigrationSupport extends MigrationSupport {
   }
 
   /**
-   * Adds a temporary index on the refund table if the script part sums each order's refunds. A
-   * schema without foreign keys lacks that index. H2 would then scan all refunds for each payment,
-   * because it supports only nested-loop joins.
+   * Adds a temporary index on the refund table's order id if this part of the script sums each
+   * order's refunds. A schema without foreign keys lacks that index. Without the index, H2 would
+   * scan all refunds for each payment, because H2 supports only nested-loop joins.
    */
   @Override
   public void prepare(Handle handle, TablePrefix prefix, String part, UndoStack undo) {
@@ -78,7 +78,7 @@ final class H2MigrationSupport extends MigrationSupport {
 
   /**
    * Returns the schema's generated columns. Returns an empty list if the database has a
-   * materialized view, because H2 2.3 and 2.4 then fail to list columns.
+   * materialized view, because H2 2.3 and 2.4 cannot list columns in such a database.
    */
   private static List<SchemaObject> generatedColumns(Handle handle, String schema) {
     try {

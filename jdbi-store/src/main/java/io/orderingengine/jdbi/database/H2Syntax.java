@@ -41,8 +41,8 @@ final class H2Syntax implements SqlSyntax {
   }
 
   /**
-   * Matches a single-column key against an array. Composite keys are looked up row by row, because
-   * a join costs more.
+   * Returns a FROM clause that looks up rows by key. Single-column keys are matched against an
+   * array. Composite keys are looked up one at a time, because that is cheaper than a join.
    */
   @Override
   public String fromClause(String table, String join, List<? extends SqlColumn<?>> columns) {
@@ -77,8 +77,8 @@ final class H2Syntax implements SqlSyntax {
 
   /**
    * Returns no statements, because setting the identity counter could race with another process and
-   * move the counter backwards. Instead, the caller keeps allocating id blocks until it gets an
-   * unused block.
+   * move the counter backwards. Instead, the caller allocates blocks of ids until it gets a block
+   * that is unused.
    */
   @Override
   public List<SqlStatement> advanceIdentity(String table, long number) {

@@ -83,9 +83,9 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /**
-   * Returns whether all statements are {@link Simple}. Such statements are sent without temporary
-   * timeouts. They never wait for locks, and they may set session timeouts that must stay in effect
-   * afterwards.
+   * Returns whether all statements are {@link Simple}. Such statements are sent without a temporary
+   * timeout, because they never wait for locks, and because some of them set session timeouts that
+   * must stay in effect afterwards.
    */
   static boolean areSimple(List<? extends SqlStatement> statements) {
     return statements.stream().allMatch(Simple.class::isInstance);
@@ -115,12 +115,12 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /**
-   * Sets the session's lock timeout if a query may wait for locks. That applies to locking queries,
-   * and to all queries at SERIALIZABLE. Writes do not need the session's timeout, because each
-   * write is sent with its own.
+   * Returns settings that change the session's lock timeout for queries that can wait for locks.
+   * These are locking queries, and all queries at SERIALIZABLE. Writes do not need the session's
+   * timeout, because each write is sent with its own timeout.
    *
-   * <p>A lock wait is not split into several short waits, because that would not help on InnoDB. It
-   * detects deadlocks immediately, and a rollback to a savepoint releases no locks. Each retry
+   * <p>A lock wait is not split into several short waits, because that would not help: InnoDB
+   * detects deadlocks immediately, and releases no locks on a rollback to a savepoint. Each retry
    * would also lose its place in the lock queue.
    */
   @Override

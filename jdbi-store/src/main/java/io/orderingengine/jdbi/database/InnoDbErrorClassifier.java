@@ -15,39 +15,41 @@ record InnoDbErrorClassifier(
   static final SqlErrorClassifier MARIADB =
       new InnoDbErrorClassifier(
           Map.of(
-              // Deadlock, row changed since it was read.
+              // A deadlock occurred, or a row has changed since it was read.
               SqlErrorKind.SERIALIZATION_FAILURE,
               Set.of(1213, 1020),
-              // Server shutting down or read-only, connection killed.
+              // The server is shutting down or is read-only, or the connection was killed.
               SqlErrorKind.UNREACHABLE,
               Set.of(1053, 1290, 1927),
-              // Duplicate key, number out of range.
+              // A key is a duplicate, or a number is out of range.
               SqlErrorKind.GUARD_FAILED,
               Set.of(1062, 1264, 1690),
-              // Lock timeout, statement timeout.
+              // A lock wait or a statement timed out.
               SqlErrorKind.TIMEOUT,
               Set.of(1205, 1969)),
-          // Deadlock, lock timeout; value out of range or too long; key, check or foreign key
-          // violation; read-only server or transaction.
+          // Nothing was committed after a deadlock, a lock timeout, an out-of-range or overlong
+          // value, a constraint violation, or a write to a read-only server or transaction.
           Set.of(1213, 1205, 1264, 1690, 1406, 1062, 4025, 1451, 1452, 1290, 1792));
 
   static final SqlErrorClassifier MYSQL =
       new InnoDbErrorClassifier(
           Map.of(
-              // Deadlock, conflict with another node.
+              // A deadlock occurred, or the transaction conflicts with another cluster node.
               SqlErrorKind.SERIALIZATION_FAILURE,
               Set.of(1213, 3101),
-              // Server shutting down or read-only, connection killed or idle for too long.
+              // The server is shutting down or is read-only, or the connection was killed or was
+              // idle for too long.
               SqlErrorKind.UNREACHABLE,
               Set.of(1053, 1290, 1317, 1836, 4031),
-              // Duplicate key, number out of range.
+              // A key is a duplicate, or a number is out of range.
               SqlErrorKind.GUARD_FAILED,
               Set.of(1062, 1264, 1690),
-              // Lock timeout, statement timeout.
+              // A lock wait or a statement timed out.
               SqlErrorKind.TIMEOUT,
               Set.of(1205, 3024)),
-          // Deadlock, lock timeout, conflict with another node; value out of range or too long;
-          // key, check or foreign key violation; failed guard; read-only server or transaction.
+          // Nothing was committed after a deadlock, a lock timeout, a conflict with another node,
+          // an out-of-range or overlong value, a constraint violation, a failed guard, or a write
+          // to a read-only server or transaction.
           Set.of(
               1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1242, 1290, 1792, 1836));
 

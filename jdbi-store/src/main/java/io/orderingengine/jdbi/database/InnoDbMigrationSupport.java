@@ -54,8 +54,8 @@ final class InnoDbMigrationSupport extends MigrationSupport {
   }
 
   /**
-   * Disables the statement timeout. On MySQL, the timeout applies only to SELECTs, so it would
-   * affect only the query that waits for the migration lock.
+   * Disables the statement timeout. MySQL applies that timeout only to SELECTs, so on MySQL this
+   * matters only for the query that waits for the migration lock.
    */
   @Override
   public void disableTimeouts(Handle handle, UndoStack undo) throws SQLException {

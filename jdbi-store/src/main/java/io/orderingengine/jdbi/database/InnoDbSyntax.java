@@ -106,8 +106,8 @@ abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, M
   }
 
   /**
-   * Restarts the counter by inserting a row with id {@code number - 1}. ALTER TABLE is not used,
-   * because it would commit the transaction.
+   * Restarts the auto-increment counter by inserting a row with id {@code number - 1}. ALTER TABLE
+   * is not used, because it would commit the transaction.
    */
   @Override
   public List<SqlStatement> restartIdentity(String table, long number) {

@@ -33,7 +33,7 @@ public record JoinedStepSettings(
     /** Plain reads see a snapshot, but locking reads and updates see the latest committed rows. */
     SNAPSHOT_UNLESS_LOCKING;
 
-    /** Returns the usual visibility for a JDBC isolation level. */
+    /** Returns the read visibility that a JDBC isolation level usually provides. */
     static ReadVisibility at(int isolation) {
       return switch (isolation) {
         case Connection.TRANSACTION_READ_UNCOMMITTED ->
@@ -48,10 +48,11 @@ public record JoinedStepSettings(
 
   /**
    * The settings for splitting a lock wait into short waits, called slices. After each slice, the
-   * waiting statements are rolled back and retried, so that other transactions can take their row
-   * locks.
+   * waiting statements are rolled back and retried, so that other transactions can acquire the row
+   * locks that those statements held.
    *
-   * @param deadlockCheck null if the database detects a deadlock within one slice
+   * @param deadlockCheck the settings for detecting a deadlock, or null if the database detects a
+   *     deadlock within one slice
    */
   public record LockWaitSlices(Duration length, @Nullable DeadlockCheck deadlockCheck) {}
 

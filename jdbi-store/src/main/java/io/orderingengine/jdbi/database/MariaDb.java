@@ -16,7 +16,7 @@ import org.jdbi.v3.core.Handle;
 /**
  * Support for MariaDB 10.11 or newer, with MariaDB's own driver. Several statements are sent as one
  * compound statement, so {@code allowMultiQueries} is not required. Values are inlined in the SQL
- * text instead of bound as parameters. With {@code useServerPrepStmts}, the driver can otherwise
+ * text. If they were bound as parameters, a driver configured with {@code useServerPrepStmts} could
  * hang after a compound statement fails halfway.
  */
 public final class MariaDb extends InnoDb {
@@ -96,8 +96,8 @@ public final class MariaDb extends InnoDb {
   }
 
   /**
-   * Warns if {@code wsrep_sync_wait} is off on a Galera node, because the store cannot make the
-   * node synchronize inside a transaction that is already open.
+   * Warns if {@code wsrep_sync_wait} is off on a Galera node. The store cannot make the node catch
+   * up with the cluster once the application's transaction is open.
    */
   @Override
   public void warnAboutJoining(Handle handle) {

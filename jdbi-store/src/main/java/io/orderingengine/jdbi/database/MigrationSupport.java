@@ -42,7 +42,10 @@ public abstract sealed class MigrationSupport
    */
   public void lock(Handle handle, TablePrefix prefix, UndoStack undo) throws SQLException {}
 
-  /** Prepares the transaction so that the given script part runs in linear time. */
+  /**
+   * Prepares the transaction so that the given part of a migration script runs in linear time, for
+   * example by creating a temporary index.
+   */
   public void prepare(Handle handle, TablePrefix prefix, String part, UndoStack undo)
       throws SQLException {}
 

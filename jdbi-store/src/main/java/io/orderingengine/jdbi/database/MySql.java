@@ -43,9 +43,9 @@ public final class MySql extends InnoDb {
   private static final String GUARD = "SELECT IF(ROW_COUNT() = %s, 1, (SELECT 1 UNION SELECT 2))";
 
   /**
-   * The value for the fetch size and row limit that makes the driver fetch all rows at once,
-   * regardless of the JDBC URL. Otherwise, an error in a row that is fetched later would go
-   * unnoticed.
+   * The value to set as both the fetch size and the row limit, so that the driver fetches all rows
+   * at once, regardless of the JDBC URL's settings. If rows were fetched in batches, an error in a
+   * later batch would go unnoticed.
    */
   private static final int ALL_ROWS = 0;
 
@@ -180,8 +180,8 @@ public final class MySql extends InnoDb {
 
   /**
    * Sends the statements in one round trip if possible, and otherwise one by one. The application's
-   * connection may reject multi-statement queries even if the store's pool allows them; no
-   * statement has run in that case.
+   * connection might reject a multi-statement query even if the store's pool allows such queries.
+   * In that case no statement has run, so they can safely be sent again.
    */
   private void run(Connection connection, List<? extends SqlStatement> statements)
       throws SQLException {

@@ -12,8 +12,8 @@ final class MySqlSyntax extends InnoDbSyntax {
   }
 
   /**
-   * Locks only the table {@code t}, because MySQL reports an error if the lock also covers the
-   * batch items.
+   * Locks only the table with the alias {@code t}. MySQL reports an error if the lock also covers
+   * the joined batch items.
    */
   @Override
   public String lockClause() {

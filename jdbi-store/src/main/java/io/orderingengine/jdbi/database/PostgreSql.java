@@ -24,13 +24,16 @@ import org.jspecify.annotations.Nullable;
 public final class PostgreSql implements Database {
   private static final int OLDEST = 15;
 
-  /** The SQL state that an update raises deliberately if it did not match all its rows. */
+  /**
+   * The SQL state of the error that the store's UPDATE statements raise deliberately when they
+   * match fewer rows than expected.
+   */
   private static final String DIVISION_BY_ZERO = "22012";
 
   /**
-   * The message of an internal error that a PostgreSQL bug causes in all versions up to 18.6. The
-   * error occurs when a row is updated while foreign keys lock it and its previous update is being
-   * rolled back. The message is never localized.
+   * The message of an internal error that is caused by a bug in PostgreSQL 18.6 and earlier. The
+   * error occurs when a transaction updates a row that is locked by foreign key checks, while an
+   * earlier update of that row is being rolled back. The message is never localized.
    */
   private static final String CONCURRENT_ROLLBACK_MESSAGE = "more than one updating member";
 
@@ -112,8 +115,8 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Queries the system catalog, because the information schema shows only the constraints of tables
-   * that the role owns.
+   * Returns a query on the system catalog, because the information schema shows only the
+   * constraints of tables that the current role owns.
    */
   @Override
   public String checkConstraintsQuery() {
@@ -129,8 +132,9 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Begins the transaction with JIT compilation disabled. A query would otherwise be compiled again
-   * for each chunk of rows, because a generic plan expects to read a tenth of the table.
+   * Begins the transaction with JIT compilation disabled. A generic plan expects to read a tenth of
+   * the table, which is costly enough to trigger JIT compilation. The query would then be compiled
+   * again for each chunk of rows.
    */
   @Override
   public List<Simple> beginSnapshot(Timeouts timeouts) {
@@ -166,9 +170,9 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Aborts the transaction by raising an error, so that the application's savepoints are kept. With
-   * pgjdbc's {@code autosave=always}, an error does not abort the transaction, so this method then
-   * rolls it back.
+   * Aborts the transaction by raising an error, which preserves the application's savepoints. If
+   * pgjdbc is configured with {@code autosave=always}, errors do not abort a transaction. In that
+   * case, this method rolls the transaction back.
    */
   @Override
   public void abort(Statement statement) throws SQLException {
@@ -248,8 +252,8 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Enables autoCommit, because the driver would otherwise begin transactions itself. Server
-   * settings need no restoring, because they are local to each transaction.
+   * Enables auto-commit, because the driver would otherwise begin transactions itself. Server
+   * settings do not have to be restored, because the store sets them for one transaction at a time.
    */
   @Override
   public SavedSettings configure(Connection connection, Timeouts timeouts) throws SQLException {

@@ -74,8 +74,8 @@ record PostgreSqlCombinedStatement(List<SqlStatement> parts) {
   }
 
   /**
-   * Returns the cache key for the SQL text: each part's SQL and, if the parts are combined, its row
-   * count.
+   * Returns the key under which the SQL text is cached. The key contains the SQL of each part. If
+   * the parts are combined, it also contains their row counts.
    */
   List<Object> cacheKey() {
     List<Object> key = new ArrayList<>();

@@ -10,7 +10,10 @@ final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
 
   private static final String LOCK_TIMEOUT = "55P03";
 
-  /** The SQL states with which a standby, or a primary demoted to a standby, rejects writes. */
+  /**
+   * The SQL states that a standby server raises when it rejects a write. This includes a former
+   * primary that was demoted.
+   */
   private static final Set<String> READ_ONLY = Set.of("0A000", "25006");
 
   /**
@@ -21,16 +24,16 @@ final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
 
   private static final Map<SqlErrorKind, Set<String>> ERROR_KINDS =
       Map.of(
-          // Deadlock, aborted transaction.
+          // A deadlock occurred, or the transaction was already aborted.
           SqlErrorKind.SERIALIZATION_FAILURE,
           Set.of(DEADLOCK, "25P02"),
-          // Server read-only, shutting down or starting; session terminated.
+          // The server is read-only, is shutting down or starting, or has terminated the session.
           SqlErrorKind.UNREACHABLE,
           Set.of("0A000", "25006", "25P03", "25P04", "57P01", "57P02", "57P03", "57P05"),
-          // Duplicate key, number out of range.
+          // A key already exists, or a number is out of range.
           SqlErrorKind.GUARD_FAILED,
           Set.of("23505", "22003"),
-          // Lock timeout, cancelled statement.
+          // A lock wait timed out, or the statement was cancelled.
           SqlErrorKind.TIMEOUT,
           Set.of(LOCK_TIMEOUT, "57014"));
 
@@ -39,7 +42,10 @@ final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
     return SqlErrorKind.of(e, String.valueOf(e.getSQLState()), ERROR_KINDS);
   }
 
-  /** Checks the error class: 22 is a data error, and 23 a constraint violation. */
+  /**
+   * SQL states that start with 22 are data errors. Those that start with 23 are constraint
+   * violations.
+   */
   @Override
   public boolean provesNotCommitted(SQLException e) {
     String state = String.valueOf(e.getSQLState());

@@ -13,10 +13,10 @@ import org.jdbi.v3.core.Handle;
  * commits, and those checks cost more than the update. The queue is only an optimization: the row
  * lock and the optimistic checks ensure correctness.
  *
- * <p>A transaction enters the queue only if it held no row locks before its current step. Otherwise
- * it might already hold the hot row, and would deadlock with the first transaction in the queue.
- * This rule also keeps out a step that is retried after a lock timeout, so the queue cannot prolong
- * a deadlock.
+ * <p>A transaction enters the queue only if it held no row locks before the current write began.
+ * Otherwise it might already hold the hot row, and would deadlock with the first transaction in the
+ * queue. This rule also keeps out a write that is retried after a lock timeout, so the queue cannot
+ * prolong a deadlock.
  *
  * <p>The advisory lock has two keys. The first is the table's OID, which differs between schemas
  * and table prefixes. The second is a hash of the row's id. The hash is negative, so that it cannot

@@ -8,9 +8,9 @@ import org.jdbi.v3.core.Handle;
 final class PostgreSqlMigrationSupport extends MigrationSupport {
   /**
    * Switches the planner from index lookups to hash and merge joins, which take linear time
-   * regardless of statistics. A nested loop is quadratic if the planner underestimates a table, as
-   * it may after a restore. JIT compilation is turned off, because the penalty cost of a disabled
-   * plan type would trigger it.
+   * regardless of statistics. A nested loop takes quadratic time if the planner underestimates a
+   * table's size, which can happen after a restore. JIT compilation is turned off too. The planner
+   * assigns a huge cost to disabled plan types, and that cost would trigger compilation.
    */
   private static final String BULK_PLANS =
       "SELECT set_config('enable_seqscan', 'on', true), set_config('enable_hashjoin', 'on', true),"
@@ -18,9 +18,10 @@ final class PostgreSqlMigrationSupport extends MigrationSupport {
           + " set_config('jit', 'off', true)";
 
   /**
-   * The query for the objects whose dependencies PostgreSQL tracks. It returns each object with the
-   * tables, views and columns that the object uses. Views are found through their rewrite rules.
-   * The query omits objects that PostgreSQL drops automatically with the only column that they use.
+   * The query for the database objects whose dependencies PostgreSQL tracks. It returns each object
+   * with the tables, views and columns that the object uses. Views are found through their rewrite
+   * rules. An object is omitted if it uses only one column and PostgreSQL drops it automatically
+   * with that column.
    */
   private static final String TRACKED =
       """
@@ -69,8 +70,8 @@ final class PostgreSqlMigrationSupport extends MigrationSupport {
   }
 
   /**
-   * Acquires an advisory lock. The transaction's short lock timeout is suspended, because waiting
-   * for this lock does not block any orders.
+   * Acquires an advisory lock. The transaction's short lock timeout does not apply to this wait,
+   * because the wait does not block any checkouts.
    */
   @Override
   public void lock(Handle handle, TablePrefix prefix, UndoStack undo) {

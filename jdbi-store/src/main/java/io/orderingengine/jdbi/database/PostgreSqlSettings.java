@@ -31,8 +31,8 @@ final class PostgreSqlSettings {
           .toList();
 
   /**
-   * The name of a custom setting that is true if the transaction had neither written nor locked a
-   * row when the current step began.
+   * The name of a custom PostgreSQL setting. The setting is true if the transaction had neither
+   * written nor locked a row when the command's current step began.
    */
   static final String HELD_NO_ROWS = "ordering_engine.held_no_rows";
 
@@ -94,9 +94,9 @@ final class PostgreSqlSettings {
   }
 
   /**
-   * Returns the settings for a step in the application's transaction. After a successful step, the
-   * application's settings are restored explicitly. After a failure, the rollback to the savepoint
-   * restores them.
+   * Returns the settings for running one step of a command in the application's transaction. After
+   * a successful step, the application's settings are restored explicitly. After a failure, the
+   * rollback to the savepoint restores them.
    */
   static JoinedStepSettings join(Handle handle, Duration deadlockTimeout) {
     return new JoinedStepSettings(
@@ -122,9 +122,10 @@ final class PostgreSqlSettings {
 
   /**
    * Splits a lock wait into short waits that time out before the server checks for deadlocks. Each
-   * timeout releases the rows that the current step has locked, which resolves most deadlocks
-   * without aborting a transaction. A deadlock on rows that the transaction locked earlier remains.
-   * One longer wait then lets the server detect that deadlock.
+   * timeout releases the rows that the current step of the command has locked, which resolves most
+   * deadlocks without aborting a transaction. A timeout does not resolve a deadlock on rows that
+   * the transaction locked before that step. For that case, one longer wait lets the server detect
+   * the deadlock.
    */
   private static LockWaitSlices slices(Duration deadlockTimeout) {
     Duration half = deadlockTimeout.dividedBy(2);

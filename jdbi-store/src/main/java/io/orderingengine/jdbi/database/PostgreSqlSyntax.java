@@ -19,8 +19,8 @@ final class PostgreSqlSyntax implements SqlSyntax {
   }
 
   /**
-   * Returns the UPDATE without the check of its row count, which {@link
-   * PostgreSqlCombinedStatement} adds.
+   * Returns an UPDATE that does not check how many rows it changed. {@link
+   * PostgreSqlCombinedStatement} adds that check.
    */
   @Override
   public String update(
@@ -44,8 +44,8 @@ final class PostgreSqlSyntax implements SqlSyntax {
   }
 
   /**
-   * Matches a single-column key against an array, and a composite key with a lateral join that
-   * forces index lookups.
+   * Returns a FROM clause that looks up rows by key. A single-column key is matched against an
+   * array. A composite key uses a lateral join, which forces index lookups.
    */
   @Override
   public String fromClause(String table, String join, List<? extends SqlColumn<?>> columns) {
@@ -97,8 +97,8 @@ final class PostgreSqlSyntax implements SqlSyntax {
   }
 
   /**
-   * Consumes all sequence values up to {@code number}, because setting the sequence could race with
-   * another process and move it backwards.
+   * Advances the sequence by consuming all values up to {@code number}. Setting the sequence
+   * directly could move it backwards if another process uses it concurrently.
    */
   @Override
   public List<SqlStatement> advanceIdentity(String table, long number) {

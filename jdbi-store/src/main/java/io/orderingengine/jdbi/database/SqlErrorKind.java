@@ -18,7 +18,10 @@ public enum SqlErrorKind {
   SERIALIZATION_FAILURE,
   /** The connection was lost. */
   UNREACHABLE,
-  /** Another transaction has changed a row since it was read, or has taken a unique key. */
+  /**
+   * Another transaction has changed a row since this transaction read it, or has inserted the same
+   * unique key.
+   */
   GUARD_FAILED,
   /** A lock or statement timeout. */
   TIMEOUT,
@@ -45,7 +48,8 @@ public enum SqlErrorKind {
 
   /**
    * Classifies an error by its vendor code, then by its standard SQL state, and finally by its
-   * exception type. A driver that cancels a statement may report neither a code nor a state.
+   * exception type. The exception type is needed because some drivers report neither a code nor a
+   * state when they cancel a statement.
    */
   static <C> SqlErrorKind of(SQLException e, C code, Map<SqlErrorKind, Set<C>> codes) {
     for (Map.Entry<SqlErrorKind, Set<C>> known : codes.entrySet()) {

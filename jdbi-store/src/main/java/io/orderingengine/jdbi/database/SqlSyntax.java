@@ -32,8 +32,8 @@ public interface SqlSyntax {
    * Returns an UPDATE that changes one row (alias {@code t}) per batch item (alias {@code d}). The
    * first column identifies the row.
    *
-   * @param set the assignments; their columns of {@code d} must be named differently from the
-   *     columns of {@code t}
+   * @param set the assignments of the SET clause. A column of {@code d} that is used here must not
+   *     have the same name as a column of {@code t}.
    * @param guard the condition on {@code t} and {@code d} that every row must meet
    */
   String update(String table, List<? extends SqlColumn<?>> columns, String set, String guard);
@@ -71,7 +71,8 @@ public interface SqlSyntax {
 
   /**
    * Returns a query that evaluates an expression over an id range. If the database or the store
-   * caches statements, the SQL text is the same for all ranges.
+   * caches statements, the SQL text is the same for all ranges, so that the cached statement is
+   * reused.
    *
    * @param expression a format string with {@code %1$s} and {@code %2$s} for the first and last id
    */
@@ -108,13 +109,13 @@ public interface SqlSyntax {
     return "";
   }
 
-  /** Returns {@code select}, modified if necessary to see the commits of other cluster nodes. */
+  /** Adapts a SELECT, if necessary, so that it sees the commits of other cluster nodes. */
   default String withClusterSync(String select) {
     return select;
   }
 
   /**
-   * Returns a locking {@code select}, modified if necessary to lock rows that have changed since
+   * Adapts a locking SELECT, if necessary, so that it can also lock rows that have changed since
    * the transaction's snapshot.
    */
   default String withLatestRowLocks(String select) {
@@ -122,8 +123,8 @@ public interface SqlSyntax {
   }
 
   /**
-   * Returns the statements that insert a row with a generated {@code id}, and pass that id to
-   * {@code number}.
+   * Returns the statements that insert a row with a generated {@code id}. The handler {@code
+   * number} receives the generated id.
    */
   default List<SqlStatement> nextIdentity(String table, RowHandler number) {
     String sql = "INSERT INTO " + table + " (id) VALUES (DEFAULT) RETURNING id";

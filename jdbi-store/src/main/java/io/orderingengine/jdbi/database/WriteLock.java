@@ -29,15 +29,18 @@ public final class WriteLock {
     this.lock = lock;
   }
 
-  /** Returns the lock for a file, which all stores of this process share. */
+  /**
+   * Returns the lock for a database file. All stores in this process that use the file share this
+   * lock.
+   */
   static WriteLock forFile(String path) {
     return ON_FILES.computeIfAbsent(path, any -> new WriteLock(new ReentrantLock(true)));
   }
 
   /**
-   * Waits for the lock, which the same thread must {@link #release}.
+   * Acquires the lock. The same thread must later call {@link #release}.
    *
-   * @throws StoreTimeoutException if the lock is not free in time
+   * @throws StoreTimeoutException if the lock is not acquired within the timeout
    */
   public void acquire(Duration timeout) {
     if (lock == null) {

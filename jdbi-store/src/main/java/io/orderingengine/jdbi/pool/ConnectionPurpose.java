@@ -2,7 +2,10 @@ package io.orderingengine.jdbi.pool;
 
 /** The purpose for which a connection is requested, in descending order of priority. */
 public enum ConnectionPurpose {
-  /** A command. Its caller is blocked, and may be holding a connection from the same pool. */
+  /**
+   * A command. The command's caller is blocked, and might be holding a connection from the same
+   * pool.
+   */
   COMMAND,
   /** A paged query or a lookup. */
   QUERY,

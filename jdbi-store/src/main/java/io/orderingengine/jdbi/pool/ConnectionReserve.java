@@ -118,7 +118,7 @@ final class ConnectionReserve {
   Connection acquire(ConnectionPurpose purpose, Object store) throws SQLException {
     var result = new CompletableFuture<Connection>();
     if (monitor.hasRefusedAsClosed()) {
-      return monitor.borrow(pool); // the closed pool may have been replaced by now
+      return monitor.borrow(pool); // a new pool may have replaced the closed pool
     }
     if (!update(() -> request(purpose, store, result))) {
       return borrowDirectly();
@@ -132,7 +132,7 @@ final class ConnectionReserve {
 
   private Connection borrowDirectly() throws SQLException {
     if (!monitor.hasClosedGetter()) {
-      refreshLimits(); // no timer polls the limits of this pool
+      refreshLimits(); // no timer refreshes this pool's size limits
     }
     monitor.requireOpen();
     return monitor.borrow(pool);
@@ -155,8 +155,8 @@ final class ConnectionReserve {
   }
 
   /**
-   * Applies a change under the lock, then lends, returns and requests connections as needed.
-   * Returns the change's result.
+   * Runs {@code change} under the lock, and returns its result. After the change, lends connections
+   * to waiting calls, and returns connections to the pool or requests new ones as needed.
    */
   private boolean update(BooleanSupplier change) {
     List<BorrowedConnection> toReturn = new ArrayList<>(0);
@@ -249,8 +249,8 @@ final class ConnectionReserve {
   /**
    * Borrows a connection for the reserve, blocking for up to the pool's timeout.
    *
-   * @param last the sequence number of the newest waiting request. If borrowing fails, that request
-   *     and all older requests fail
+   * @param last the sequence number of the newest request that is waiting for a connection. If
+   *     borrowing fails, that request and all older requests fail.
    */
   private void borrow(long last) {
     Connection connection;

@@ -60,9 +60,9 @@ public final class DruidWallFilterCheck {
   }
 
   /**
-   * Returns the filter settings that must change. On MariaDB, only the syntax check must be
-   * disabled: the filter cannot parse compound statements, and so skips its other checks. On H2,
-   * the store does not need multi-statement support.
+   * Returns the filter settings that must change. On MariaDB, disabling the syntax check is enough,
+   * because the filter cannot parse the store's compound statements and skips its other checks for
+   * them. On H2, the store does not need multi-statement support.
    */
   private static List<String> missingSettings(Object wall, Database database) {
     List<String> missing = new ArrayList<>();

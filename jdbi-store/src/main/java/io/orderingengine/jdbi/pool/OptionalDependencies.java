@@ -85,8 +85,8 @@ final class OptionalDependencies {
   }
 
   /**
-   * Returns a class and all its supertypes. A non-public class's getters are accessible only
-   * through a public supertype.
+   * Returns a class and all its supertypes. The supertypes are needed because the getters of a
+   * non-public class are accessible only through a public supertype.
    */
   private static Stream<Class<?>> types(Class<?> type) {
     return Stream.concat(

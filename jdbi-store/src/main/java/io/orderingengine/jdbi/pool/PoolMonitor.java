@@ -53,8 +53,8 @@ final class PoolMonitor {
   private final Supplier<@Nullable Object> openConnections;
 
   /**
-   * The {@code isClosed} getter of Tomcat's inner pool. Tomcat's data source itself has no such
-   * getter.
+   * The {@code isClosed} getter of the pool inside Tomcat's data source. The data source itself has
+   * no such getter.
    */
   private volatile Supplier<@Nullable Object> isInnerPoolClosed;
 
@@ -97,7 +97,7 @@ final class PoolMonitor {
     return hasClosedGetter;
   }
 
-  /** Returns whether {@link #borrow} found the pool closed, and no later borrow has succeeded. */
+  /** Returns whether {@link #borrow} has found the pool closed, and has not succeeded since. */
   boolean hasRefusedAsClosed() {
     return hasRefusedAsClosed;
   }

@@ -51,8 +51,8 @@ final class ReserveAllocator {
   private int queryConnections;
 
   /**
-   * The number of connections in use for reports. They are not counted as available, because a
-   * report may run for minutes.
+   * The number of connections in use for reporting queries. These connections do not count as
+   * available, because a reporting query can run for minutes.
    */
   private int reportConnections;
 
@@ -69,7 +69,7 @@ final class ReserveAllocator {
     return reserveSizeWithReports(0) > 0;
   }
 
-  /** Returns whether no call waits, and no connection is held or requested. */
+  /** Returns whether the reserve has no waiting calls, no connections and no pending borrows. */
   boolean isEmpty() {
     return requests.isEmpty() && idle.isEmpty() && inUse.isEmpty() && pendingBorrows == 0;
   }
@@ -121,7 +121,10 @@ final class ReserveAllocator {
     return fail(last, refusal);
   }
 
-  /** Fails the waiting requests numbered up to {@code last}, and returns whether there were any. */
+  /**
+   * Fails each waiting request whose sequence number is at most {@code last}. Returns whether any
+   * request was failed.
+   */
   boolean fail(long last, Throwable failure) {
     return requests.removeIf(
         request -> request.number() <= last && request.served().completeExceptionally(failure));
@@ -199,8 +202,8 @@ final class ReserveAllocator {
   }
 
   /**
-   * Returns the number of connections held, idle or in use, excluding connections in use for
-   * reports.
+   * Returns the number of connections that the reserve holds, whether idle or in use. Excludes
+   * connections that are running reporting queries.
    */
   private int held() {
     return idle.size() + inUse.size() - reportConnections;
@@ -227,8 +230,8 @@ final class ReserveAllocator {
   }
 
   /**
-   * Returns the number of connections that a request with this purpose must leave for requests with
-   * a higher priority.
+   * Returns the number of connections that a request with this purpose cannot use, because they are
+   * kept for higher-priority requests.
    */
   private int withheldFrom(ConnectionPurpose purpose) {
     return switch (purpose) {

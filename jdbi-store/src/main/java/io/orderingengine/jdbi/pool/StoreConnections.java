@@ -16,8 +16,8 @@ public final class StoreConnections implements AutoCloseable {
   private final @Nullable ConnectionReserve reserve;
 
   /**
-   * Creates the connection source, and registers the store with the pool's reserve if {@code
-   * reserved} is true.
+   * Creates the connection source. If {@code reserved} is true, also registers the store with the
+   * pool's connection reserve.
    */
   public StoreConnections(DataSource dataSource, PoolInfo pool, boolean reserved) {
     this.dataSource = dataSource;
@@ -58,7 +58,10 @@ public final class StoreConnections implements AutoCloseable {
     }
   }
 
-  /** Unregisters the store from the reserve. Using the store again registers it again. */
+  /**
+   * Unregisters the store from the connection reserve. If the store is used afterwards, it is
+   * registered again.
+   */
   @Override
   public void close() {
     if (reserve != null) {

@@ -284,7 +284,10 @@ public final class CommitStatements {
       return item("next_", column, column.type(), u -> column.value().apply(u.after()));
     }
 
-    /** Adds a column to the batch items, and returns its SQL expression. */
+    /**
+     * Adds a column to the batch of rows that the UPDATE receives, and returns the column's SQL
+     * expression.
+     */
     private String item(
         String prefix,
         SqlColumn<R> column,
@@ -319,9 +322,9 @@ public final class CommitStatements {
   }
 
   /**
-   * Returns the statements that write the changes, with the statements that may fail or block
-   * first. This order avoids rolling back inserts. At REPEATABLE READ, MySQL keeps a gap lock for
-   * an insert that is rolled back to a savepoint. That lock would block all new orders until the
+   * Returns the statements that write the changes. Statements that can fail or block come first, so
+   * that no insert has to be rolled back. At REPEATABLE READ, MySQL keeps a gap lock for an insert
+   * that is rolled back to a savepoint. That lock would block all new orders until the
    * application's transaction ends, and would deadlock two commands that retry.
    */
   public List<SqlStatement> guardsFirst(Changes changes) {

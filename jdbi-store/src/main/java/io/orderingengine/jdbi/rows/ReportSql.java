@@ -89,8 +89,9 @@ record ReportSql(SqlSyntax syntax, Function<Table<?>, String> names) {
   }
 
   /**
-   * Returns an expression for {@link StatementRows#start}: the current balance minus the entries
-   * that are newer than the start of the page.
+   * Returns an expression for the user's balance at the start of a page ({@link
+   * StatementRows#start}). The expression subtracts all newer balance history entries from the
+   * current balance.
    */
   Query balanceAt(long userId, Keyset keyset) {
     String balance =

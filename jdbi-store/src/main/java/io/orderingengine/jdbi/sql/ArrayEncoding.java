@@ -88,8 +88,9 @@ public final class ArrayEncoding {
   }
 
   /**
-   * Returns the expression that decodes a column. A timestamp is computed from hours plus
-   * microseconds, because multiplying an interval by a number is exact only up to 2^53.
+   * Returns the SQL expression that decodes a column. A timestamp is split into whole hours and the
+   * remaining microseconds, because multiplying an interval by a number is exact only for numbers
+   * up to 2^53.
    */
   private static String value(SqlColumn<?> column) {
     String value = "a." + column.name();

@@ -54,7 +54,8 @@ public final class LiteralEncoding {
   /**
    * Appends a value as a SQL literal.
    *
-   * @param text the opening of a hex-encoded string literal, including the quote
+   * @param text the SQL that starts a hex-encoded string literal, up to and including the opening
+   *     quote
    */
   private static void append(StringBuilder sql, SqlType type, @Nullable Object value, String text) {
     if (value == null) {

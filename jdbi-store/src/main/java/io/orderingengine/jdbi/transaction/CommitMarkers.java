@@ -41,9 +41,9 @@ import java.util.stream.LongStream;
  */
 final class CommitMarkers {
   /**
-   * A row of the {@code commit_marker} table. Each commit increments the row's number, so the
-   * number shows whether a commit took effect if its response is lost. Used by one commit at a
-   * time.
+   * A row of the {@code commit_marker} table. Each commit increments the row's transaction number.
+   * If the response to a commit is lost, that number shows whether the commit took effect. A marker
+   * is used by one commit at a time.
    */
   static final class CommitMarker {
     private static final int MAX_FAILED_GUARDS = 3;
@@ -61,13 +61,13 @@ final class CommitMarkers {
       this.id = id;
     }
 
-    /** Returns the number that the current commit writes. */
+    /** Returns the transaction number that the current commit writes to the marker's row. */
     long next() {
       return number + 1;
     }
 
     /**
-     * Sets this marker's number to the value found in the row.
+     * Updates this marker to the transaction number that was read from its row.
      *
      * @return whether the current commit took effect
      */
@@ -88,7 +88,7 @@ final class CommitMarkers {
     }
 
     /**
-     * Returns whether the marker row may have been deleted. That is suspected if optimistic checks
+     * Returns whether the marker's row might have been deleted. Returns true if optimistic checks
      * keep failing, or if the marker has been idle long enough for its row to be purged.
      */
     boolean mayBeDeleted() {
@@ -187,7 +187,10 @@ final class CommitMarkers {
     free.add(marker);
   }
 
-  /** Returns the statement that increments the marker. Every commit includes this statement. */
+  /**
+   * Returns the statement that increments the marker's transaction number. Every commit includes
+   * this statement.
+   */
   SqlStatement increment(CommitMarker marker) {
     return new SqlStatement.Update<>(increment, INCREMENT, List.of(marker));
   }

@@ -109,7 +109,7 @@ public final class IdBlockAllocator {
   }
 
   /**
-   * Advances the counter past the ids that are in use.
+   * Advances the block counter past the ids that are in use.
    *
    * @param from the first id of a block that is in use
    */

@@ -74,7 +74,10 @@ final class JoinedStep {
     }
   }
 
-  /** Sends the statements in one round trip, and keeps their changes and locks. */
+  /**
+   * Sends the statements in one round trip. Their changes and locks remain in the application's
+   * transaction.
+   */
   void send(List<? extends SqlStatement> statements) {
     send(statements, List.of(RELEASE));
   }
@@ -143,7 +146,7 @@ final class JoinedStep {
     return begin;
   }
 
-  /** One attempt to run a step with the given timeouts. */
+  /** The database work of a step. Each call is one attempt, which uses the given timeouts. */
   @FunctionalInterface
   private interface Work<R extends @Nullable Object> {
     R run(Timeouts slice) throws SQLException;
@@ -178,8 +181,8 @@ final class JoinedStep {
   }
 
   /**
-   * Runs one attempt. The lock wait is limited to half the timeout for a round trip, because a
-   * round trip that times out may close the connection.
+   * Runs {@code work} once. The lock timeout is at most half the network timeout, because a network
+   * timeout can close the connection.
    */
   private <R extends @Nullable Object> R run(Work<R> work, Duration slice) {
     Duration wait =

@@ -44,8 +44,8 @@ import org.jdbi.v3.core.statement.SqlLogger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands in the application's open transaction on the calling thread, with a savepoint for
- * each step. Thread-safe.
+ * Runs commands in the application's open transaction on the calling thread. Each read or write has
+ * its own savepoint. Thread-safe.
  */
 public final class JoinedTransactions implements TransactionStrategy {
   private final HostConnection connectionSource;
@@ -59,8 +59,8 @@ public final class JoinedTransactions implements TransactionStrategy {
   private final LockingReads lockingReads;
 
   /**
-   * The connections on which commands have written. A connection that is borrowed again from the
-   * pool is not in this set, because pools create a new wrapper each time.
+   * The connections on which commands have written. A pool creates a new wrapper each time a
+   * connection is borrowed, so a reused connection does not match its earlier element in this set.
    */
   private final Set<Connection> written =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -88,7 +88,10 @@ public final class JoinedTransactions implements TransactionStrategy {
     lockingReads = new ForUpdateReads(tables);
   }
 
-  /** Reads that use {@code FOR UPDATE} to see rows committed after the transaction's snapshot. */
+  /**
+   * A query runner that uses {@code FOR UPDATE}, so that it sees rows that were committed after the
+   * transaction took its snapshot.
+   */
   private final class ForUpdateReads implements LockingReads, QueryRunner {
     private final ReadStatements statements;
     private final StoreQueries queries;
@@ -115,9 +118,9 @@ public final class JoinedTransactions implements TransactionStrategy {
     }
 
     /**
-     * Returns whether a command may have written in this transaction. Always returns true if the
-     * application supplies a new connection wrapper on each call, because the connection then
-     * cannot be recognized.
+     * Returns whether a command might have written in the current transaction. Always returns true
+     * if the application supplies a new connection wrapper on each call, because the connection
+     * then cannot be recognized.
      */
     @Override
     public boolean mayHaveWritten() {
@@ -246,8 +249,9 @@ public final class JoinedTransactions implements TransactionStrategy {
   }
 
   /**
-   * Inserts the key and rolls the insert back. The insert fails if another transaction has used the
-   * key, even if the snapshot hides that row.
+   * Checks that an idempotency key is unused, by inserting the key and rolling the insert back. The
+   * insert fails if another transaction has used the key, even if this transaction's snapshot hides
+   * the key's row.
    */
   @Override
   public void requireUnused(UniqueKey<CommandKeyRow> key) {

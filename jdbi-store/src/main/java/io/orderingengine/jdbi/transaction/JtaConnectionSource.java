@@ -34,9 +34,9 @@ public final class JtaConnectionSource implements HostConnection {
   }
 
   /**
-   * Borrows a connection if the calling thread has a transaction. Returns null in after-commit
-   * callbacks: the transaction is still visible there but will not commit again, so the engine must
-   * commit on its own.
+   * Borrows a connection if the calling thread has a transaction. Returns null in an after-commit
+   * callback, so that the engine uses its own transaction. The finished transaction is still bound
+   * to the thread during the callback, but will not commit again.
    */
   @Override
   public @Nullable Connection current() throws SQLException {

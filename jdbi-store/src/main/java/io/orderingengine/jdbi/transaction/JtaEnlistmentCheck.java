@@ -79,7 +79,8 @@ final class JtaEnlistmentCheck {
       if (succeeds(next, "ROLLBACK TO " + SAVEPOINT)) {
         return succeeds(next, "RELEASE " + SAVEPOINT);
       }
-      // The error aborted PostgreSQL's local transaction, and the pool may not roll it back.
+      // On PostgreSQL, the failed statement has aborted the local transaction. Roll it back here,
+      // because the pool might not.
       succeeds(next, "ROLLBACK");
       return false;
     }

@@ -13,12 +13,12 @@ final class LockWaitDeadlines {
   private static final Duration DEFAULT = Duration.ofSeconds(10);
 
   /**
-   * The granularity of lock timeouts. Rounding up to a multiple keeps the number of distinct SQL
-   * statements small.
+   * The granularity of lock timeouts. Each timeout is rounded up to a multiple of this value, which
+   * keeps the number of distinct SQL statements small.
    */
   static final Duration STEP = Duration.ofMillis(50);
 
-  @SuppressWarnings("ThreadLocalUsage") // per store instance
+  @SuppressWarnings("ThreadLocalUsage") // each store needs its own deadlines
   private final ThreadLocal<@Nullable LockWaitDeadline> current = new ThreadLocal<>();
 
   private final @Nullable Duration lockTimeout;
@@ -49,8 +49,8 @@ final class LockWaitDeadlines {
   }
 
   /**
-   * Runs the steps of one call under a common deadline. A nested call keeps the outer call's
-   * deadline.
+   * Runs {@code steps} under one deadline for all of its lock waits. A nested call keeps the outer
+   * call's deadline.
    */
   <R extends @Nullable Object> R atMost(Duration timeout, Supplier<R> steps) {
     if (current.get() != null) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Tracks the open handles of the application's {@link Jdbi} for each thread. Thread-safe. */
 public final class OpenHandleTracker implements HandleListener, HostConnection {
   /** The handles that the current thread has opened, newest first. */
-  @SuppressWarnings("ThreadLocalUsage") // per Jdbi instance
+  @SuppressWarnings("ThreadLocalUsage") // each Jdbi instance needs its own ThreadLocal
   private final ThreadLocal<@Nullable Deque<Handle>> open = new ThreadLocal<>();
 
   /** Returns a tracker for all handles that {@code jdbi} opens from now on. */
@@ -35,8 +35,8 @@ public final class OpenHandleTracker implements HandleListener, HostConnection {
   }
 
   /**
-   * Removes the handle if the thread that opened it closes it. A handle that another thread closes
-   * is removed when the opening thread next opens a handle.
+   * Stops tracking the handle if it is closed by the thread that opened it. If another thread
+   * closes the handle, it is removed the next time that the opening thread opens a handle.
    */
   @Override
   public void handleClosed(Handle handle) {

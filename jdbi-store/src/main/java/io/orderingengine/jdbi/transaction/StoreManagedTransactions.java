@@ -118,8 +118,8 @@ public final class StoreManagedTransactions implements TransactionStrategy {
   }
 
   /**
-   * Sends the changes and commits. Returns null on success, or else the error, which may leave the
-   * commit's outcome unknown.
+   * Sends the changes and commits them. Returns null on success, and otherwise the error. After an
+   * error, the commit's outcome might be unknown.
    */
   private @Nullable SQLException send(Changes changes, CommitMarker marker) {
     List<SqlStatement> statements = new ArrayList<>();

@@ -31,16 +31,17 @@ public interface TransactionStrategy extends QueryRunner {
   void requireUnused(UniqueKey<CommandKeyRow> key);
 
   /**
-   * Returns reads that lock rows and see commits made after the application's transaction took its
-   * snapshot. Returns null if such reads are unavailable or unnecessary.
+   * Returns a reader that locks rows and sees their latest committed state, even if that state is
+   * newer than the application's snapshot. Returns null if locking reads are unavailable or
+   * unnecessary.
    */
   default @Nullable LockingReads lockingReads() {
     return null;
   }
 
   /**
-   * Runs {@code calls}, and limits their total lock wait in the application's transaction to {@code
-   * timeout}.
+   * Runs {@code calls} in the application's transaction, and limits the total time that they wait
+   * for locks to {@code timeout}.
    */
   default <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
     return calls.get();
