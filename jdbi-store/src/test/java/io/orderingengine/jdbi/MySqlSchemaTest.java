@@ -30,8 +30,8 @@ class MySqlSchemaTest extends InnoDbSchemaSuite {
   }
 
   /**
-   * Emulates ADD COLUMN IF NOT EXISTS, which MySQL lacks. The check is needed because MySQL commits
-   * a new column even if the rest of the script fails.
+   * Returns a script that emulates ADD COLUMN IF NOT EXISTS, which MySQL lacks. The script must be
+   * repeatable, because MySQL commits a new column even if the rest of the migration fails.
    */
   @Override
   String addNicknameScript() {

@@ -37,8 +37,8 @@ abstract class SchemaSuite {
   abstract DataSource emptySchema();
 
   /**
-   * Creates a second schema in the same database. Its name is chosen to match the first schema's
-   * name if that name is used as a LIKE pattern.
+   * Creates a second schema in the same database. Its name is the first schema's name with each
+   * underscore replaced by "x", so a LIKE search for the first schema finds both.
    */
   abstract DataSource siblingOf(DataSource dataSource);
 
@@ -111,7 +111,9 @@ abstract class SchemaSuite {
     assertTablesUsable(dataSource, "ordering_");
   }
 
-  /** Leaves the schema in the state of a process that was killed while it created the tables. */
+  /**
+   * Leaves the schema half created, as if the process had been killed while creating the tables.
+   */
   abstract void interruptedInstallation();
 
   /** Returns the first half of the statements of the first migration script. */
@@ -226,7 +228,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void runningEngineKeepsWorkingWhenUpgradeStopsOnlyOlderVersions() {
+  void runningEngineKeepsWorkingIfUpgradeBlocksOnlyEarlierSchemaVersions() {
     schema.createIfMissing();
     try (OrderingEngine running = openEngine()) {
       running.users().register(NewUser.named("Bo")).orElseThrow();
@@ -238,8 +240,8 @@ abstract class SchemaSuite {
   }
 
   /**
-   * The first release with schema version 6 writes version 5 into its commit markers. That release
-   * must keep working during a rolling upgrade to version 7.
+   * The first release that uses schema version 6 still writes the version number 5 into its commit
+   * markers. That release must keep working during a rolling upgrade to schema version 7.
    */
   @Test
   void commitMarkersOfVersion5AreStillValidInVersion7() {
@@ -375,7 +377,7 @@ abstract class SchemaSuite {
         "CREATE INDEX my_index ON ordering_user (nickname)",
         "CREATE TABLE ordering_own (id BIGINT PRIMARY KEY, user_id BIGINT REFERENCES ordering_user"
             + " (id))",
-        // As a LIKE pattern, the name order_item would also match this table.
+        // This table's name would match order_item in a LIKE search, where "_" is a wildcard.
         "CREATE TABLE ordering_orderxitem (id VARCHAR(5), order_id VARCHAR(5))");
     schema.validate();
     assertTablesUsable(dataSource, "ordering_");
@@ -393,8 +395,8 @@ abstract class SchemaSuite {
   // The data model
 
   /**
-   * The tables and columns of the data model. A question mark denotes a nullable column, and {@code
-   * code} a short varchar.
+   * The tables and columns of the data model. A question mark denotes a nullable column. The type
+   * {@code code} stands for a short varchar.
    */
   private static final List<String> MODEL =
       List.of(

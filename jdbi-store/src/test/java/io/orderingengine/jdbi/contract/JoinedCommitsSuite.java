@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the store contract's tests for reads and commits inside the application's transactions. The
- * other contract tests are omitted, because they send the same statements or do not join a
- * transaction. {@link JoinedContractSuite} runs those tests too.
+ * Runs the store contract's read and commit tests inside the application's transactions. The other
+ * contract tests are omitted, because they either send the same SQL statements as these tests or do
+ * not join a transaction. {@link JoinedContractSuite} also runs the omitted tests.
  */
 @Tag("everything")
 abstract class JoinedCommitsSuite {

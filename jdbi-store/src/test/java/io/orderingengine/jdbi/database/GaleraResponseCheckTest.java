@@ -20,9 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that the store does not treat a commit as successful when Galera sends the response to an
- * earlier statement instead. A single MariaDB server simulates the cluster, and a proxy replaces
- * one commit with another statement.
+ * Tests that the store does not treat a commit as successful if Galera replies with the response to
+ * an earlier statement. A single MariaDB server simulates the cluster, and a proxy replaces one
+ * commit with another statement.
  */
 @Tag("everything")
 class GaleraResponseCheckTest {

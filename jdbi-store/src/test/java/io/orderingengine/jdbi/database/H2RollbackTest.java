@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the write lock's workaround for an H2 bug. In a file database, H2 2.3 to 2.5 may apply part
- * of a rollback twice if another transaction commits at the same moment. The second application
+ * Tests the write lock's workaround for an H2 bug. In a file database, H2 2.3 to 2.5 can apply part
+ * of a rollback twice if another transaction commits at the same moment. The repeated part
  * overwrites any value that was committed in between, so rollbacks and commits must not overlap.
  *
  * <p>The test runs many commits and rollbacks concurrently. It takes several seconds because the

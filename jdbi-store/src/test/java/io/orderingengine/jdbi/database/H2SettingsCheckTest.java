@@ -70,13 +70,13 @@ class H2SettingsCheckTest {
         "FILE with a space",
         "./target/h2/relative"
       })
-  void fileWithoutAsyncPrefixIsRejected(String url) {
+  void fileUrlWithoutAsyncPrefixIsRejected(String url) {
     assertRejected(open(url), INTERRUPT);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"FILE", "async:FILE", "async:FILE;WRITE_DELAY=1"})
-  void fileWithWriteDelayIsRejected(String url) {
+  void fileDatabaseWithWriteDelayIsRejected(String url) {
     assertRejected(open(url), CRASH);
   }
 

@@ -35,10 +35,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
-/**
- * Tests that servers and pools that would break the store's guarantees are rejected or cause a
- * warning.
- */
+/** Tests that the store fails or logs a warning if a server or pool would break its guarantees. */
 @Tag("everything")
 class ServerSettingsCheckTest {
   private static void execute(DataSource database, String sql) throws SQLException {

@@ -95,8 +95,8 @@ final class SellerProcessMain {
 
   /**
    * The engine calls of one round. Both processes make each idempotent call with the same name and
-   * arguments, except that the {@code mismatched} calls differ in their arguments. A call without
-   * an idempotency key has the process number in its name.
+   * arguments. The exception is the call named {@code mismatched}, whose arguments differ between
+   * the processes. A call without an idempotency key has the process number in its name.
    */
   private final class Round {
     private final int number;

@@ -137,8 +137,8 @@ final class TwoProcessesVerifier {
   }
 
   /**
-   * Checks that both processes got the same issued coupon or the same rejection. This holds because
-   * a sold-out coupon stays sold out.
+   * Checks that both processes got the same result for each coupon request: the same issued coupon
+   * or the same rejection. Rejections must match because a sold-out coupon stays sold out.
    */
   private void assertSameCoupons() {
     Map<String, Set<String>> issued =
@@ -232,10 +232,7 @@ final class TwoProcessesVerifier {
     assertThat(countProcessSwitches(own)).as(CONTENTION).isGreaterThan(10);
   }
 
-  /**
-   * Returns how many times an option's next sale came from a different process than its previous
-   * sale.
-   */
+  /** Returns how often two consecutive sales of the same option came from different processes. */
   private int countProcessSwitches(List<Set<Long>> own) {
     Map<Long, List<OrderItemRow>> sales =
         rows(Table.ORDER_ITEMS).stream()

@@ -77,7 +77,7 @@ class DatabaseOutageTest {
   }
 
   @Test
-  void idleRelayClosesPromptlyDuringOutage() throws Exception {
+  void idleEventRelayClosesPromptlyDuringOutage() throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(DatabaseKind.H2, 10)) {
       var pool = new BlockingPool(shop.pool);
       OrderingEngine engine = OrderingEngine.builder().store(shop.store(pool)).events(true).build();
@@ -141,8 +141,8 @@ class DatabaseOutageTest {
   }
 
   /**
-   * The cleanup deletes commit markers that have been unused for days, even if their engine is idle
-   * but still running.
+   * Commit markers are purged after days without use. This can also happen to the markers of an
+   * engine that is idle but still running.
    */
   @OnEachDatabase
   void checkoutsSucceedAfterCommitMarkersAreDeleted(DatabaseKind database) throws SQLException {

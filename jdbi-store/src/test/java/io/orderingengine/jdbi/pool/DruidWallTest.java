@@ -73,7 +73,7 @@ class DruidWallTest {
   }
 
   @Test
-  void logOnlyFilterIsAccepted() throws SQLException {
+  void wallFilterIsAcceptedIfItOnlyLogsViolations() throws SQLException {
     try (DruidDataSource pool = pool(newH2())) {
       assertThatThrownBy(Schema.in(pool)::migrate).hasMessageContaining("throwException=false");
       wall(pool).setThrowException(false);

@@ -49,7 +49,7 @@ class InterruptTest {
   }
 
   @Test
-  void checkoutsSucceedDespiteRandomInterruptsOnH2File() throws Exception {
+  void checkoutsSucceedDespiteRandomInterruptsOnFileBasedH2() throws Exception {
     assertCheckoutsSurviveInterrupts(
         H2Databases.dataSource("async:" + folder.resolve("shop") + ";WRITE_DELAY=0"));
   }

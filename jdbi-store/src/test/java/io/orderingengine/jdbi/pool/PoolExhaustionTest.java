@@ -43,9 +43,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that the engine makes progress while its callers hold every pool connection that the engine
- * has not reserved. Web requests do this with Spring Boot's default settings. A stalled engine
- * would block until the pool's timeout and fail the test.
+ * Tests that the engine makes progress while its callers hold all pool connections except the
+ * engine's reserved connections. Web requests cause this situation with Spring Boot's default
+ * settings. If the engine stalled, the pool would time out and the test would fail.
  */
 @Timeout(value = PoolExhaustionTest.POOL_TIMEOUT, threadMode = ThreadMode.SEPARATE_THREAD)
 @Tag("everything")
@@ -229,7 +229,10 @@ class PoolExhaustionTest {
     }
   }
 
-  /** The server terminates the reserved connections while callers hold all the others. */
+  /**
+   * The server terminates the engine's reserved connections while callers hold all other
+   * connections of the pool.
+   */
   @Test
   void callsSucceedAfterFailoverWhilePoolIsExhausted() throws SQLException {
     DataSource server = DatabaseKind.POSTGRESQL.newDatabase();
@@ -253,8 +256,8 @@ class PoolExhaustionTest {
   }
 
   /**
-   * Borrows every connection of the pool, except the {@code reserved} connections that the engines
-   * hold.
+   * Borrows all connections that are left in the pool, given that the engines hold {@code reserved}
+   * connections.
    */
   private static List<Connection> borrowAllExcept(HikariDataSource pool, int reserved)
       throws SQLException {

@@ -31,7 +31,7 @@ class PoolInfoTest {
   }
 
   @Test
-  void poolMayBeEmptyIfMinimumIdleIsZero() {
+  void poolIsReportedAsPossiblyEmptyIfMinimumIdleIsZero() {
     try (var pool = new HikariDataSource()) {
       pool.setMinimumIdle(0);
       assertThat(PoolInfo.of(pool).mayBeEmpty()).isTrue();

@@ -114,7 +114,7 @@ class PoolLifecycleTest {
 
   /**
    * Waits until the number of borrowed connections is stable at {@code count}. One poll is not
-   * enough, because a renewal changes the number briefly.
+   * enough, because the number changes briefly when the connection reserve replaces a connection.
    */
   private static void awaitBorrowed(int count, IntSupplier borrowed) throws Exception {
     var polls = new int[1];

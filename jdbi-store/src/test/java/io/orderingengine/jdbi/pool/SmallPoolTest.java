@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Tests that a joined command needs no second connection, so that more threads than connections
- * cannot deadlock on the pool.
+ * Tests that a command in the application's transaction needs no second connection. Otherwise,
+ * threads could deadlock on the pool when they outnumber its connections.
  */
 @Tag("everything")
 class SmallPoolTest {
@@ -25,7 +25,10 @@ class SmallPoolTest {
   private static final int THREADS = 40;
   private static final int ORDERS = 300;
 
-  /** A generous timeout, because all threads queue for one option and the machine may be busy. */
+  /**
+   * A generous timeout, because all threads contend for one product option and the machine might be
+   * busy.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @OnEachDatabase

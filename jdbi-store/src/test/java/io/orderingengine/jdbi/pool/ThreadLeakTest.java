@@ -116,7 +116,8 @@ class ThreadLeakTest {
       relay.complete(engine.events().relay(closing));
       engine.orders().checkout(cart(engine)).orElseThrow();
       assertThat(closed).succeedsWithin(MAX_WAIT);
-      engine.events().relay(Delivery.to(event -> {})); // makes the engine discard closed relays
+      // Starting another relay makes the engine discard the closed relay.
+      engine.events().relay(Delivery.to(event -> {}));
     }
     assertThreadsEnd();
   }
@@ -147,7 +148,7 @@ class ThreadLeakTest {
 
   /** The engine polls a locked row until the row is free, and must stop polling on close. */
   @Test
-  void threadsEndWhileRowIsStillLocked() throws Exception {
+  void threadsEndOnCloseEvenIfRowIsStillLocked() throws Exception {
     try (Connection other = pool.getDataSource().getConnection();
         Statement lock = other.createStatement()) {
       Checkout cart;
@@ -164,7 +165,7 @@ class ThreadLeakTest {
   }
 
   @Test
-  void threadsEndWhileConnectionReserveIsWaitingForPool() throws Exception {
+  void threadsEndOnCloseEvenIfConnectionReserveIsWaitingForPool() throws Exception {
     try (Connection first = pool.getConnection();
         Connection second = pool.getConnection()) {
       JdbiStore store = JdbiStore.of(pool).build();

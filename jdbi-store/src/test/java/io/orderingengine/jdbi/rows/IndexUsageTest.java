@@ -119,8 +119,8 @@ class IndexUsageTest {
               + " SELECT x, 'order', CONCAT('k', x), CONTENT, x, AT");
 
   /**
-   * The database-specific SQL for a timestamp, a digest and a series of numbers, used to fill the
-   * tables.
+   * The database-specific SQL expressions that generate the test data: a timestamp, a digest and a
+   * series of numbers.
    */
   private record FillSyntax(String timestamp, String content, String numbers) {
     static FillSyntax standard(int rows) {
@@ -420,7 +420,8 @@ class IndexUsageTest {
   }
 
   /**
-   * Tests the worst case: PostgreSQL caches plans while its statistics show almost empty tables.
+   * Tests the worst case, in which PostgreSQL caches its plans while the statistics show almost
+   * empty tables.
    */
   @Test
   void postgreSqlUsesIndexesEvenIfPlansWereCachedForSmallTables() throws SQLException {
@@ -439,8 +440,8 @@ class IndexUsageTest {
       statement.execute("ANALYZE");
       runCommands(store, "second");
       runQueries(store);
-      // Fill the tables on another connection, because this connection would discard its cached
-      // plans.
+      // Use another connection to fill the tables. Filling them on the connection under test would
+      // discard its cached plans.
       try (Connection other = PostgreSqlServer.NEWEST.dataSource().getConnection()) {
         other.createStatement().execute("SET session_replication_role = replica");
         fill(other, "indexes_", FillSyntax.standard(ROWS));
@@ -488,8 +489,8 @@ class IndexUsageTest {
       runQueries(store);
       store.atOneMoment(queries -> queries.orderChunk(FIRST_ID, 3));
       assertThat(plans.plans).hasSizeGreaterThan(50);
-      // Ignore the plans for reversals and for orders from before version 6, because the filled
-      // tables have no such rows.
+      // Ignore the plans that look up chargebacks or orders from before schema version 6, because
+      // the test data has no such rows.
       assertThat(plans.plans)
           .filteredOn(plan -> plan.contains("Join Filter") && !plan.contains("t.coupon_id IS NULL"))
           .filteredOn(plan -> !plan.contains("'REVERSAL'"))
@@ -517,8 +518,8 @@ class IndexUsageTest {
   }
 
   /**
-   * A scan would lock every row that it reads. The test also covers small tables, because MariaDB
-   * prefers to scan them.
+   * A table scan would lock every row that it reads. The test also covers small tables, because
+   * MariaDB prefers a scan to an index when a table is small.
    */
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void statementsUseIndexesOnInnoDb(DatabaseKind kind) throws SQLException {

@@ -55,8 +55,9 @@ class StatementCountTest {
   private static final int MANY = 50;
 
   /**
-   * The maximum number of rows that a command writes for each additional line or order. Expiring an
-   * order writes the most rows: the order, its payment, the restocked option and the event.
+   * The maximum number of rows that a command writes for each additional order line or order.
+   * Expiring an order writes the most rows: the order, its payment, the restocked option and the
+   * event.
    */
   private static final int MAX_ROWS_PER_LINE = 4;
 
@@ -308,9 +309,10 @@ class StatementCountTest {
   }
 
   /**
-   * Returns the expected number of round trips for a command. Ordering cached options takes one,
-   * because it needs no read. A command takes three if it needs a second read, either to find an
-   * order's rows or to return the balance after the commit.
+   * Returns the expected number of round trips for a command. Placing an order takes one, because
+   * its rows are cached. Issuing a coupon takes two: a read and the commit. The other commands take
+   * three, because they need a second read, either to find an order's rows or to return the balance
+   * after the commit.
    */
   private static int roundTrips(String command) {
     return switch (command.replaceFirst("[, ].*", "")) {

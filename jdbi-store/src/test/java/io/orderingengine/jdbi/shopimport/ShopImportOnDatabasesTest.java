@@ -182,7 +182,8 @@ class ShopImportOnDatabasesTest {
   }
 
   /**
-   * Checks the import, and returns it with every {@code accept(...)} call that the report suggests.
+   * Runs the import's dry run, and returns the import after applying every {@code accept(...)} call
+   * that the resulting report suggests.
    */
   private static ShopImport acceptingAllSuggestions(ShopImport shop) {
     String[] suggestions =

@@ -25,8 +25,8 @@ class IdCounterResetTest {
   private static final int BLOCKS = 250;
 
   /**
-   * The number of orders placed before the reset. It is so large that a command cannot skip the
-   * used ids by retrying, because a command gives up after a hundred conflicts.
+   * The number of orders placed before the id counter is reset. A command gives up after a hundred
+   * conflicts, so it cannot get past this many used ids just by retrying.
    */
   private static final int EARLIER_ORDERS = 500;
 

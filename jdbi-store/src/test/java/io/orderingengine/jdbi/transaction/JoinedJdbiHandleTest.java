@@ -143,7 +143,7 @@ class JoinedJdbiHandleTest {
   }
 
   @OnEachDatabase
-  void statementsOfStoreArePassedToSqlLogger(DatabaseKind kind) {
+  void sqlLoggerReceivesStatementsFromTheStore(DatabaseKind kind) {
     open(kind);
     MugShopFixture uncached = shop.withEmptyRowCache();
     executed.clear();

@@ -71,13 +71,13 @@ class JoinedLockWaitsTest {
   }
 
   @OnEachDatabase
-  void commandTimeoutEndsTheWait(DatabaseKind kind) {
+  void lockWaitEndsAtCommandTimeout(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind, Duration.ofSeconds(2), UnaryOperator.identity());
     assertTimesOutAfter(Duration.ofSeconds(2));
   }
 
   @OnEachDatabase
-  void explicitLockTimeoutEndsTheWait(DatabaseKind kind) {
+  void lockWaitEndsAtExplicitLockTimeout(DatabaseKind kind) {
     shop =
         new TransactionalShopFixture(
             kind, LONG_TIMEOUT, store -> store.lockTimeout(Duration.ofSeconds(1)));
@@ -133,9 +133,9 @@ class JoinedLockWaitsTest {
   }
 
   /**
-   * Ada's transaction holds the cup's lock and needs the mug. Bob's checkout locks the mug and
-   * waits for the cup. Only that checkout needs Bob's lock, so the store can release the lock
-   * without aborting his transaction.
+   * Ada's transaction has locked the cup and needs the mug. Bob's checkout has locked the mug and
+   * waits for the cup. Bob's transaction holds the mug's lock only for that checkout, so the store
+   * can release the lock without aborting the transaction.
    */
   @OnEachDatabase(POSTGRESQL)
   void deadlockIsAvoidedIfWaitingCommandCanReleaseLocks(DatabaseKind kind) {

@@ -64,8 +64,8 @@ class JoinedRoundTripsTest {
   }
 
   /**
-   * Returns the fewest round trips among several checkouts, because some checkouts also reserve
-   * ids.
+   * Runs several checkouts, and returns the lowest number of round trips that one checkout took.
+   * Some checkouts take more round trips, because they also reserve ids.
    */
   private static int roundTrips(String url) throws SQLException {
     DataSource database = DatabaseKind.at(url);

@@ -407,7 +407,7 @@ class JoinedTransactionFailuresTest {
 
   /**
    * Tries to commit a transaction that has already been aborted. Some databases reject the commit,
-   * and the others have nothing left to commit.
+   * and on the others the commit has no effect.
    */
   private void commitLostTransaction(Connection connection) throws SQLException {
     if (!connection.getMetaData().getDatabaseProductName().equals("H2")) {
@@ -505,8 +505,8 @@ class JoinedTransactionFailuresTest {
         .as("without a key")
         .containsInstanceOf(InsufficientBalance.class);
     try {
-      // H2 takes a table's snapshot when the table is first read, so it may see the idempotency
-      // key.
+      // The retry can succeed on H2, which takes a separate snapshot of each table on its first
+      // read. The transaction can therefore see the new idempotency key.
       assertThat(joined.engine.orders().checkout(cart, "cart-17").orElseThrow()).isEqualTo(first);
       assertThat(kind).isEqualTo(DatabaseKind.H2);
     } catch (HostTransactionLostException old) {

@@ -102,8 +102,8 @@ class LockedTableTest {
   }
 
   /**
-   * If one search for locked rows waited for the table lock, it would block all other searches
-   * until the lock timeout.
+   * The store's check for locked rows must time out early. If one check waited for the table lock,
+   * it would block all other checks until the lock timeout.
    */
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void searchForLockedRowsDoesNotWaitForTableLock(DatabaseKind kind) throws SQLException {

@@ -61,7 +61,7 @@ class LostConnectionTest {
   }
 
   @Test
-  void checkoutSurvivesDisconnectDuringResponseToWrite() {
+  void checkoutSurvivesDisconnectWhileServerAcknowledgesWrite() {
     assertSoldOneDespiteCutAt(
         message ->
             message.fromServer() && message.type() == 'C' && message.body().startsWith("SELECT"));

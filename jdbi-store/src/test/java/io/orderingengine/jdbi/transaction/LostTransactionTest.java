@@ -181,8 +181,8 @@ class LostTransactionTest {
   }
 
   /**
-   * With {@code autosave=always}, pgjdbc rolls back only the failed statement, so the transaction
-   * would continue.
+   * With {@code autosave=always}, pgjdbc rolls back only the failed statement, so an SQL error
+   * alone does not abort the transaction.
    */
   @OnEachDatabase(POSTGRESQL)
   void abortedTransactionIsNotCommittedEvenIfAutosaveIsOn(DatabaseKind kind) throws SQLException {

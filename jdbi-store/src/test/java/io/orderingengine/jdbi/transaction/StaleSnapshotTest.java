@@ -86,7 +86,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void issuingCouponIsRejectedIfLastOneWasTaken(DatabaseKind kind) {
+  void couponIsNotIssuedIfSoldOutAfterSnapshot(DatabaseKind kind) {
     open(kind, 0, 1);
     CouponId coupon = shop.coupon(1);
     UserId bob = shop.user(0);
@@ -119,7 +119,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void customerLimitIncludesOrdersPlacedAfterSnapshot(DatabaseKind kind) {
+  void ordersPlacedAfterSnapshotCountTowardPurchaseLimit(DatabaseKind kind) {
     open(kind, 1_000, 9);
     other.catalog().limitPerCustomer(List.of(mug), 3).orElseThrow();
     assertThat(shop.after(() -> otherBuys(cart), () -> engine.orders().place(cart)).rejection())
@@ -251,8 +251,8 @@ class StaleSnapshotTest {
   }
 
   /**
-   * A rejected checkout must not hold gap locks, which MySQL keeps for each insert that was rolled
-   * back.
+   * A rejected checkout must not leave gap locks behind. MySQL keeps a gap lock for each insert
+   * that was rolled back.
    */
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
   void rejectedOrderDoesNotBlockOrdersForOtherProducts(DatabaseKind kind) {

@@ -139,7 +139,10 @@ class TimeoutTest {
         settings -> settings.lockTimeout(LONG_TIMEOUT).answerTimeout(SHORT_TIMEOUT));
   }
 
-  /** A new store reads all tables before it hands out its first ids. */
+  /**
+   * A new store reads every table before it allocates its first ids, so any locked table blocks the
+   * allocation.
+   */
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void firstIdReservationTimesOutIfTableIsLocked(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
@@ -164,8 +167,8 @@ class TimeoutTest {
   }
 
   /**
-   * The store abandons the unresponsive connection, which releases its locks, and the command runs
-   * again on another connection.
+   * The store abandons the unresponsive connection, and the server releases that connection's
+   * locks. The command then runs again on another connection.
    */
   @Test
   void commandIsRetriedIfConnectionStopsResponding() {
@@ -178,7 +181,10 @@ class TimeoutTest {
     }
   }
 
-  /** Takes several seconds, because the pool's new connections get no response either. */
+  /**
+   * This test takes several seconds, because the server also does not respond when the pool opens
+   * new connections.
+   */
   @Test
   void commandFailsIfServerStopsResponding() {
     try (ProxiedShopFixture proxied =

@@ -83,8 +83,8 @@ final class TransactionalShopFixture implements AutoCloseable {
   }
 
   /**
-   * Takes a snapshot in a new transaction, runs the other process's {@code change}, and then runs
-   * {@code work} in that transaction.
+   * Starts a transaction and takes its snapshot. Then runs {@code change}, which simulates another
+   * process, and finally runs {@code work} in the transaction.
    */
   <R> R after(Runnable change, Supplier<R> work) {
     return inTransaction(

@@ -25,7 +25,7 @@ class UnknownCommitOnH2Test extends UnknownCommitSuite {
    */
   @ParameterizedTest
   @EnumSource(Fault.class)
-  void orderIsStoredOnceOnReusedConnection(Fault fault) throws SQLException {
+  void orderIsStoredOnceIfConnectionIsReusedAfterFailedCommit(Fault fault) throws SQLException {
     try (Connection connection = database.getConnection()) {
       Connection failing = JdbcProxy.executing(connection, this::execute);
       assertSoldOne(SingleConnectionPool.of(failing), fault);

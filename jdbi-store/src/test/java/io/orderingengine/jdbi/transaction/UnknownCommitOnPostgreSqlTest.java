@@ -146,7 +146,8 @@ class UnknownCommitOnPostgreSqlTest {
 
   /**
    * A proxy rule that drops the responses to two commits, so that the store must check whether each
-   * commit succeeded. The rule holds back the first check until just before the second.
+   * commit succeeded. The rule delays the check of the first commit until just before the check of
+   * the second commit.
    */
   private record DelayedOutcomeCheck(PostgreSqlFaultProxy proxy, AtomicInteger step)
       implements PostgreSqlFaultProxy.Rule {

@@ -31,7 +31,7 @@ abstract class UnknownCommitSuite {
     COMMITTED,
     /**
      * The commit takes effect, but is reported as cancelled. MariaDB can report a statement timeout
-     * or a KILL after it has committed.
+     * or a KILL even though the transaction has already committed.
      */
     COMMITTED_AND_CANCELLED,
     NOT_COMMITTED

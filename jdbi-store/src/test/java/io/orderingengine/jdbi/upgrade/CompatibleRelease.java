@@ -1,8 +1,8 @@
 package io.orderingengine.jdbi.upgrade;
 
 /**
- * An earlier release that can run alongside this version in a rolling upgrade. Each constant also
- * names the {@code CardShopDriver} for that release's payment API.
+ * An earlier release that can run alongside this version in a rolling upgrade. Each constant
+ * specifies the {@code CardShopDriver} implementation that uses the release's payment API.
  */
 enum CompatibleRelease {
   VERSION_5("435f855", 5, RepaymentsApiShopDriver.class),

@@ -118,7 +118,7 @@ public final class FakeCardProvider {
     return sum;
   }
 
-  /** Returns the amount of an order's chargebacks that has not been reinstated. */
+  /** Returns the total of an order's chargebacks, minus the amounts that were reinstated. */
   long reversed(long order) {
     return sum(order, Type.REVERSED) - sum(order, Type.REINSTATED);
   }

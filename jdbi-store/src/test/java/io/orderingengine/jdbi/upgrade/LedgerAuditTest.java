@@ -91,8 +91,8 @@ class LedgerAuditTest {
   }
 
   /**
-   * Creates orders whose payment ledgers have a different format in schema version 6, and returns
-   * the order ids.
+   * Creates orders and returns their ids. The orders cover the cases in which schema version 6
+   * stores a payment ledger differently from the current version.
    */
   public static final class OutdatedLedgers
       implements BiFunction<DataSource, Runnable, List<String>> {

@@ -75,7 +75,7 @@ class MixedVersionsTest {
       report(provider.charge(order, PRICE));
       for (int i = 0; i < STEPS; i++) {
         step();
-        // Version 5 stores refunds without a type, so the current version treats them as
+        // Version 5 stores refunds without a type, so the current version treats those refunds as
         // chargebacks.
         long shortfall = older.toPay(order);
         assertThat(newer.toPay(order))
@@ -152,8 +152,9 @@ class MixedVersionsTest {
 
     /**
      * Creates a chargeback, or reinstates the payment if a chargeback is open. The chargeback's
-     * amount (455) differs from every refund, because version 5 matches events by amount. Only the
-     * current version receives partial reinstatements, because version 5 does not support them.
+     * amount (455) differs from the amount of every refund, because version 5 matches payment
+     * events by amount. Partial reinstatements are sent only to the current version, because
+     * version 5 does not support them.
      */
     private void dispute() {
       if (chargeback == null) {

@@ -54,8 +54,8 @@ class ReleasedDataTest {
   private static final Path RELEASED = Path.of("src", "test", "resources", "released");
 
   /**
-   * Simulates a process that was killed while it retried an event delivery. The statement leaves
-   * the row as releases before schema version 5 did.
+   * An SQL statement that simulates a process that was killed while retrying an event delivery. It
+   * writes the row in the format that releases before schema version 5 used.
    */
   private static final String KILLED_DURING_RETRY =
       "UPDATE ordering_event_delay SET reason = CONCAT('trying again after: ', reason)"

@@ -37,7 +37,7 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
         new URL[] {
           JARS.resolve(version).resolve("core.jar").toUri().toURL(),
           JARS.resolve(version).resolve("jdbi-store.jar").toUri().toURL(),
-          JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // jar may not exist
+          JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // not in every release
           ReleasedJarsClassLoader.class.getProtectionDomain().getCodeSource().getLocation(),
           ShopFacade.class.getProtectionDomain().getCodeSource().getLocation()
         },

@@ -228,7 +228,7 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL})
-  void shipmentsAreOnlyBackwardCompatible(DatabaseKind kind) throws Exception {
+  void shipmentsAreBackwardButNotForwardCompatible(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     long shippedBefore = paidOrder(older);
     older.ship(shippedBefore);
@@ -423,8 +423,8 @@ class RollingUpgradeTest {
   }
 
   /**
-   * Version 6 applies a chargeback even if its payment has not arrived yet, and stores a negative
-   * amount in the order.
+   * Version 6 applies a chargeback even if the original payment has not been recorded yet, and
+   * stores a negative amount in the order.
    */
   private void chargebackIsCountedOnceIfItArrivesBeforePayment(
       CardShopDriver first, CardShopDriver second) {
@@ -499,7 +499,7 @@ class RollingUpgradeTest {
    * Lets both versions run their refund jobs and receive all webhooks again, and then compares the
    * order with the provider's records.
    *
-   * @param entitled the amount that the shop may keep
+   * @param entitled the amount that the shop is entitled to keep
    * @param sent the amounts of all refunds that the jobs must have sent
    */
   private void assertSettled(long order, long entitled, long... sent) {

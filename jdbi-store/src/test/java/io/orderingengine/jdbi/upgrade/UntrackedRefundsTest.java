@@ -52,7 +52,7 @@ class UntrackedRefundsTest {
   private final FakeCardProvider provider = new FakeCardProvider();
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void remainderIsRefundedOnceAfterUpgradeFromVersion4(DatabaseKind kind) throws Exception {
+  void remainderIsRefundedOnceAfterUpgradeFromSchemaVersion4(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     List<Long> orders;
     try (var classes = new ReleasedJarsClassLoader("bcbd83e");
@@ -77,7 +77,7 @@ class UntrackedRefundsTest {
   }
 
   @Test
-  void remainderIsRefundedOnceAfterImportIntoVersion5() throws Exception {
+  void remainderIsRefundedOnceAfterImportIntoSchemaVersion5() throws Exception {
     DataSource database = H2.newDatabase();
     try (var classes = new ReleasedJarsClassLoader("435f855");
         CardShopDriver shop = classes.start(database, clock, false)) {

@@ -36,7 +36,7 @@ public final class Version6ShopDriver extends EngineShopFacade implements AutoCl
     this.api = api;
   }
 
-  /** Creates or upgrades the tables, and returns an engine builder for them. */
+  /** Creates or upgrades the tables, and returns a builder for an engine that uses them. */
   static OrderingEngineBuilder engine(DataSource database, Clock clock) {
     Schema.in(database).createIfMissing();
     return OrderingEngine.builder()
