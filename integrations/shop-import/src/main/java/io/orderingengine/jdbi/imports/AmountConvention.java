@@ -2,8 +2,8 @@ package io.orderingengine.jdbi.imports;
 
 /**
  * A bookkeeping convention that changes the meaning of a shop's order amounts, such as prices that
- * include tax. Without a convention, each amount means what its column name says, and an order
- * costs its {@code payment_amount}.
+ * include tax. If no convention applies, each amount is interpreted as its column name suggests,
+ * and {@code payment_amount} is the order's cost.
  */
 enum AmountConvention {
   PAYMENT_WITHOUT_POINTS("payment_amount leaves out what came from the balance"),

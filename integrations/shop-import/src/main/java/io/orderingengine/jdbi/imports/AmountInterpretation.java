@@ -136,9 +136,9 @@ record AmountInterpretation(Set<AmountConvention> conventions) {
   }
 
   /**
-   * Returns the order's actual cost. Some shops exclude points (balance payments) from the payment
-   * amount, so the points are added. They are not added if they paid for the whole order and
-   * already equal the payment amount.
+   * Returns the order's actual cost. If the shop excludes points (balance payments) from the
+   * payment amount, the points are added to that amount. The exception is an order that was paid
+   * entirely with points and whose payment amount already equals the points.
    */
   long cost(SourceOrderAmounts order) {
     if (has(AmountConvention.PAYMENTS_TELL_COST)) {

@@ -53,13 +53,13 @@ final class BalanceCopier {
   private final BatchingRowWriter writer;
   private final ImportIdGenerator ids;
 
-  /** The payment and refund entries, by order id. */
+  /** The balance entries for payments and refunds, by order id. */
   private final Map<Long, List<BalanceHistoryRow>> entriesByOrder = new HashMap<>();
 
-  /** The payment and refund entries that have no order id, by amount. */
+  /** The balance entries for payments and refunds that have no order id, keyed by amount. */
   private final Map<Long, List<BalanceHistoryRow>> unmatchedByAmount = new HashMap<>();
 
-  /** The entries that were matched to an order by amount and time. */
+  /** The balance entries that were matched to an order by amount and time. */
   private final List<BalanceHistoryRow> matchedEntries = new ArrayList<>();
 
   /** The paid orders that can be matched to refund entries that lack an order id. */
@@ -68,7 +68,7 @@ final class BalanceCopier {
   /** The ids of the orders that match a balance entry of unknown type, by order id or by amount. */
   private final Set<Long> unclearOrders = new HashSet<>();
 
-  /** The absolute amounts of the entries that have an unknown type and no order id. */
+  /** The absolute amounts of the balance entries that have an unknown type and no order id. */
   private final Set<Long> unclearAmounts = new HashSet<>();
 
   private long sum;
@@ -110,14 +110,14 @@ final class BalanceCopier {
     }
   }
 
-  /** Returns true unless the order has matched a balance entry of unknown type so far. */
+  /** Returns whether no balance entry of unknown type has matched the order so far. */
   boolean hasNoUnknownEntries(SourceRow order) {
     return !unclearOrders.contains(order.id());
   }
 
   /**
-   * Adds an entry. The sign is derived from the type, because source shops store amounts with or
-   * without a sign.
+   * Adds a balance entry. The amount's sign is derived from the entry's type, because only some
+   * source shops store signed amounts.
    */
   private void add(SourceRow old, BalanceEntryType type, long amount) {
     boolean isOut = type == BalanceEntryType.USE || type == BalanceEntryType.WITHDRAWAL;
@@ -226,8 +226,8 @@ final class BalanceCopier {
   }
 
   /**
-   * Finds the entry that refunded the order's balance payment, if any, and assigns that entry to
-   * the order.
+   * Finds the balance entry that refunded the order's payment from the balance, if any, and assigns
+   * that entry to the order.
    */
   void matchRefund(SourceRow order) {
     nearest(order, used(order.id()), order.time("modified_at", "order_date", "created_at"))
@@ -257,9 +257,9 @@ final class BalanceCopier {
   }
 
   /**
-   * Removes and returns an order's balance entries. If their net payment differs from {@code kept},
-   * the entries are split: {@code kept} remains a payment for the order, and the rest becomes
-   * top-ups and withdrawals.
+   * Removes and returns an order's balance entries. If the entries' payments minus their refunds
+   * differ from {@code kept}, the entries are split. The amount {@code kept} then remains a payment
+   * for the order, and the rest becomes top-ups and withdrawals.
    *
    * @param kept the part of the order's balance payment that has not been refunded
    */

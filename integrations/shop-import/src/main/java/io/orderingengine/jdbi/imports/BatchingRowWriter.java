@@ -111,7 +111,8 @@ final class BatchingRowWriter implements AutoCloseable {
   }
 
   /**
-   * Waits for the commit in progress, so that a failed copy cannot overlap with the next attempt.
+   * Waits for the commit in progress, so that a failed import is no longer writing when the import
+   * is retried.
    */
   @Override
   public void close() {

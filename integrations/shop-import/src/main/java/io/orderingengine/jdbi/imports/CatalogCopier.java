@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies products and their options. All options stay in memory during an import, because order
- * items need the option names, and the stock history needs the number of units sold.
+ * Copies products and their options. All options stay in memory during an import, because their
+ * names are needed to copy the order items, and their sales counts are needed to build the stock
+ * history.
  */
 final class CatalogCopier {
   /**
@@ -45,11 +46,11 @@ final class CatalogCopier {
   }
 
   /**
-   * Creates a copier.
+   * Creates a copier for one pass over the source shop.
    *
-   * @param inStock the ordered units that must be subtracted from the stock, as counted by an
-   *     earlier pass
-   * @param found collects the same counts during this pass
+   * @param inStock the units that are ordered but still included in the source shop's stock, as
+   *     counted by an earlier pass. The copier subtracts them from the stock.
+   * @param found receives this pass's count of the units that are ordered but still in stock
    */
   CatalogCopier(
       SourceShopReader shop,
@@ -212,8 +213,8 @@ final class CatalogCopier {
   }
 
   /**
-   * Adds an order item's unrefunded units to the stock correction and to the best-seller counts.
-   * The order must not be cancelled.
+   * Records an order item's unrefunded units as sold, both for the best-seller ranking and for
+   * correcting the imported stock. Must not be called for a cancelled order.
    */
   void addSale(
       SourceOrder order, CopiedOption option, long units, Instant at, Changes.Builder others) {

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How likely an unrecognized source column is to matter, based on the words in the column's name.
- * The word lists are in {@code unread.txt}.
+ * An estimate of whether an unrecognized source column is important for the import, based on the
+ * words in the column's name. The word lists are in {@code unread.txt}.
  */
 enum ColumnRelevance {
   /** The name suggests something like an address, a note or a picture. */
@@ -57,9 +57,9 @@ enum ColumnRelevance {
   }
 
   /**
-   * Returns whether {@code name} contains a word from a group of word lists.
+   * Returns whether {@code name} contains a word from any of several word lists.
    *
-   * @param kinds the name of the group
+   * @param kinds the name of a list that holds the names of the word lists to search
    */
   private static boolean hasAny(String kinds, String name) {
     return words(kinds).stream().anyMatch(kind -> has(kind, name));

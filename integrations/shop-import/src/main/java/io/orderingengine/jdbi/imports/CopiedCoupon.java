@@ -6,8 +6,9 @@ import java.util.List;
 /**
  * A copied coupon campaign, with the data needed to copy the coupons issued from it.
  *
- * @param ids the campaign's id, followed by the ids of its duplicates. The engine issues a coupon
- *     only once per user, so each further coupon of the same user comes from a duplicate
+ * @param ids the campaign's id, followed by the ids of duplicates of the campaign. The engine
+ *     allows each user only one coupon per campaign, so each additional coupon of a user is
+ *     assigned to a duplicate campaign
  * @param validDays the number of days for which an issued coupon is valid, or 0 if unspecified
  */
 record CopiedCoupon(CouponRow coupon, List<Long> ids, long validDays) {

@@ -39,10 +39,10 @@ record CouponCopier(
   }
 
   /**
-   * Copies a coupon, and duplicates it for users who hold it more than once.
+   * Copies a coupon, and creates extra copies of it for users who hold it more than once.
    *
-   * @param holders the holder counts: the n-th row counts the users who hold the coupon at least n
-   *     times
+   * @param holders the numbers of users who hold the coupon: the first row counts those who hold it
+   *     at least once, the second row those who hold it at least twice, and so on
    */
   private void add(long id, SourceRow coupon, List<SourceRow> holders) {
     if (coupon.isDeleted()) {
@@ -111,7 +111,10 @@ record CouponCopier(
     return upTo(MAX_DAYS, "valid_days", coupon);
   }
 
-  /** Reads a number from 0 to {@code max}. A larger number is reported and read as 0. */
+  /**
+   * Reads a number between 0 and {@code max} from the column. If the number is larger, reports a
+   * problem and returns 0.
+   */
   private static long upTo(long max, String column, SourceRow coupon) {
     long number = coupon.count(column);
     if (number > max) {

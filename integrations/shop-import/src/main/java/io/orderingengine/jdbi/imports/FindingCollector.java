@@ -140,8 +140,9 @@ final class FindingCollector {
   }
 
   /**
-   * Returns whether the user has accepted the default handling for a cause. If the user named only
-   * the problem, without a table or column, only the problem's first cause is accepted.
+   * Returns whether the user has accepted the default handling for a cause. If the user accepted a
+   * problem without naming a table or column, the acceptance applies only to the first cause found
+   * for that problem.
    */
   private boolean isAccepted(Cause cause) {
     return accepted.contains(cause.name())
@@ -150,8 +151,8 @@ final class FindingCollector {
   }
 
   /**
-   * Returns the group for {@code cause}, falling back to another group with the same problem. Used
-   * after the maximum number of causes is reached.
+   * Returns the group for {@code cause}. If that group does not exist, prefers an existing group
+   * with the same problem to creating a group. Used after the maximum number of causes is reached.
    */
   private FindingGroup closestGroup(Cause cause) {
     FindingGroup group = groups.get(cause);

@@ -38,8 +38,8 @@ final class ImportIdGenerator {
   }
 
   /**
-   * Returns an unused id. The id may differ between runs, so use it only for a row that is
-   * committed atomically with a copied source row.
+   * Returns an unused id. The id can differ between runs of the import. Use it only for a row that
+   * is committed atomically with a row copied from the source.
    */
   long next() {
     if (next == end) {

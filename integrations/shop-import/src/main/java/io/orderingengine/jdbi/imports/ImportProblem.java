@@ -201,8 +201,8 @@ enum ImportProblem {
   }
 
   /**
-   * An occurrence of a problem, with details such as the table name or status value inserted into
-   * its messages.
+   * An occurrence of a problem. Its messages include details such as the table name or the status
+   * value.
    *
    * @param name the name that the user passes to {@link ShopImport#accept}
    */
@@ -214,8 +214,8 @@ enum ImportProblem {
   }
 
   /**
-   * Creates a {@code Cause} for one table or column. The user must accept the problem separately
-   * for each table or column.
+   * Creates a {@code Cause} for one table or column. Accepting that cause does not accept the same
+   * problem in other tables or columns.
    */
   Cause about(String subject) {
     Cause cause = of(subject);

@@ -116,8 +116,8 @@ public final class ImportReport {
   }
 
   /**
-   * Returns the report lines for one cause: the description with the amount, the solution, and a
-   * few example rows.
+   * Returns the report lines for findings with the same cause. The lines show the number of
+   * findings, their description, the solution, and a few example rows.
    */
   private static Stream<String> lines(FindingCollector.FindingGroup group) {
     String examples =

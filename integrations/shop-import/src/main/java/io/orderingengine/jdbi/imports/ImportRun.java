@@ -90,8 +90,8 @@ final class ImportRun {
   }
 
   /**
-   * Returns a callback that scales one pass's progress to the range from {@code start} to {@code
-   * end}.
+   * Returns a progress callback for one pass. The callback maps the pass's completed fraction to
+   * the range from {@code start} to {@code end}.
    */
   private DoubleConsumer progressRange(double start, double end) {
     return fraction -> settings.progress.accept(start + (end - start) * fraction);
@@ -102,13 +102,15 @@ final class ImportRun {
     scan(analysis, progress);
     analysis.decide(settings.accepted);
     if (stockTaken != StockTaken.AT_ORDER) {
-      unsubtractedUnits =
-          scan(analysis, fraction -> {}); // needs the finished analysis to identify paid orders
+      unsubtractedUnits = scan(analysis, fraction -> {}); // the analysis identifies the paid orders
     }
     return analysis;
   }
 
-  /** Makes a pass over all rows, discarding the copied rows and the findings. */
+  /**
+   * Runs the copy logic on all source rows, but discards the copied rows and the findings. Returns
+   * the units that must still be subtracted from the stock.
+   */
   private UnsubtractedUnits scan(OrderAnalysis analysis, DoubleConsumer progress) {
     var findings = new FindingCollector(Set.of(), settings.decimals, later -> {});
     var statuses = new StatusVocabulary.StatusReader(settings.vocabulary);
@@ -116,10 +118,10 @@ final class ImportRun {
   }
 
   /**
-   * Makes a check or copy pass, and returns its report.
+   * Reads all source rows, either to check them or to copy them, and returns the report.
    *
-   * @param store the target store, or null for a check
-   * @param batches receives the copied rows; null to discard them
+   * @param store the target store, or null if the rows are only checked
+   * @param batches receives the copied rows, or is null if they are discarded
    */
   private ImportReport read(
       @Nullable OrderingStore store,
@@ -147,9 +149,9 @@ final class ImportRun {
   }
 
   /**
-   * Returns a warning that the stock may still include the units of unpaid orders, or an empty
-   * list. The warning does not block the copy, so that existing programs that never call {@code
-   * stockTaken} keep working.
+   * Returns a warning that the source shop's stock might still include the units of unpaid orders.
+   * Returns an empty list if no warning is needed. The warning does not block the copy, because
+   * existing programs that never call {@code stockTaken} must keep working.
    */
   private List<String> warning(long unpaid) {
     if (unpaid == 0

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * reference the same coupon if the source shop had a race condition.
  */
 final class IssuedCouponCopier {
-  /** Maps each issued coupon's id to the id of the order that used it, or to 0. */
+  /**
+   * Maps each issued coupon's id to the id of the order that used the coupon, or to 0 if no order
+   * used it.
+   */
   private final Map<Long, Long> usedByOrder = new HashMap<>();
 
   /** The ids of the issued coupons that are referenced by an order, even by a cancelled order. */
@@ -131,7 +134,9 @@ final class IssuedCouponCopier {
     return status == IssuedCouponStatus.ISSUED || (status == null && !row.has("used_at"));
   }
 
-  /** Returns the coupon id of an issued coupon, or 0 if there is none. */
+  /**
+   * Returns the id of an issued coupon's campaign, or 0 if the issued coupon is null or unknown.
+   */
   long couponOf(@Nullable Long issuedCoupon) {
     return couponIds.getOrDefault(issuedCoupon, 0L);
   }

@@ -32,8 +32,8 @@ record KnownColumn(String name, ValueType type, boolean isRequired, List<String>
   private static final Map<String, List<KnownColumn>> ALL = read();
 
   /**
-   * Parses {@code columns.txt}. A line of the form {@code table other1 other2} gives {@code table}
-   * all columns of the other tables.
+   * Parses {@code columns.txt}. A line of the form {@code a b c} means that table {@code a} has all
+   * the columns of tables {@code b} and {@code c}.
    */
   private static Map<String, List<KnownColumn>> read() {
     Map<String, List<KnownColumn>> all = new HashMap<>();

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Decides whether to ask the user about a column that a custom SELECT omits. The user has already
- * chosen the columns, so an unrecognized name is not enough. The column's name and at least one of
- * its values must indicate an effect on money, stock or an entitlement.
+ * Decides whether the import should ask about a column that a custom SELECT omits. The omission may
+ * be deliberate, so an unrecognized column name alone raises no question. Both the column's name
+ * and at least one of its values must indicate an effect on money, stock or an entitlement.
  *
  * @param selected the table as returned by the SELECT
  * @param whole the underlying table, with all its columns
@@ -77,8 +77,8 @@ record OmittedColumnCheck(SourceTable selected, SourceTable whole, Handle handle
   }
 
   /**
-   * Returns whether a status makes a coupon unusable. For an issued coupon, any unknown status
-   * counts, because it may mean "used".
+   * Returns whether a status makes a coupon unusable. For an issued coupon, an unknown status is
+   * treated as unusable, because it might mean "used".
    */
   private boolean isClosed(String status) {
     StatusVocabulary words = StatusVocabulary.builtIn();
@@ -119,8 +119,8 @@ record OmittedColumnCheck(SourceTable selected, SourceTable whole, Handle handle
   }
 
   /**
-   * Returns whether the SELECT reads a column that holds the remaining quantity. A column with a
-   * name such as "available" does not count, because it may be a flag.
+   * Returns whether the SELECT reads a column that holds the remaining quantity. Ignores columns
+   * with names such as "available", because they might be boolean flags.
    */
   private boolean selectsRemainder() {
     return RemainingQuantityColumns.isExplicit(selected)
@@ -130,8 +130,13 @@ record OmittedColumnCheck(SourceTable selected, SourceTable whole, Handle handle
 
   /**
    * Returns whether the SELECT might return the total quantity instead of the remaining quantity.
-   * Returns false if the SELECT reads the remaining or consumed quantity, omits a coupon's total,
-   * or returns the same values as a column with the remaining quantity.
+   * This is ruled out in each of these cases:
+   *
+   * <ul>
+   *   <li>The SELECT reads the remaining or the consumed quantity.
+   *   <li>The SELECT omits the column that holds a coupon's total quantity.
+   *   <li>The selected quantities equal those of a column that holds the remaining quantity.
+   * </ul>
    */
   private boolean mayBeTotal() {
     boolean omitsTotal =

@@ -14,17 +14,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Analyzes all orders in a first pass, to infer how the shop calculates its amounts and to match
- * refunds that have no order id. Later passes apply one interpretation to all orders, so that a
- * coincidence in a single order cannot mislead the import.
+ * Analyzes all orders in the import's first pass. It infers how the source shop calculates order
+ * amounts (the "interpretation"), and matches refunds without an order id to orders. Later passes
+ * apply one interpretation to all orders, so that a coincidence in a single order cannot mislead
+ * the import.
  */
 final class OrderAnalysis {
   /** The maximum rounding error of a tax, in minor units. */
   private static final long ROUNDING = 1;
 
   /**
-   * Counts how many orders support each interpretation. Orders are grouped by the set of
-   * conventions that affect their amounts.
+   * The number of orders that support each interpretation of the amounts. Orders are grouped by the
+   * set of conventions that affect their amounts.
    */
   private final Map<Set<AmountConvention>, Map<AmountInterpretation, Votes>> votes =
       new HashMap<>();
@@ -32,8 +33,8 @@ final class OrderAnalysis {
   private final boolean hasPayments;
 
   /**
-   * The order that each refund entry was matched to, by entry id. Contains only entries without an
-   * order id.
+   * The order that each refund was matched to, keyed by the id of the refund's balance history row.
+   * Contains only refunds without an order id.
    */
   private final Map<Long, RefundCandidate> refunded = new HashMap<>();
 
@@ -58,10 +59,11 @@ final class OrderAnalysis {
   }
 
   /**
-   * The number of orders that support one interpretation.
+   * The number of orders that support one interpretation of the amounts.
    *
    * @param explained the number of orders whose amounts add up under the interpretation
-   * @param paid how many of those orders also have payments that are consistent with the cost
+   * @param paid the number of explained orders whose payments are also consistent with the order's
+   *     cost
    */
   private record Votes(long explained, long paid) {
     static final Votes NONE = new Votes(0, 0);
@@ -113,18 +115,19 @@ final class OrderAnalysis {
   }
 
   /**
-   * A paid order that can be matched to refund entries that lack an order id.
+   * A paid order to which refunds without an order id can be matched.
    *
    * @param left the amount that can still be matched to refunds
-   * @param recordedRefund the order row's {@code refunded_amount}, which may be a balance or
-   *     provider refund
+   * @param recordedRefund the order row's {@code refunded_amount}, which could have been refunded
+   *     either to the balance or through a provider
    */
   record RefundCandidate(long order, Instant at, long left, long recordedRefund) {}
 
   /**
-   * Matches a refund entry to an earlier order. Prefers an order whose recorded refund equals the
-   * entry's amount, then an order whose unrefunded amount equals it, then the latest order. Runs
-   * only in the first pass, so that the dry run reports the same matches that the copy uses.
+   * Matches a refund in the balance history to an earlier order. Prefers an order whose recorded
+   * refund equals the refund's amount, then an order whose unrefunded amount equals the refund's
+   * amount, and then the latest order. Matching happens only in the first pass, so that the dry run
+   * and the actual import use the same matches.
    */
   void match(BalanceHistoryRow refund, List<RefundCandidate> orders) {
     if (isDecided) {
@@ -146,17 +149,20 @@ final class OrderAnalysis {
             });
   }
 
-  /** Returns the order that was matched to a refund entry without an order id, or null. */
+  /**
+   * Returns the order that was matched to a refund, or null. Only refunds without an order id are
+   * matched.
+   */
   @Nullable RefundCandidate orderOf(SourceRow refund) {
     return refunded.get(refund.id());
   }
 
   /**
-   * Chooses the interpretation under which the most orders add up. In a tie, the simplest
-   * interpretation wins.
+   * Chooses the interpretation under which the amounts of the most orders add up. In a tie, the
+   * simplest interpretation wins.
    *
-   * @param accepted the names that the user has accepted; if they include an interpretation, that
-   *     interpretation is chosen instead
+   * @param accepted the names that the user has accepted; an interpretation that is named here
+   *     overrides the automatic choice
    */
   void decide(Set<String> accepted) {
     AmountInterpretation own =
@@ -196,11 +202,12 @@ final class OrderAnalysis {
   }
 
   /**
-   * Allocates an order's amounts under the chosen interpretation, and reports inconsistencies. The
-   * first pass reports nothing, and only records which interpretations fit the order.
+   * Allocates an order's amounts under the chosen interpretation, and reports inconsistencies.
+   * During the import's first pass, this method reports nothing, and only records which
+   * interpretations fit the order.
    *
    * @param isUncheckable whether the amounts cannot be checked, because the order is cancelled, has
-   *     no items, or may have a balance entry of an unknown type
+   *     no items, or might have a balance entry of an unknown type
    */
   AllocatedAmounts allocate(SourceRow order, SourceOrderAmounts amounts, boolean isUncheckable) {
     if (!isDecided && !isUncheckable) {
@@ -220,7 +227,8 @@ final class OrderAnalysis {
       compare(bill, order, amounts);
       return bill;
     }
-    // The coupon may have given a different discount when the order was placed.
+    // If the order has a coupon but no recorded discount, the discount is unknown, because the
+    // coupon might have changed since the order was placed.
     boolean isOfCoupon = order.id("issued_coupon_id") > 0 && !amounts.hasDiscount();
     SourceOrderAmounts known = isOfCoupon ? amounts.withoutCoupon() : amounts;
     long sum = chosen.sum(known);

@@ -102,8 +102,8 @@ final class OrderCopier {
   }
 
   /**
-   * Adds the order items, and marks their returned units. Any refund beyond the value of those
-   * units is stored in {@code otherRefunds}.
+   * Adds the order items, and marks their returned units as refunded. If more money was refunded
+   * than those units are worth, the excess is stored in {@code otherRefunds}.
    */
   private void addItems() {
     List<OrderItemRow> sold = order.itemRows();

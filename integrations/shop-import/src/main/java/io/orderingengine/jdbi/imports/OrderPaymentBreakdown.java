@@ -22,7 +22,10 @@ final class OrderPaymentBreakdown {
   private final long returned;
   private final List<SourceRow> providerPayments = new ArrayList<>();
 
-  /** The payments that may be either provider payments or duplicates of a balance entry. */
+  /**
+   * The payment rows that could be either real provider payments or duplicate records of a payment
+   * from the customer's balance.
+   */
   private final List<SourceRow> ambiguous = new ArrayList<>();
 
   /** The amount that was refunded because the order was overpaid. */
@@ -98,17 +101,18 @@ final class OrderPaymentBreakdown {
   }
 
   /**
-   * Returns the sum of the payments that may duplicate a balance entry. They count as duplicates if
-   * the balance paid for the whole order.
+   * Returns the sum of the payment rows that could be duplicate records of a payment from the
+   * customer's balance. These rows count as duplicates if the balance paid for the whole order.
    */
   long ambiguous() {
     return ambiguous.stream().mapToLong(payments::amount).sum();
   }
 
   /**
-   * Applies the order's cost. If the balance covered the whole cost, the ambiguous payments are
-   * dropped as duplicates. If the payments fall short, looks for a balance entry that covers the
-   * difference. Also records how much of an overpayment was refunded.
+   * Compares the payments with the order's cost. If the customer's balance paid the whole cost,
+   * drops the {@code ambiguous} payments as duplicates. If the payments total less than the cost,
+   * looks for a balance entry for the missing amount. Also records how much of any overpayment was
+   * refunded.
    */
   void setCost(long cost, BalanceCopier balance) {
     if (cost == used) {
@@ -159,8 +163,8 @@ final class OrderPaymentBreakdown {
   }
 
   /**
-   * Returns the total received from the balance and from providers. Returns -1 if the total is
-   * unknown or the order is definitely not paid.
+   * Returns the total paid from the customer's balance and through providers. Returns -1 if the
+   * total is unknown or the order is definitely not paid.
    */
   long allReceived() {
     boolean mayBePaid = isPaid || order.hasSuppressedFindings();
@@ -168,8 +172,8 @@ final class OrderPaymentBreakdown {
   }
 
   /**
-   * Completes the calculation for an unpaid order, which keeps whatever was already paid from the
-   * balance.
+   * Completes the calculation for an unpaid order. Any partial payment from the customer's balance
+   * stays with the order, unless it was refunded.
    */
   void settleUnpaid() {
     keptFromBalance = used - returned;

@@ -18,12 +18,15 @@ import java.util.Set;
  * an order by its payment, and does not count a payment twice if the provider repeats a webhook.
  */
 final class ProviderPaymentCopier {
-  /** The length to which a shared reference is truncated, leaving room to append an order id. */
+  /**
+   * The length to which a payment reference is truncated if several orders share it. This leaves
+   * room to append an order id.
+   */
   private static final int MAX_SHARED = 230;
 
   /**
-   * Maps each shared payment reference to the id of the first order copied with it. The id is 0
-   * until such an order is copied.
+   * For each payment reference that several orders share, the id of the first such order that was
+   * copied. The id is 0 until one of those orders is copied.
    */
   private final Map<String, Long> shared = new HashMap<>();
 
@@ -38,10 +41,10 @@ final class ProviderPaymentCopier {
   /**
    * Adds an order's provider payments and refunds to {@code rows}.
    *
-   * @param reference the reference of the first payment
-   * @param received the total received
-   * @param refunded the refunded part of the total
-   * @return whether the first payment covers the whole total
+   * @param reference the reference of the order's first payment
+   * @param received the total amount received through the provider
+   * @param refunded the part of {@code received} that was refunded
+   * @return whether the first payment accounts for the whole received amount
    */
   boolean add(
       SourceOrder order,
@@ -88,7 +91,9 @@ final class ProviderPaymentCopier {
     return parts.size() == 1 && parts.get(0).reference.equals(reference);
   }
 
-  /** One provider payment, split into its kept and refunded amounts. */
+  /**
+   * One provider payment, split into the amount that the shop kept and the amount that it refunded.
+   */
   private record PaymentShare(String reference, long kept, long refunded) {}
 
   /**

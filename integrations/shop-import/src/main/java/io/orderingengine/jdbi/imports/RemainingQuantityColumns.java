@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes columns that hold a remaining quantity: coupons left to issue, units left to sell,
- * money left to spend, or uses left of an issued coupon. Many shops store a total next to the
- * remaining or consumed quantity. Copying the total would restore what was already consumed.
+ * money left to spend, or uses left of an issued coupon. Many shops also store the original total
+ * in another column. Importing that total by mistake would make consumed quantities available
+ * again.
  */
 final class RemainingQuantityColumns {
   /** The columns that can hold each table's remaining quantity, in order of preference. */

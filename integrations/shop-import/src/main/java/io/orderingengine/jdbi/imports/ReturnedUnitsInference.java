@@ -18,14 +18,15 @@ final class ReturnedUnitsInference {
   }
 
   /**
-   * Returns the number of returned units of each item. The first rule that applies decides:
+   * Returns the number of returned units of each item, using the first of these rules that applies:
    *
    * <ol>
-   *   <li>If the source shop records returned units, they are used, provided that the refund covers
-   *       them.
-   *   <li>If the refund covers all units, all units were returned.
-   *   <li>If the refund exactly matches units of only one item, those units were returned.
-   *   <li>Otherwise no units were returned.
+   *   <li>If the source shop records returned units, that record is used. If the refund is less
+   *       than the value of those units, however, no units count as returned.
+   *   <li>If the refund covers the value of all units, all units count as returned.
+   *   <li>If the refund equals the value of some units of exactly one item, those units count as
+   *       returned.
+   *   <li>Otherwise no units count as returned.
    * </ol>
    */
   static long[] of(List<OrderItemRow> items, long[] recorded, long refund) {
@@ -49,8 +50,8 @@ final class ReturnedUnitsInference {
   }
 
   /**
-   * Returns an array of unit counts in which only the item at {@code index} has units. Its count is
-   * the number of units whose value is closest to the refund.
+   * Returns the returned units per item, assuming that only the item at {@code index} was returned.
+   * That item's unit count is chosen so that the value of the units is closest to the refund.
    */
   private static long[] only(int index, OrderItemRow item, long refund, int items) {
     long[] units = new long[items];

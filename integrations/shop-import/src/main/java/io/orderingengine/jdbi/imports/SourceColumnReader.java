@@ -98,8 +98,8 @@ record SourceColumnReader(String name, ValueType valueType, SourceColumn column,
   }
 
   /**
-   * Reads the end of a validity period. A date without a time, or at midnight, means the end of
-   * that day.
+   * Reads the end of a validity period. If the value has no time of day, or the time is midnight,
+   * returns the end of that day.
    */
   private @Nullable Instant end(ResultSet row, ZoneId zone) throws SQLException {
     Instant time = time(row, zone);

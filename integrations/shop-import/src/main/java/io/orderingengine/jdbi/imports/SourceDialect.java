@@ -71,8 +71,8 @@ record SourceDialect(Kind kind, String quote) {
   }
 
   /**
-   * Quotes an identifier for use in the report's suggested SQL, and escapes it for a Java string
-   * literal. All identifiers are quoted, because reserved words vary by database.
+   * Quotes an identifier for the SQL that the import report suggests, and escapes it for a Java
+   * string literal. All identifiers are quoted, because reserved words vary by database.
    */
   String suggested(String name) {
     return (quote + name + quote).replace("\"", "\\\"");

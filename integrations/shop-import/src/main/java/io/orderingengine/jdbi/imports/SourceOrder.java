@@ -105,7 +105,10 @@ final class SourceOrder {
     return OrderStatus.PAID;
   }
 
-  /** Derives the status from the money received, unless the shop marks the order as paid. */
+  /**
+   * Returns the order's status. An order that the source shop marks as paid stays paid. For other
+   * orders, the status depends on the money received.
+   */
   private OrderStatus status(@Nullable OrderStatus recorded, long cost) {
     long due = cost - money.fromBalance();
     long received = money.received();
@@ -131,8 +134,8 @@ final class SourceOrder {
   }
 
   /**
-   * Returns the amount that is missing from the payments of an order marked as paid. That amount
-   * becomes a discount. Also reports underpayments and overpayments.
+   * Returns the amount by which the payments of a paid order fall short of its cost. The import
+   * turns that amount into a discount. Also reports underpayments and overpayments as problems.
    */
   private long missing(long cost, boolean isRecordedUnpaid, boolean hasPayments) {
     long due = cost - money.fromBalance();

@@ -47,8 +47,9 @@ record SourceOrderAmounts(
   }
 
   /**
-   * Returns a copy without the coupon discount. That discount may be wrong, because it was
-   * calculated from the coupon's current terms.
+   * Returns a copy without the coupon discount. That discount can be wrong, because it is
+   * calculated from the coupon's current terms, which might have changed since the order was
+   * placed.
    */
   SourceOrderAmounts withoutCoupon() {
     return new SourceOrderAmounts(
@@ -60,7 +61,7 @@ record SourceOrderAmounts(
     return discount > 0 || items.stream().anyMatch(item -> item.discount() > 0);
   }
 
-  /** Returns the conventions that make a difference to this order's amounts. */
+  /** Returns the {@code AmountConvention}s that affect how this order's amounts are interpreted. */
   Set<AmountConvention> relevantConventions() {
     boolean hasOwn = items.stream().anyMatch(item -> item.discount() > 0);
     boolean hasTax = tax > 0 || items.stream().anyMatch(item -> item.tax() > 0);

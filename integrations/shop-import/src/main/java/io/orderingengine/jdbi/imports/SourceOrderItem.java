@@ -28,7 +28,8 @@ record SourceOrderItem(
   private static final long MAX_TOTAL_PRICE = Long.MAX_VALUE >> 10;
 
   /**
-   * Reads an order item. Reports a finding and returns null if the quantity or price is invalid.
+   * Reads an order item. If the quantity or price is invalid, reports an import problem and returns
+   * null.
    */
   static @Nullable SourceOrderItem of(
       SourceRow row, Instant ordered, CatalogCopier catalog, ImportIdGenerator ids) {

@@ -8,17 +8,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payment rows of one source order. An order can have several rows: failed attempts, partial
- * payments from the balance, or refunds stored as payments.
+ * The payment rows of one source order. An order can have several rows: failed payment attempts,
+ * partial payments from the balance, or refunds stored as payments.
  *
  * @param order the order's row
  * @param received the successful payments, without duplicates
- * @param refunded the known refunded amount
- * @param repeated an amount that is either an additional refund or the same refund recorded twice
+ * @param refunded the amount that is known to be refunded
+ * @param repeated an ambiguous amount, which is either an additional refund or a duplicate record
+ *     of a known refund
  * @param returned the refunded amount for each payment reference
- * @param isImplied whether {@code refunded} is inferred from a status alone, with no refund amount
+ * @param isImplied whether {@code refunded} is inferred from a payment's status, because no refund
+ *     amount is recorded
  * @param isUnclear whether the refunded amount of some payment is unknown
- * @param first the first successful payment, or else the last row, or null if there are no rows
+ * @param first the first successful payment, or the last row if no payment succeeded; null if there
+ *     are no rows
  */
 record SourcePayments(
     SourceRow order,
@@ -79,7 +82,7 @@ record SourcePayments(
 
   /**
    * Returns a payment's status. A payment without a status counts as paid if it has a payment time.
-   * A cancelled payment with an empty payment time counts as never made.
+   * A cancelled payment whose {@code paid_at} column is empty counts as unpaid, not as refunded.
    */
   private static PaymentStatus status(SourceRow row, StatusVocabulary.StatusReader statuses) {
     PaymentStatus status = statuses.read(row, "status", PaymentStatus.class);

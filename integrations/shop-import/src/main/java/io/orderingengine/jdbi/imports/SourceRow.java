@@ -30,8 +30,8 @@ final class SourceRow {
   private final FindingCollector findings;
 
   /**
-   * The problems already reported for this row, so that reading a value twice does not report it
-   * twice.
+   * The problems already reported for this row, so that a problem is not reported again when a
+   * value is read twice.
    */
   private @Nullable Set<List<Object>> reported;
 

@@ -23,8 +23,9 @@ final class SourceRowCursor implements AutoCloseable {
   /**
    * A source row with its sort keys.
    *
-   * @param owner the id of the row's user, product or coupon, or 0
-   * @param parent the id of the row's order, or 0
+   * @param owner the id of the user, product or coupon that the row belongs to, or 0 if there is
+   *     none
+   * @param parent the id of the order that the row belongs to, or 0 if there is none
    */
   record KeyedSourceRow(long owner, long parent, SourceRow row) {
     boolean isSame(KeyedSourceRow other) {
@@ -55,12 +56,15 @@ final class SourceRowCursor implements AutoCloseable {
     }
   }
 
-  /** Returns the lowest owner id among the cursors' next rows, or {@link #END}. */
+  /**
+   * Returns the lowest owner id among the cursors' next rows, or {@link #END} if no cursor has rows
+   * left.
+   */
   static long lowestOwner(SourceRowCursor... all) {
     return Arrays.stream(all).mapToLong(SourceRowCursor::owner).min().orElse(END);
   }
 
-  /** Returns the owner id of the next row, or {@link #END}. */
+  /** Returns the owner id of the next row, or {@link #END} if no rows are left. */
   long owner() {
     return next == null ? END : next.owner();
   }

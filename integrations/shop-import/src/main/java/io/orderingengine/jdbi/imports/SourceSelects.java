@@ -26,8 +26,8 @@ record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) 
           "order_id", Table.ORDERS);
 
   /**
-   * Returns the name of a text id column that references a table that is not imported, or null if
-   * there is none. Such ids cannot be converted to numbers.
+   * Returns the name of an id column that cannot be converted to numbers, or null if there is none.
+   * A column cannot be converted if it holds text ids and the referenced table is not imported.
    */
   @Nullable String unconvertibleIdColumn(SourceTable table) {
     return table.columns().entrySet().stream()
@@ -121,8 +121,9 @@ record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) 
   }
 
   /**
-   * Adds the column {@code issued_coupon_id} to the orders query. Joins the issued coupons by order
-   * id if they have one, and otherwise by coupon id and user id.
+   * Adds the column {@code issued_coupon_id} to the orders query. If {@code by} is "order_id",
+   * orders are joined to issued coupons on the order id. Otherwise they are joined on the coupon id
+   * and user id.
    */
   private String withCoupons(String orders, String by) {
     boolean isNamed = by.equals("order_id");

@@ -25,14 +25,17 @@ record SourceShopReader(
   private static final String USER = OWNER.formatted("t.user_id");
 
   /**
-   * Consumes and returns the row with the given id, such as a user row, or returns a placeholder if
-   * that row was deleted.
+   * Takes the row with the given id from the cursor, such as the row of a user. Returns a
+   * placeholder if that row was deleted.
    */
   SourceRow owner(long id, Table<?> table, SourceRowCursor rows) {
     return rows.has(id) ? rows.take() : SourceRow.missing(table, findings);
   }
 
-  /** Returns a table's rows sorted by id. Each row's owner id is its own id. */
+  /**
+   * Returns a table's rows sorted by id. The cursor groups rows by owner id, and here each row is
+   * its own owner.
+   */
   SourceRowCursor byId(Table<?> table) {
     return sorted(table, OWNER.formatted("t.id"), "0", "");
   }
@@ -42,8 +45,9 @@ record SourceShopReader(
   }
 
   /**
-   * Returns the holder counts of each coupon. A coupon's n-th row counts the users who hold the
-   * coupon at least n times. The row's id is the lowest id among the counted issued coupons.
+   * Returns how many users hold each coupon. A coupon has several rows if some user holds several
+   * copies: row n counts the users who hold at least n copies. Each row's id is the lowest id among
+   * the issued coupons that the row counts.
    */
   SourceRowCursor holders() {
     String issued = tables.select(Table.ISSUED_COUPONS);
@@ -88,7 +92,7 @@ record SourceShopReader(
     return sorted(Table.ORDERS, USER, "t.id", "");
   }
 
-  /** Returns the rows of the order item or payment table, sorted by user and order. */
+  /** Returns the rows of a table of order items or payments, sorted by user id and order id. */
   SourceRowCursor ofOrders(Table<?> table) {
     return sorted(
         table,

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The source shop's tables, found by their conventional names or supplied as custom SELECTs.
  *
  * @param names all table names in the source database, grouped by singular form
- * @param sources for each custom SELECT, the underlying table with all its columns
+ * @param sources the underlying table of each custom SELECT, with all its columns
  * @param ignored the columns that are excluded from the import
  */
 record SourceTables(
@@ -171,7 +171,7 @@ record SourceTables(
     return problems;
   }
 
-  /** Returns the tables to import, in the model's order. */
+  /** Returns the engine's tables for which the source shop has data to import. */
   List<Table<?>> all() {
     return SourceTable.all().filter(this::has).toList();
   }
@@ -261,8 +261,8 @@ record SourceTables(
   }
 
   /**
-   * Returns the columns of the underlying table that a custom SELECT omits. A column is not omitted
-   * if the import of another table copies or ignores it.
+   * Returns the columns that a custom SELECT omits from its underlying table. Excludes the columns
+   * that are copied or explicitly ignored in the import of another table.
    */
   Stream<SourceColumn> omitted(SourceTable selected, SourceTable whole) {
     Set<String> settled = new HashSet<>();

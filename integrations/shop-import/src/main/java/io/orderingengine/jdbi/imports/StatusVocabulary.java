@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * are built in; the user maps the others.
  */
 record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> explained) {
-  /** A status value in upper case, with the enum type that it maps to. */
+  /** A status value in upper case, and the enum type that contains its meaning. */
   record StatusValue(Class<?> type, String text) {
     static StatusValue of(Class<?> type, String text) {
       return new StatusValue(type, text.strip().toUpperCase(Locale.ROOT));
     }
   }
 
-  /** The shipping information that an order status can imply. */
+  /** What an order status says about the shipping of the order. */
   private enum Delivery {
     SHIPPED,
     /**
@@ -40,8 +40,8 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
   }
 
   /**
-   * Marks the payment statuses that mean "cancelled". Such a payment was either refunded or never
-   * made.
+   * The meaning of a payment status such as "cancelled". A payment with that status was either
+   * refunded or never made.
    */
   private enum Ending {
     CANCELLED
@@ -124,8 +124,8 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
   }
 
   /**
-   * Returns a copy with an additional user-defined mapping. If no row contains {@code word}, the
-   * report lists the mapping as unused.
+   * Returns a copy of this vocabulary with an additional user-defined mapping. If no row contains
+   * {@code word}, the import report lists the mapping as unused.
    */
   StatusVocabulary explained(Enum<?> meaning, String word) {
     Set<StatusValue> more = new HashSet<>(explained);
@@ -133,12 +133,17 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
     return new StatusVocabulary(with(meaning, word).meanings(), Set.copyOf(more));
   }
 
-  /** Returns a copy in which the given order statuses mean paid and shipped. */
+  /**
+   * Returns a copy of this vocabulary in which the given order statuses mean "paid and shipped".
+   */
   StatusVocabulary shipped(String... words) {
     return with(OrderStatus.PAID, words).with(Delivery.SHIPPED, words);
   }
 
-  /** Interprets status values during one pass, and counts the interpretations for the report. */
+  /**
+   * Interprets status values during one pass over the source shop. Counts how often each value
+   * occurs, for the import report.
+   */
   static final class StatusReader {
     /**
      * The maximum number of distinct values to count, which limits memory use if a status column
@@ -201,7 +206,10 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
       return type == Sale.class ? select.formatted("for_sale") : means;
     }
 
-    /** Like {@link #read}, but neither counts the value nor reports an unknown value. */
+    /**
+     * Like {@link #read}, but does not count the value for the import report, and does not report
+     * an unknown value as a problem.
+     */
     <E extends Enum<E>> @Nullable E meaning(SourceRow row, String column, Class<E> type) {
       String text = row.text(column);
       if (text == null) {
@@ -215,8 +223,8 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
     }
 
     /**
-     * Returns whether the user has mapped any value of this type. If so, the user's mappings are
-     * assumed to be complete.
+     * Returns whether the user has mapped any status value to a constant of the given enum type. If
+     * so, the user's mappings for that type are assumed to be complete.
      */
     boolean hasCustomMappings(Class<?> type) {
       return vocabulary.explained().stream().anyMatch(word -> word.type() == type);
@@ -233,8 +241,8 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
     }
 
     /**
-     * Returns whether a payment's status means "cancelled". The payment may or may not have been
-     * made first.
+     * Returns whether a payment's status means "cancelled". Such a payment was either refunded or
+     * never made.
      */
     boolean isCancelled(SourceRow payment) {
       return meaning(payment, "status", Ending.class) != null;

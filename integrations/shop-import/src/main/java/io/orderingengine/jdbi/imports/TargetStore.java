@@ -40,16 +40,16 @@ final class TargetStore {
 
   private final boolean isEmpty;
 
-  /** The number of stored rows in each table that belong to this import. */
+  /** For each table, the number of rows that an earlier run of this import has already stored. */
   private final Map<Table<?>, Long> present = new HashMap<>();
 
   private @Nullable String difference;
 
   /**
-   * Creates a target.
+   * Creates the target of an import.
    *
    * @param copied the tables to import. If only users and balances are imported, the store's other
-   *     tables may have rows
+   *     tables do not have to be empty
    */
   TargetStore(OrderingStore store, List<Table<?>> copied) {
     this.store = store;

@@ -20,7 +20,8 @@ final class TimestampParser {
   private static final String TIME = "([01]\\d|2[0-3])[0-5]\\d";
 
   /**
-   * The minimum number of digits in epoch seconds. All times since 1973 have at least this many.
+   * The minimum number of digits for a number to be read as epoch seconds. All times since 1973
+   * have at least this many digits.
    */
   private static final int FEWEST_SECONDS = 9;
 

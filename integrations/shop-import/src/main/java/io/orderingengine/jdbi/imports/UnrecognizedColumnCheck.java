@@ -110,9 +110,10 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
   }
 
   /**
-   * Describes the column {@code known} as a suggested match in the report.
+   * Returns the text with which the import report suggests an engine column as the match for an
+   * unrecognized source column.
    *
-   * @param present the source column that is currently matched to {@code known}, or null
+   * @param present the source column that is already matched to the engine column, or null
    */
   private static String offer(KnownColumn known, @Nullable SourceColumn present) {
     String meaning = String.join(" ", Objects.requireNonNull(MEANINGS.get(known.name())));
@@ -165,8 +166,8 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
   }
 
   /**
-   * Returns a sample value of {@code remainder} that differs from the quantity that the import
-   * copies. An issued coupon always has the quantity 1.
+   * Returns a sample value from a row in which the column {@code remainder} contradicts the
+   * remaining quantity that the import copies. For an issued coupon, that quantity is always 1.
    */
   private static Optional<Example> contradiction(ColumnSampler remainder) {
     SourceColumn counter = RemainingQuantityColumns.quantityColumn(remainder.table());
@@ -198,7 +199,9 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
         && sums.anyMatch(sum -> compared.first("<> COALESCE(" + sum + ", 0)").isEmpty());
   }
 
-  /** Returns the orders with an extra column for the price of their goods. */
+  /**
+   * Returns the orders table with an extra column that holds the total price of each order's goods.
+   */
   private static SourceTable withGoods(SourceTable orders, SourceTable items) {
     String rows =
         " FROM (SELECT q.*, g.goods AS import_goods%s LEFT JOIN (SELECT %s AS of_order, SUM(%s) AS goods%s GROUP BY %2$s) g ON g.of_order = %s) q"

@@ -37,7 +37,10 @@ final class UnsubtractedUnits {
     return byOption.getOrDefault(option, 0L);
   }
 
-  /** Returns the units of all unpaid orders, whether or not the stock includes them. */
+  /**
+   * Returns the number of units in all unpaid orders, whether or not the source shop has subtracted
+   * them from its stock.
+   */
   long unpaid() {
     return unpaid;
   }

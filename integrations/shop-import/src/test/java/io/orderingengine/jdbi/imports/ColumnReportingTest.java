@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that the import asks about a column if and only if the column can affect money, stock or
- * entitlements.
+ * Tests that the import reports a source column to the user if and only if the column can affect
+ * money, stock or what a customer is entitled to.
  */
 @Tag("everything")
 class ColumnReportingTest {

@@ -62,7 +62,7 @@ class FirstDryRunTest {
   }
 
   @Test
-  void orderIsNotReportedWhileTypeOfBalanceEntryIsUnknown() throws Exception {
+  void unknownBalanceEntryTypeDoesNotCauseFalseOrderProblem() throws Exception {
     ShopImport shop =
         LampShopFixture.with(
             "UPDATE balance_history SET transaction_type = 'BUY', order_id = NULL WHERE id = 2",

@@ -57,7 +57,7 @@ class NonEmptyTargetStoreTest {
   }
 
   @Test
-  void storeWithDifferentRowForSameIdIsRejected() throws Exception {
+  void importIsRejectedIfStoreHasDifferentRowWithSameId() throws Exception {
     addProduct(2);
     assertRefused(LampShopFixture.with(), "product 2");
   }

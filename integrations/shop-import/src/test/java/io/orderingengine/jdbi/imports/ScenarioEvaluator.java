@@ -179,7 +179,10 @@ final class ScenarioEvaluator {
         .sum();
   }
 
-  /** Runs a command on an order, and describes the resulting balance and provider refunds. */
+  /**
+   * Runs a command on an order, and describes how much it refunded to the balance and how much
+   * through the provider.
+   */
   private String describeRefunds(OrderId id, Function<OrderId, Outcome<?>> command) {
     UserId buyer = find(id).userId();
     long balance = balance(buyer);

@@ -49,7 +49,10 @@ class ShopImportTest {
     Jdbi.create(old).useHandle(handle -> handle.createScript(script).execute());
   }
 
-  /** Returns an import that accepts the default handling of all blocking problems. */
+  /**
+   * Returns an import that is configured to accept the default solution for every problem that
+   * would otherwise block it.
+   */
   private ShopImport importAcceptingDefaults() {
     String[] questions =
         Arrays.stream(ImportProblem.values())
@@ -75,7 +78,7 @@ class ShopImportTest {
     List<String> problems = all.stream().map(ImportFinding::problem).toList();
     assertThat(Arrays.stream(ImportProblem.values()).filter(problem -> !problem.isQuestion()))
         .filteredOn(
-            problem -> problem != ImportProblem.STOCK_SHORT) // occurs only with stockTaken()
+            problem -> problem != ImportProblem.STOCK_SHORT) // requires the stockTaken() option
         .allSatisfy(problem -> assertThat(problems).contains(problem.of().text()));
   }
 

@@ -33,7 +33,7 @@ class StockTakenTest {
   private static List<StockLevel> lamps(ShopImport shop) {
     OrderingStore store = InMemoryStore.create();
     shop.copyTo(store);
-    shop.copyTo(store); // a resumed copy must find the same rows
+    shop.copyTo(store); // a repeated import must produce the same rows
     try (var engine = OrderingEngine.builder().store(store).build()) {
       StockLevel copied = engine.catalog().stockLevel(LAMP).orElseThrow();
       assertThat(engine.audit().drifts()).isEmpty();
@@ -53,7 +53,7 @@ class StockTakenTest {
   }
 
   @Test
-  void warningIsOmittedIfAllOrdersArePaidOrSettingIsExplicit() throws Exception {
+  void warningIsOmittedIfAllOrdersArePaidOrStockTakenIsConfigured() throws Exception {
     assertThat(LampShopFixture.with().check().toString()).doesNotContain("WARNING");
     ShopImport shop = shopWithLamps(8).stockTaken(StockTaken.AT_ORDER);
     assertThat(shop.check().toString()).doesNotContain("WARNING");
