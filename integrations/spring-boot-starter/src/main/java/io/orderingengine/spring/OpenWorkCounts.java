@@ -12,7 +12,7 @@ import java.util.function.ToIntFunction;
 
 /** Reads the engine's {@link OpenWork} counts, for metrics and health details. Thread-safe. */
 final class OpenWorkCounts {
-  /** The name and accessor of each count, in the order of the {@link OpenWork} components. */
+  /** The name and accessor of each counter in {@link OpenWork}, in declaration order. */
   static final List<Map.Entry<String, ToIntFunction<OpenWork>>> KINDS =
       List.of(
           Map.entry("stuckRefunds", OpenWork::stuckRefunds),

@@ -36,7 +36,9 @@ final class OpenWorkMetrics implements MeterBinder {
     }
   }
 
-  /** Returns one count by name, or NaN if the counts could not be read. */
+  /**
+   * Returns the {@link OpenWork} count with the given name, or NaN if the counts could not be read.
+   */
   private synchronized double count(String kind) {
     if (counts == null || nanoTime.getAsLong() - readAt >= MAX_AGE.toNanos()) {
       counts = source.read();

@@ -54,8 +54,8 @@ class OrderingEngineAutoConfiguration {
   }
 
   /**
-   * Returns a preconfigured store builder. Runs the schema action first, after Flyway, Liquibase
-   * and the application's own SQL scripts have run.
+   * Runs the configured schema action, and then returns a preconfigured store builder. The action
+   * runs after Flyway, Liquibase and the application's own SQL scripts.
    */
   @Bean
   @Scope(ConfigurableBeanFactory.SCOPE_PROTOTYPE)

@@ -18,7 +18,8 @@ final class PrimaryDataSource {
   /**
    * Returns the data source for the engine's own transactions.
    *
-   * @param key the primary's lookup key as text, or null to use the application's data source
+   * @param key the routing key of the primary database as text, or null to use the application's
+   *     data source unchanged
    * @throws IllegalStateException if there is no such key
    */
   static DataSource of(DataSource application, @Nullable String key) {

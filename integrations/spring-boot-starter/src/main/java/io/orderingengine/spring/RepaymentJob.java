@@ -35,8 +35,8 @@ final class RepaymentJob {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * How long this process claims a refund that it is sending. The claim is kept after a failure,
-   * because the provider may still be processing a request that timed out.
+   * The duration of this process's exclusive claim on a refund that it is sending. The claim is
+   * kept after a failure, because the provider might still be processing a request that timed out.
    */
   private static final Duration CLAIM_DURATION = Duration.ofMinutes(10);
 
@@ -198,8 +198,8 @@ final class RepaymentJob {
   }
 
   /**
-   * Counts the refunds of the same payment that the provider first accepted and later reported as
-   * failed. These failures also increase the backoff.
+   * Counts the earlier refunds of {@code due}'s payment that failed after the provider had accepted
+   * them. These failures also increase the backoff.
    */
   private FailedAttempts providerFailures(Repayment due) {
     long count =

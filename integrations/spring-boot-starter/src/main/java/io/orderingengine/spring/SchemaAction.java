@@ -4,7 +4,7 @@ import io.orderingengine.jdbi.Schema;
 
 /** The schema action to run at startup. */
 enum SchemaAction {
-  /** Creates the tables if there are none, and upgrades older ones. */
+  /** Creates the tables if there are none, and upgrades the tables of an older schema version. */
   MIGRATE,
   /** An alias of {@link #MIGRATE}, kept so that existing configurations still work. */
   CREATE,

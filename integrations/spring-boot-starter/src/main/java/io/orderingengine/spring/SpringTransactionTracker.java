@@ -134,7 +134,7 @@ final class SpringTransactionTracker
       return false;
     }
     if (!open.containsKey(holder)) {
-      track(holder); // not tracked yet, because the manager is not a bean
+      track(holder); // not tracked yet, because its transaction manager is not a bean
     }
     return Boolean.TRUE.equals(open.get(holder));
   }

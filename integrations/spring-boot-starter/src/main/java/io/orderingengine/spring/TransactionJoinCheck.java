@@ -45,7 +45,8 @@ record TransactionJoinCheck(
                     return store.joined() == null;
                   }));
     } catch (RuntimeException e) {
-      // For example, a multi-tenant data source cannot begin a transaction outside a request.
+      // The check is not always possible. For example, a multi-tenant data source cannot begin a
+      // transaction outside a request.
       LOG.log(Level.DEBUG, "cannot check whether the ordering engine joins transactions", e);
       return false;
     }

@@ -78,7 +78,7 @@ final class ConflictTranslatingStoreTest {
 
   @ParameterizedTest
   @MethodSource("conflicts")
-  void conflictGetsConcurrencyFailureExceptionAsCause(StoreException conflict) {
+  void translatedConflictHasConcurrencyFailureExceptionAsCause(StoreException conflict) {
     conflict.addSuppressed(new IllegalStateException("an earlier one"));
     Throwable thrown = thrown(conflict);
     assertThat(thrown)

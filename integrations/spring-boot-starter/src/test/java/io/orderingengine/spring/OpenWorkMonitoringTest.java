@@ -94,7 +94,7 @@ final class OpenWorkMonitoringTest {
   }
 
   @Test
-  void healthStaysUpWhenOpenWorkExists() {
+  void healthStatusStaysUpWhenOpenWorkExists() {
     createOpenWork();
     Health health = health(engine);
     assertThat(health.getStatus()).isEqualTo(Status.UP);
@@ -142,7 +142,7 @@ final class OpenWorkMonitoringTest {
   }
 
   @Test
-  void healthStaysUpWhenEngineDoesNotSupportReports() {
+  void healthStatusStaysUpWhenEngineDoesNotSupportReports() {
     var wrapped =
         (OrderingEngine)
             Proxy.newProxyInstance(

@@ -34,7 +34,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Tests open payments with {@link PaymentCloser} beans, and within Spring transactions. */
+/** Tests how open payments work with {@link PaymentCloser} beans and with Spring transactions. */
 final class PaymentCloserBeanTest {
   private final ApplicationContextRunner starter =
       new ApplicationContextRunner()
@@ -114,7 +114,7 @@ final class PaymentCloserBeanTest {
   }
 
   @Test
-  void startupFailsOnAmbiguousBeansOnlyWhenJobsAreEnabled() {
+  void multipleCloserBeansFailStartupOnlyIfJobsAreEnabled() {
     ApplicationContextRunner several =
         application
             .withBean("own", ApplicationCloser.class)

@@ -40,7 +40,7 @@ class RepaymentJobTest {
           },
           shop.clock());
 
-  /** Pays and cancels an order, which creates one pending refund. */
+  /** Pays for an order and cancels it, which creates one pending refund. */
   @BeforeEach
   void cancel() {
     Checkout cart =
@@ -119,7 +119,10 @@ class RepaymentJobTest {
     assertThat(sent).doesNotHaveDuplicates();
   }
 
-  /** Simulates a refund whose response is lost, and which the provider then confirms by webhook. */
+  /**
+   * The provider's response to a refund is lost, and the provider then confirms the refund by
+   * webhook.
+   */
   @Test
   void refundConfirmedByWebhookIsNotResent() {
     failingAttempts = 1;
@@ -177,7 +180,7 @@ class RepaymentJobTest {
   }
 
   @Test
-  void refundIsSentOnceByConcurrentProcessesWithoutIdempotencyKeys() {
+  void concurrentProcessesSendRefundOnceEvenIfProviderLacksIdempotencyKeys() {
     var provider = new ProviderWithoutKeys();
     provider.meanwhile = provider.newProcess()::run;
     provider.newProcess().run();
@@ -185,7 +188,7 @@ class RepaymentJobTest {
   }
 
   @Test
-  void lastErrorIsKeptUntilClaimExpires() {
+  void lastErrorIsKeptUntilClaimOnRefundExpires() {
     RepaymentJob only = new ProviderWithoutKeys().newProcess();
     long id = repayments.next("card").orElseThrow().id();
     only.run();

@@ -37,7 +37,9 @@ public final class SampleRecords {
   private static final Set<String> EXCLUDED_PACKAGES =
       Set.of("internal", "monitoring", "spi", "spring", "testing");
 
-  /** The records that are not sampled, because their components can have any type. */
+  /**
+   * The record types for which no sample is created, because their components can have any type.
+   */
   private static final List<Class<?>> EXCLUDED_RECORDS =
       List.of(Outcome.Accepted.class, Outcome.Rejected.class);
 

@@ -140,7 +140,7 @@ final class SpringTransactionTrackerTest {
   }
 
   @Test
-  void transactionStartedInCallbackIsCommittedAfterRollback() {
+  void transactionStartedAfterRollbackIsCommitted() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -149,7 +149,7 @@ final class SpringTransactionTrackerTest {
   }
 
   @Test
-  void transactionStartedInCallbackIsCommittedAfterFailedCommit() {
+  void transactionStartedAfterFailedCommitIsCommitted() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -209,7 +209,7 @@ final class SpringTransactionTrackerTest {
   }
 
   @Test
-  void transactionIsStillJoinedAfterNestedRollback() {
+  void engineJoinsOuterTransactionAfterNestedRollback() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -254,7 +254,7 @@ final class SpringTransactionTrackerTest {
   }
 
   @Test
-  void newTransactionInAfterCommitCallbackIsJoined() {
+  void engineJoinsTransactionStartedInAfterCommitCallback() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -324,7 +324,7 @@ final class SpringTransactionTrackerTest {
   }
 
   @Test
-  void databaseTransactionIsStillJoinedAfterNestedBrokerCommit() {
+  void engineJoinsDatabaseTransactionAfterNestedBrokerTransactionCommits() {
     application
         .withBean(BrokerTransactionManager.class)
         .run(

@@ -125,7 +125,7 @@ final class StoreSettingsTest {
   }
 
   @Test
-  void errorContainsValidKeysWhenLookupKeyIsUnknown() {
+  void startupErrorListsValidKeysWhenPrimaryDataSourceIsUnknown() {
     routing
         .withPropertyValues("ordering-engine.primary-data-source=master")
         .run(

@@ -61,8 +61,8 @@ record OrderPaymentCoordinator(
     Set<String> open = new LinkedHashSet<>();
     String replaced = "";
     for (int round = 0; round < MAX_ROUNDS; round++) {
-      // Reads the open payments before the order, so that a payment that closes between the two
-      // reads is not missed.
+      // The open payments are read first and the order second, so that a payment that closes
+      // between the two reads is not missed.
       open.addAll(openPayments(id));
       Order order = find(id);
       if (!order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED) {
@@ -100,8 +100,9 @@ record OrderPaymentCoordinator(
   }
 
   /**
-   * Cancels the payable payments, but keeps the first one that has this fingerprint. If any payment
-   * is in progress, no payable payment is kept. Returns the resulting state of all payments.
+   * Cancels every payment that the customer can still pay, except the first one with the given
+   * fingerprint. That payment is cancelled too if another payment is in progress. Returns the
+   * resulting state of all payments.
    */
   private List<PaymentSnapshot> cancelAllButMatching(Set<String> ids, String fingerprint)
       throws StripeException {
@@ -135,7 +136,7 @@ record OrderPaymentCoordinator(
       if (!Integer.valueOf(500).equals(e.getStatusCode())) {
         throw e;
       }
-      return createOnce(params, key + "/2"); // Stripe replays the 500 for the old key for a day
+      return createOnce(params, key + "/2"); // Stripe caches the 500 for the old key for a day
     }
   }
 

@@ -84,7 +84,8 @@ record PaymentSnapshot(
   }
 
   /**
-   * Tries to cancel the payment, and returns its resulting state. The customer may have paid first.
+   * Tries to cancel the payment, and returns its resulting state. The payment is not cancelled if
+   * the customer has already paid.
    */
   PaymentSnapshot cancel(StripeClient client) throws StripeException {
     try {

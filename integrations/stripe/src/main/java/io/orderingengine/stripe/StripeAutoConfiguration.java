@@ -31,7 +31,7 @@ final class StripeAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  @Lazy(false) // must register as the payment closer before maintenance starts
+  @Lazy(false) // the bean must register its PaymentCloser before maintenance starts
   StripePayments stripePayments(OrderingEngine engine, Environment settings) {
     var builder =
         StripePayments.builder()

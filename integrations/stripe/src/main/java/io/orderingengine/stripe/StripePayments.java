@@ -59,7 +59,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
             .setApiKey(settings.apiKey)
             .setApiBase(settings.apiBase)
             .setConnectTimeout(5_000)
-            .setReadTimeout(20_000) // three attempts must end before the refund's lease expires
+            .setReadTimeout(20_000) // all three HTTP attempts must fit in the refund's lease
             .setMaxNetworkRetries(2)
             .build();
     currency = StripeCurrency.of(shopCurrency);
@@ -331,7 +331,8 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
     private static @Nullable MaintenanceSettings maintenanceOf(OrderingEngine engine) {
       try {
         Maintenance maintenance = engine.maintenance();
-        // Detects the default maintenance() method, which returns a new object on each call.
+        // The interface's default maintenance() method returns a new object on each call, so two
+        // results are equal only if the engine overrides that method.
         if (maintenance.equals(engine.maintenance())) {
           return MaintenanceSettings.of(maintenance);
         }

@@ -67,8 +67,8 @@ final class StripeWebhook {
   }
 
   /**
-   * Returns the metadata that links a payment to its order. The creation time distinguishes orders
-   * that have the same id in different databases.
+   * Returns the metadata that links a payment to its order. The metadata includes the order's
+   * creation time, to distinguish orders that have the same id in different databases.
    */
   Map<String, String> metadata(Order order) {
     return Map.of(SHOP, shop, ORDER, order.id().toString(), PLACED, order.createdAt().toString());
@@ -157,8 +157,8 @@ final class StripeWebhook {
 
   /**
    * Returns the order that a PaymentIntent belongs to. Throws if the order is not found and the
-   * PaymentIntent is recent. The order may not be committed yet, and the exception makes Stripe
-   * retry the webhook.
+   * PaymentIntent is recent, because the order might not be committed yet. The exception makes
+   * Stripe retry the webhook.
    */
   private Optional<Order> orderOf(PaymentIntent intent) {
     Map<String, String> metadata = Objects.requireNonNullElse(intent.getMetadata(), Map.of());

@@ -94,8 +94,8 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
   }
 
   /**
-   * A response wrapper that keeps the status 200 if the application's security filters reject the
-   * forwarded request.
+   * A response wrapper that keeps the HTTP status at 200 even if the application's security filters
+   * reject the forwarded request.
    */
   private static final class AcknowledgingResponse extends HttpServletResponseWrapper {
     AcknowledgingResponse(HttpServletResponse response) {

@@ -48,7 +48,10 @@ class IntegrationsApiTest {
     }
   }
 
-  /** Returns the declaration of a type, its public members, and a closing brace. */
+  /**
+   * Returns the output of {@code javap} for a class file: the type's declaration, its public
+   * members, and a closing brace.
+   */
   private static List<String> javap(String file) {
     var text = new StringWriter();
     var out = new PrintWriter(text);

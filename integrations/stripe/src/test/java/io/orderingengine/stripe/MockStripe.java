@@ -243,8 +243,9 @@ public final class MockStripe implements AutoCloseable {
           .forEach(Runnable::run);
       Response response = respond(exchange);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(latencyMillis));
-      // Lets the SDK retry only a 502, because each retry takes half a second. The real Stripe also
-      // forbids retrying a 500 that it has stored under an idempotency key.
+      // Allow the SDK to retry only a 502 response, because each retry takes half a second. The
+      // real Stripe API also forbids retrying a 500 response that it has stored under an
+      // idempotency key.
       exchange.getResponseHeaders().add("Stripe-Should-Retry", "" + (response.status() == 502));
       byte[] body = response.body().getBytes(UTF_8);
       exchange.sendResponseHeaders(response.status(), body.length);

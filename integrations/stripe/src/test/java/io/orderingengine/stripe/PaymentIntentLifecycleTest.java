@@ -128,7 +128,8 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
     "processing, /cancel",
     "succeeded, /cancel"
   })
-  void noNewIntentIsCreatedIfFirstIsPaidOrInProgress(String status, String step) throws Exception {
+  void noNewIntentIsCreatedIfExistingIntentIsPaidOrInProgress(String status, String step)
+      throws Exception {
     String payment = charge(0);
     engine.orders().payFromBalance(order, Money.of(300)).orElseThrow();
     account.before(step, () -> account.advance(payment, status));

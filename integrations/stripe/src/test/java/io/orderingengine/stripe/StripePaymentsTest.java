@@ -58,13 +58,13 @@ final class StripePaymentsTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(ints = {500, 502})
-  void serverErrorDoesNotBlockPayment(int status) throws Exception {
+  void paymentIntentIsCreatedDespiteServerError(int status) throws Exception {
     account.failNext("POST", status);
     assertThat(charge(0)).isEqualTo(charge(0));
   }
 
   @Test
-  void failedConfirmationIsNotRepeated() {
+  void failedConfirmationOfPaymentIntentIsNotRetried() {
     account.failNext("/confirm", 500);
     assertThatThrownBy(() -> stripe.createPaymentIntent(order, more -> more.setConfirm(true)))
         .isInstanceOf(ApiException.class);
@@ -72,7 +72,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void rateLimitOnCreationIsPropagatedToCaller() throws Exception {
+  void createPaymentIntentThrowsWhenRateLimited() throws Exception {
     account.failNext("POST", 429);
     assertThatThrownBy(() -> charge(0)).isInstanceOf(RateLimitException.class);
     assertThat(stripe.createPaymentIntent(order)).isPresent();
@@ -164,7 +164,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void malformedSecretIsRejectedAndOmittedFromMessage() {
+  void malformedSecretIsRejectedAndOmittedFromErrorMessage() {
     assertThatThrownBy(() -> settings().apiKey("pk_live_hidden").build(engine))
         .hasMessageContaining("API key")
         .hasMessageNotContaining("hidden");

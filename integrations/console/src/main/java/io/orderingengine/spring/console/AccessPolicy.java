@@ -53,11 +53,11 @@ record AccessPolicy(
   /**
    * Returns whether the request comes directly from localhost.
    *
-   * <p>Proxied requests are not local. Neither are HTTP/1.0 requests, because proxies use that
-   * protocol and browsers do not. The server name is checked to prevent DNS rebinding.
+   * <p>Proxied requests are not local. HTTP/1.0 requests are treated as proxied, because proxies
+   * use that protocol and browsers do not. The server name is checked to prevent DNS rebinding.
    *
-   * <p>A proxy header can fake the client address, so the server's own address on the connection is
-   * checked too. Other machines cannot connect to the loopback address.
+   * <p>A proxy header can fake the client address, so the server's own address on the connection
+   * must also be a loopback address. Other machines cannot connect to such an address.
    */
   private static boolean isLocal(ServerRequest request) {
     HttpServletRequest original = unwrap(request.servletRequest());

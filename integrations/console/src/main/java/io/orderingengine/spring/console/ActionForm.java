@@ -14,8 +14,8 @@ record ActionForm(Message title, PageContext context) {
 
   /**
    * Returns whether the entity has changed since the form was rendered. The form field {@code seen}
-   * holds the entity's state at that time. If the state has several parts separated by "@", a
-   * script may send only the leading parts.
+   * holds the entity's state at that time. The state can have several parts separated by "@". If
+   * the request omits trailing parts, as a script might, only the leading parts are compared.
    */
   boolean isStale(PreparedAction action) {
     String seen = context.parameter(SEEN);
@@ -23,16 +23,16 @@ record ActionForm(Message title, PageContext context) {
   }
 
   /**
-   * Returns whether the form was posted without a click on its submit button, although the action
-   * requires that click.
+   * Returns whether the action requires a click on the submit button, but the form was posted
+   * without one.
    */
   boolean isMissingButtonClick() {
     return !context.parameter(SEEN).isEmpty() && !LocalizedHtml.isConfirmed(title, context);
   }
 
   /**
-   * Returns whether the operator has not yet seen the effect of the entered values, and must
-   * therefore confirm the form again.
+   * Returns whether the operator must confirm the form again. This is the case until the operator
+   * has seen a preview of what the entered values will change.
    */
   boolean needsReview(PreparedAction action) {
     return !context.parameter(SEEN).isEmpty()

@@ -43,8 +43,8 @@ enum ActionResultType {
   }
 
   /**
-   * Renders the result that {@link #url} encoded in the query string, or returns null if the
-   * request has no result.
+   * Renders the action result from the request's query string, or returns null if there is none.
+   * See {@link #url} for the encoding.
    */
   static @Nullable Html banner(PageContext context) {
     boolean isRepeat = !context.parameter(REPEAT).isEmpty();

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The order, product or other entity that a rejected or failed command refers to. If the command
- * threw an exception, the entity is its order or customer. An operator needs that link, because the
- * customer may already have paid.
+ * threw an exception, the entity is the command's order or customer. An operator needs a link to
+ * that entity, because the customer might already have paid.
  */
 record AffectedEntity(EntityType type, Message title, long id) {
   /** Returns the entities that occur most often in the given commands, most frequent first. */

@@ -70,8 +70,8 @@ final class AuditPage implements FormPage {
   }
 
   /**
-   * Reads one row to check that the database responds, because an audit would take much longer to
-   * detect an outage.
+   * Reads one row to check that the database responds. An audit would take much longer to detect an
+   * outage.
    */
   private Html pingDatabase() {
     var unused = engine.users().find(UserId.of(1));

@@ -46,9 +46,9 @@ record BulkAction(
   private static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(20);
 
   /**
-   * The duration of a batch when console.js sends the request. It is short so that the page can
-   * show progress. Other clients get the longer {@link #BATCH_TIME}, which is still below a typical
-   * proxy timeout.
+   * The time limit for one batch of orders when console.js sends the request. It is short so that
+   * the page can show progress. Other clients get the longer {@link #BATCH_TIME}, which is still
+   * below a typical proxy timeout.
    */
   private static final Duration SHORT_BATCH_TIME = Duration.ofSeconds(1);
 

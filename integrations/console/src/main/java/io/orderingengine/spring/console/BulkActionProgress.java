@@ -40,8 +40,8 @@ final class BulkActionProgress {
   Money refunded;
 
   /**
-   * The part of {@link #refunded} that needs no payout, because the customers already have that
-   * money back.
+   * The part of the {@link #refunded} total that needs no payout, because the money has already
+   * been returned to the customers.
    */
   Money alreadyReturned;
 

@@ -64,7 +64,7 @@ enum BulkCommand {
     };
   }
 
-  /** Returns the order's id and version, with the amount that this command would refund. */
+  /** Returns the order's id and version, and the amount that this command would refund. */
   DisplayedOrder toDisplayed(Order order) {
     Money refund =
         switch (this) {
@@ -89,8 +89,8 @@ enum BulkCommand {
   }
 
   /**
-   * Runs this command if the order still has the displayed version. If the idempotency key was
-   * already used, returns the original result.
+   * Runs this command if the order's version is still the version that the operator saw. If the
+   * idempotency key was already used, returns the original result.
    */
   Outcome<ActionResult> run(Orders view, DisplayedOrder shown, String key, boolean tracksRefunds) {
     Orders orders = view.ifVersion(shown.version());

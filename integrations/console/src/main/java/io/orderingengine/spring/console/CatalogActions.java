@@ -62,8 +62,8 @@ record CatalogActions(OrderingEngine engine) {
   }
 
   /**
-   * Prepares a price change. The operator must confirm the old and the new price in a second step,
-   * because customers could immediately buy at a mistyped price.
+   * Prepares a price change. The operator must review the old and the new price on a confirmation
+   * page, because customers could immediately buy at a mistyped price.
    */
   PreparedAction changePrice(PageContext context) {
     ProductOption option = option(context);
@@ -102,8 +102,9 @@ record CatalogActions(OrderingEngine engine) {
     ProductOption option = option(context);
     StockLevel level = context.require(engine.catalog().stockLevel(option.id()));
     var html = new LocalizedHtml(context);
-    // Comparing only the available stock would miss some changes. Sales can bring the available
-    // stock back to an earlier value, and shipments change only the units on hand.
+    // This string detects stock changes since the form was shown. The available stock alone is not
+    // enough, because it can return to an earlier value, and because shipments change only the
+    // units on hand.
     String seen = option.stock() + "@" + option.modifiedAt() + "@" + level.onHand();
     ActionTarget subject = target(context, option, seen, EntityDetails.stock(html, level));
     return context.parameters().containsKey("stock")

@@ -45,7 +45,8 @@ final class ConsoleRoutes {
   /**
    * Creates the console's pages.
    *
-   * @param attempts the attempts of the repayment job, or null if the application has no such job
+   * @param attempts the refund job's record of its attempts to send refunds, or null if the
+   *     application has no such job
    * @param zone the time zone of reports and exports
    */
   ConsoleRoutes(

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Renders a customer with their orders, balance history and coupons. */
 record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
   /**
-   * The first page of a list. The page is short, so that a phone user can easily scroll past the
-   * orders to the balance history.
+   * The request for the first page of a list. The page is short, so that a phone user can easily
+   * scroll past the orders to the balance history.
    */
   private static final PageRequest NEWEST = PageRequest.newestFirst(8);
 

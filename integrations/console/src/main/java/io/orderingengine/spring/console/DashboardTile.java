@@ -17,7 +17,10 @@ record DashboardTile(String label, String value) {
     return new DashboardTile(context.translate(label), context.format(amount));
   }
 
-  /** Returns a tile for a count. Appends a plus sign if the count has reached {@code limit}. */
+  /**
+   * Returns a tile that shows a number of items. Appends a plus sign if the number has reached
+   * {@code limit}.
+   */
   static DashboardTile of(String label, long count, long limit) {
     return new DashboardTile(
         label, String.format(Locale.ENGLISH, count < limit ? "%,d" : "%,d+", count));

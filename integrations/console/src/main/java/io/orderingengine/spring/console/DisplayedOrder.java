@@ -38,7 +38,7 @@ record DisplayedOrder(OrderId id, long version, Money refund) {
         return new DisplayedOrder(OrderId.of(numbers[0]), numbers[1], Money.of(numbers[2]));
       }
     } catch (NumberFormatException damaged) {
-      // Ignored, because the method throws InvalidInputException next.
+      // Falls through to the InvalidInputException below.
     }
     throw new InvalidInputException(context.translate(Message.DAMAGED_FORM));
   }

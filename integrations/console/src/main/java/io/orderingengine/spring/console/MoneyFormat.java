@@ -86,8 +86,8 @@ record MoneyFormat(@Nullable Currency currency) {
       return Optional.empty();
     }
     String fraction = Objects.requireNonNullElse(number.group("fraction"), "");
-    // If no currency is configured, amounts are in the smallest unit. Reject any fraction then,
-    // because 38.00 would be read as 38 cents.
+    // If no currency is configured, amounts are in the smallest unit. Any fraction is then
+    // rejected, because 38.00 would otherwise be read as 38 cents.
     return fraction.length() > (currency == null ? 0 : Math.max(2, digits()))
         ? Optional.empty()
         : exactly("0" + number.group("whole").replaceAll("\\D", "") + "." + fraction);

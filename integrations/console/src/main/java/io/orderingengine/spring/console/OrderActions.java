@@ -29,9 +29,9 @@ record OrderActions(OrderingEngine engine) {
   }
 
   /**
-   * Returns the amount that cancelling the order would refund. The amount held from provider
-   * payments can be negative. It then counts as zero, because the engine still refunds the part
-   * paid from the customer's balance in full.
+   * Returns the amount that cancelling the order would refund. If the amount held from provider
+   * payments is negative, it counts as zero, because the engine does not deduct it from the refund
+   * to the customer's balance.
    */
   static Money refundOnCancel(Order order) {
     Money providers = order.heldFromProviders();

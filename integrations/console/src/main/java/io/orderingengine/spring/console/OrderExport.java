@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Exports the orders that match the order list's filter as CSV, one order per row. */
 record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
-  /** A format that Excel reads as a time in every locale. */
+  /** A format that Excel parses as a date and time in every locale. */
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 

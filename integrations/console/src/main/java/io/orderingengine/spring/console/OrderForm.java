@@ -10,8 +10,8 @@ import io.orderingengine.payment.Payments;
 import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 
 /**
- * The current state of the order that a form acts on. Also provides {@code Orders} and {@code
- * Payments} views whose commands check the order's version and record the operator's name.
+ * The order that a form acts on, in its current state. Also provides {@code Orders} and {@code
+ * Payments} views that check the order's version and record the operator's name with each command.
  */
 record OrderForm(OrderingEngine engine, PageContext context, Order order) {
 

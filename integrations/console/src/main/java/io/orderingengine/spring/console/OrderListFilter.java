@@ -74,7 +74,7 @@ final class OrderListFilter {
     return has("option") || has("product") || has("coupon");
   }
 
-  /** Returns whether the filter is narrow enough for a bulk action. */
+  /** Returns whether the filter restricts the orders enough to allow a bulk action. */
   boolean isNarrow() {
     return hasSubject() || state().equals(OrderState.AWAITING_PAYMENT.name());
   }

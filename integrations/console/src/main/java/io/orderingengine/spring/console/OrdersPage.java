@@ -73,8 +73,8 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   }
 
   /**
-   * Returns the matching orders across all pages, so that the page can show their total count. The
-   * search is limited in size and time, so the result may be incomplete.
+   * Returns the matching orders from all result pages, so that their total count can be shown. The
+   * search is limited in size and time, so the result can be incomplete.
    */
   private OrderSearchResult all(PageContext context, OrderSearchResult page) {
     return page.next() == null && context.parameter("from").isEmpty()

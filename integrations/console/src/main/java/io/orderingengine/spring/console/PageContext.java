@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The parts of a request that a page's content depends on.
  *
  * @param csrfField the hidden form field with the application's CSRF token
- * @param money formats and parses amounts
+ * @param money the format for displaying and parsing amounts
  * @param operator the user's name, or null if the user has read-only access
  */
 record PageContext(

@@ -12,14 +12,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the database reads of the console's pages, both in concurrency and in waiting time. If a
- * read fails, renders an error message in place of the content.
+ * Limits how many database reads the console's pages run at once, and how long a page waits for a
+ * read. If a read fails, the page shows an error message in place of the content.
  */
 final class PageReadLimiter {
   /** The default read timeout, chosen so that a page responds within 2 seconds. */
   static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(1_700);
 
-  /** The timeout of a page that scans a table. */
+  /** The read timeout for pages that scan a table. */
   static final Duration SCAN_TIMEOUT = Duration.ofSeconds(20);
 
   static final int MAX_CONCURRENT_READS = 4;

@@ -89,8 +89,9 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
   }
 
   /**
-   * Describes how the entered amount differs from the amount due. The operator enters a running
-   * total per payment reference, so {@code amount} includes {@code alreadyRecorded}.
+   * Describes how a newly entered payment differs from the amount due. The operator enters the
+   * total received under a payment reference, so the new payment is {@code amount} minus {@code
+   * alreadyRecorded}.
    */
   private static String difference(
       PageContext context, Order order, Money alreadyRecorded, Money amount) {
@@ -148,7 +149,8 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
         (payments, id) -> {
           Outcome<Order> outcome = payments.retryRefund(id);
           if (attempts != null && outcome.isAccepted()) {
-            // If the refund job does not run in this process, another process sends the refund.
+            // The result is ignored: if the refund job does not run in this process, another
+            // process sends the refund.
             var unused = attempts.retry(id);
           }
           return outcome;

@@ -59,8 +59,8 @@ record PreparedAction(
 
   /**
    * Returns a copy that handles a stale form by running the command again. The command must pass
-   * the form's idempotency key and version to the engine. The engine then either returns the
-   * original result or rejects the command.
+   * the form's idempotency key and the displayed entity version to the engine. The engine then
+   * either returns the original result or rejects the command.
    */
   PreparedAction withEngineReplay() {
     return withReplay(() -> command.get().fold(Optional::of, rejection -> Optional.empty()));

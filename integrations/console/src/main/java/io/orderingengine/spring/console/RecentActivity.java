@@ -29,8 +29,8 @@ final class RecentActivity implements EngineListener {
 
   /**
    * A ring buffer with the counters of each interval. It holds one minute more than the charts
-   * show, because each data point covers the preceding minute, and the unfinished interval also
-   * needs a slot.
+   * show, because each data point aggregates the preceding minute. The current, unfinished interval
+   * also needs a slot.
    */
   private final AtomicReferenceArray<@Nullable Interval> intervals =
       new AtomicReferenceArray<>(INTERVALS + INTERVALS_PER_MINUTE);

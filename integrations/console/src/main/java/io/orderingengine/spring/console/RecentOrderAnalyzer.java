@@ -34,8 +34,8 @@ final class RecentOrderAnalyzer {
   private static final int SURGE_FACTOR = 5;
 
   /**
-   * The minimum share of the earlier orders that is assumed for any option or coupon. A rarer
-   * option or coupon is treated as if it appeared in 1 of 20 orders.
+   * The minimum baseline for surge detection. An option or coupon that appeared in fewer than 1 in
+   * 20 of the earlier orders is treated as if it had appeared in 1 in 20.
    */
   private static final double MIN_BASELINE_SHARE = 1.0 / 20;
 
@@ -127,7 +127,7 @@ final class RecentOrderAnalyzer {
 
   /**
    * Converts a share of the orders to odds: {@code share / (1 - share)}. Surge detection compares
-   * odds, because odds can keep multiplying, whereas a best seller's share cannot exceed 100%.
+   * odds, because a share that is already large cannot grow by a large factor, but its odds can.
    */
   private static double odds(double share) {
     return share / (1 - Math.min(1 - MIN_BASELINE_SHARE, share));

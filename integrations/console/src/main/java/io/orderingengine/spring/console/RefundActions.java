@@ -85,7 +85,7 @@ record RefundActions(OrderingEngine engine) {
   }
 
   /**
-   * Returns a warning if part of the refund may not be paid out to the customer, otherwise null.
+   * Returns a warning if the customer might receive less than the full refund, or null otherwise.
    */
   private static @Nullable Html warning(OrderForm form) {
     PageContext context = form.context();

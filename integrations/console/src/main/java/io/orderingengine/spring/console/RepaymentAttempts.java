@@ -3,8 +3,8 @@ package io.orderingengine.spring.console;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the console access to the starter's job that runs the deprecated {@code RepaymentHandler}.
- * This interface is public only because the starter implements it. Thread-safe.
+ * Gives the console access to the background job that runs the deprecated {@code RepaymentHandler}.
+ * This interface is public only because the Spring Boot starter implements it. Thread-safe.
  */
 public interface RepaymentAttempts {
   /**

@@ -96,8 +96,8 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Zo
   }
 
   /**
-   * Renders a table that shows how much of each figure went through customer balances, and how much
-   * through payment providers. Chargebacks occur only at providers.
+   * Renders a table that splits each figure into the amount paid through customer balances and the
+   * amount paid through payment providers. Chargebacks apply only to provider payments.
    */
   private static Html split(Totals totals, LocalizedHtml html) {
     List<List<Object>> rows = new ArrayList<>();

@@ -30,9 +30,9 @@ record SalesSection(
   /**
    * An estimate of when an option will run out of stock.
    *
-   * @param unitsOfProduct the units sold in the last 24 hours, over all of the product's options
+   * @param unitsOfProduct the units of the whole product (all options) sold in the last 24 hours
    * @param lasts how long the stock lasts in the worst case. The estimate assumes that all of the
-   *     product's sales go to this option. It uses the highest of three sales rates: for the last
+   *     product's sales go to this option. It uses the highest of the sales rates during the last
    *     day, the last hour and the last few minutes.
    */
   private record StockOutEstimate(

@@ -79,7 +79,10 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads) implements Conso
         : tag("div", found, searchByNameLink(query, context));
   }
 
-  /** Returns a link that repeats the search by name, which is slower than a search by id. */
+  /**
+   * Returns a link that searches for the same text in names. A search by name is slower than a
+   * search by id.
+   */
   private static Html searchByNameLink(String query, PageContext context) {
     String address = "find?of=" + NAME + "&q=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
     return new LocalizedHtml(context).link(address, Message.NAMES_TOO);

@@ -21,8 +21,8 @@ record ShipmentActions(OrderingEngine engine) {
   private static final String UNITS = "units-";
 
   /**
-   * Returns whether the order has units to ship. A refund of an amount, unlike a refund of items,
-   * leaves the units reserved, so the order can still be shipped.
+   * Returns whether the order has units to ship. Even a fully refunded order can have such units,
+   * because refunding an amount of money rather than specific items leaves the units reserved.
    */
   static boolean canShip(Order order) {
     return (order.state() == OrderState.AWAITING_SHIPMENT || order.state() == OrderState.REFUNDED)

@@ -61,7 +61,8 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
   /**
    * Renders one page of the list.
    *
-   * @param all the orders of all pages, for the total count; may be incomplete
+   * @param all the search result for the whole list, used to show the total number of orders. If
+   *     the result is truncated, the number is followed by "+".
    */
   Html of(List<Order> orders, OrderSearchResult all) {
     PageContext context = html.context();

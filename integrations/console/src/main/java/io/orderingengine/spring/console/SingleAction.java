@@ -98,8 +98,9 @@ record SingleAction(
   }
 
   /**
-   * Reads the current state and prepares the action. The read times out sooner than a connection
-   * pool would. After a timeout, the command never runs.
+   * Reads the entity's current state and prepares the action. The read has its own timeout, which
+   * is shorter than a connection pool's timeout. If the read times out, the action's command never
+   * runs.
    */
   private PreparedAction read(PageContext context) {
     try {
@@ -158,8 +159,8 @@ record SingleAction(
   }
 
   /**
-   * Handles a rejected command. Reads the state again first, because another process may have
-   * handled the same form concurrently.
+   * Handles a rejected command. First reads the entity's state again, because another process might
+   * have handled the same form concurrently.
    */
   private PageResponse rejected(ActionForm form, Rejection rejection, Submission submission) {
     PageContext context = form.context();

@@ -41,8 +41,8 @@ enum StatusBadge {
           Map.entry(IssuedCouponStatus.EXPIRED, CLOSED));
 
   /**
-   * Returns a colored badge if the constant is one of the engine's statuses, and otherwise the
-   * constant's plain label.
+   * Returns a colored badge if the enum constant is one of the engine's statuses. Otherwise,
+   * returns the constant's label as plain text.
    */
   static Object orLabel(Enum<?> constant, PageContext context) {
     StatusBadge badge = BY_STATUS.get(constant);

@@ -23,11 +23,12 @@ final class SubmissionCache {
    */
   static final class Submission {
 
-    /** The response for duplicate submissions, or null until a request has succeeded. */
+    /** The response to send for a duplicate submission, or null if no request has succeeded yet. */
     @Nullable PageResponse repeat;
 
     /**
-     * Whether a request failed with an unknown outcome, so that its change may have been stored.
+     * Whether a request failed with an unknown outcome, which means that its change might have been
+     * stored.
      */
     boolean isInDoubt;
   }

@@ -14,14 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows today's sales totals. The query scans the payments, so it runs in the background and all
- * viewers share its result. A slower query is cached for longer. Thread-safe.
+ * viewers share its result. The longer the query takes, the longer its result is cached.
+ * Thread-safe.
  */
 final class TodaysSalesSection {
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
   /**
-   * The factor by which the query's duration is multiplied to get the caching time. The caching
-   * time is at most {@link #MAX_AGE}.
+   * The totals are cached for this multiple of the query's duration, but no longer than {@link
+   * #MAX_AGE}.
    */
   private static final int CACHE_FACTOR = 50;
 
@@ -82,8 +83,8 @@ final class TodaysSalesSection {
   }
 
   /**
-   * Runs the query. Stores the result or the failure in a field, because the caller may already
-   * have timed out.
+   * Queries today's totals. Also stores the result or the failure in a field, because the page that
+   * started the query might have stopped waiting.
    */
   private CachedTotals read() {
     Instant now = clock.instant();

@@ -99,7 +99,7 @@ final class ActionResultMessagesTest {
   }
 
   @Test
-  void noChangeIsReportedWhenPaymentIsReenteredWithSmallerAmount() throws Exception {
+  void messageSaysNothingChangedWhenPaymentIsReenteredWithSmallerAmount() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     shop.submitForm(
         shop.submitForm(form("confirm", order.id()), "reference", "bank", "amount", "20"));

@@ -48,7 +48,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void bulkRefundAppliesOnceAndOnlyToDisplayedOrders() throws Exception {
+  void bulkRefundIsIdempotentAndAffectsOnlyDisplayedOrders() throws Exception {
     List<Order> shown = buy(2);
     Checkout large = Checkout.by(ada).item(mug, 9);
     List<Order> unpaid =

@@ -77,7 +77,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void saleDuringStockCorrectionRequiresNewConfirmation() throws Exception {
+  void stockCorrectionMustBeConfirmedAgainAfterConcurrentSale() throws Exception {
     String form = form("Change stock");
     shop.engine.orders().checkout(Checkout.by(ada).item(mug, 1)).orElseThrow();
 
@@ -96,7 +96,7 @@ final class CatalogActionsTest {
 
     assertThat(textOf(ConsoleFixture.inDollars(store).submitForm(form, "stock", "1005")))
         .contains("out of date");
-    shop.submitForm(form, "stock", "7", "seen", "1000"); // as a script would send it
+    shop.submitForm(form, "stock", "7", "seen", "1000"); // a script sends only the old stock
     assertThat(option().stock()).isEqualTo(7);
   }
 

@@ -38,7 +38,7 @@ class ConsoleEventsPageTest {
     assertThat(shop.text("find?q=" + first))
         .contains("|Now|Event delivery failed|java.lang.IllegalStateException: timeout after");
     shop.submitForm(page);
-    shop.submit("events", "all", "true"); // as older console versions post it
+    shop.submit("events", "all", "true"); // the form that older console versions post
     assertThat(shop.text("events")).doesNotContain("Dead letter");
     assertThat(shop.engine.events().deliver(Delivery.to(event -> {}))).isEqualTo(5);
     assertThat(shop.text("events")).contains("|None.|");

@@ -68,7 +68,7 @@ final class ConsoleFixture {
 
   String role = "OPERATOR";
 
-  /** The errors that the stub repayment job reports, by refund id. */
+  /** The error messages that the stub {@code RepaymentAttempts} returns, by refund id. */
   final Map<Long, String> failures = new HashMap<>();
 
   private final RepaymentAttempts attempts =

@@ -231,7 +231,7 @@ class ConsoleRoutesTest {
   }
 
   @Test
-  void searchReturnsTwoResultsWhenIdEqualsAnotherExternalId() throws Exception {
+  void searchFindsBothProductAndOrderIfBothMatchTheId() throws Exception {
     Checkout cart = Checkout.by(user.id()).item(mug.id(), 1);
     Order order = engine.orders().place(cart.externalId("" + mug.id())).orElseThrow();
     assertThat(page("/find?q=" + mug.id()))

@@ -92,7 +92,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void orderShippedWithoutPaymentCanBeCancelledWhenReturned() throws Exception {
+  void unpaidOrderCanBeCancelledAfterItsShipmentIsReturned() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     assertThat(textOf(shop.submitForm(form(order, "Allow shipping unpaid")))).contains("|To ship|");
     shop.engine.orders().ship(order.id()).orElseThrow();

@@ -46,7 +46,7 @@ class OrderHistoryTest {
   }
 
   @Test
-  void paymentsShipmentAndRefundsAreListedChronologically() throws Exception {
+  void historyEntriesAreListedChronologically() throws Exception {
     CouponId spring =
         shop.engine
             .coupons()

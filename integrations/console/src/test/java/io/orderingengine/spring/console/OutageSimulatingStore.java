@@ -16,8 +16,8 @@ final class OutageSimulatingStore extends ForwardingStore {
   volatile boolean isDown;
 
   /**
-   * If true, the next commit succeeds but throws {@link OutcomeUnknownException}, and the store
-   * then goes down.
+   * If true, the next commit is written but throws {@link OutcomeUnknownException}, and then an
+   * outage begins.
    */
   volatile boolean losesNextResponse;
 

@@ -69,7 +69,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void consistencyIsShownAsUnknownAfterRestart() throws Exception {
+  void dataConsistencyIsShownAsUnknownAfterRestart() throws Exception {
     var bob = new UserRow(store.reserveIds(1), "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.USERS, bob).build());
     audit();

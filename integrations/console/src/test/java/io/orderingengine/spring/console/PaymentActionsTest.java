@@ -242,7 +242,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void earlierProviderRefundIsShownWhenRefundingInBulk() throws Exception {
+  void bulkRefundShowsAmountAlreadyRefundedByProvider() throws Exception {
     Order order = withDashboardRefund();
     assertThat(shop.performAction("act?do=refund-orders&option=" + order.items().get(0).optionId()))
         .contains("|$38.00|", "|Already returned, not sent again|$3.00|");

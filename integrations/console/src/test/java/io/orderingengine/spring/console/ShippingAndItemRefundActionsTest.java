@@ -58,7 +58,7 @@ final class ShippingAndItemRefundActionsTest {
   }
 
   @Test
-  void countOfOrdersToShipIncludesAllPages() throws Exception {
+  void unshippedOrderCountIncludesOrdersOnAllPages() throws Exception {
     Stream.generate(this::buy).limit(60).forEach(each -> {});
 
     String first = shop.page(TO_SHIP);

@@ -82,7 +82,7 @@ final class TodaysSalesSectionTest {
     awaitText("|Sales|3,800|");
     var end = new CompletableFuture<@Nullable Void>();
     beforeQuery = end::join;
-    shop.advanceTime(Duration.ofSeconds(1)); // midnight in Seoul
+    shop.advanceTime(Duration.ofSeconds(1)); // it is now midnight in Seoul
 
     assertThat(shop.text("")).contains("being calculated", "|To ship|1|").doesNotContain("3,800");
     end.complete(null);

@@ -48,8 +48,8 @@ class OpenApiSampleController {
       Map<String, Money> byName) {}
 
   /**
-   * Returns a converter defined by the application. It has the highest precedence, so it runs after
-   * the starter's converter: converters are chained in reverse bean order.
+   * Returns a converter defined by the application. Converters are chained in reverse bean order,
+   * so this converter, which has the highest precedence, runs after the starter's converter.
    */
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)

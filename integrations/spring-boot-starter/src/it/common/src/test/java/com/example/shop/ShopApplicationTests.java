@@ -98,7 +98,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void oversizedCartIsRejectedByRouterFunction() {
+  void oversizedCartIsRejectedAtFunctionalEndpoint() {
     assertThat(http.post("/quote", "", "[{\"optionId\": 4, \"quantity\": 2}]").at("$[0].optionId"))
         .isEqualTo(4);
     JsonResponse huge = http.postChunked("/quote", "", "[" + " ".repeat(1 << 20) + "]");

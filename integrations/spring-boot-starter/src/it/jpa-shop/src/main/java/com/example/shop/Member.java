@@ -14,7 +14,7 @@ public class Member {
 
   private String nickname;
 
-  /** The id of the engine's user. */
+  /** The id of this member's user in the engine. */
   private long account;
 
   protected Member() {}
