@@ -11,9 +11,10 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * A JMH profiler that reports the CPU time per operation, both of this JVM (including caller
- * threads and garbage collection) and of the database. The benchmark calls {@link #start} and
- * {@link #stop} itself, because JMH's last iteration would include the final row checks.
+ * A JMH profiler that reports the CPU time per operation for this JVM and for the database. The
+ * JVM's time includes the caller threads and garbage collection. The benchmark calls {@link #start}
+ * and {@link #stop} itself, because otherwise the last iteration would include the time spent
+ * verifying the stored rows.
  */
 public final class CpuTimeProfiler implements InternalProfiler {
   private static long own;

@@ -43,7 +43,7 @@ class InterleavedJmhRunnerTest {
   }
 
   @Test
-  void failsIfStoreDoesNotSupportImplementation() {
+  void runFailsForUnsupportedCombinationOfStoreAndImplementation() {
     assertThatThrownBy(() -> run("[.]checkout$", "-p", "store=memory", "-p", "arm=jdbc"))
         .isInstanceOf(RunnerException.class);
   }

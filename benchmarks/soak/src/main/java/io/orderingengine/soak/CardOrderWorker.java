@@ -95,8 +95,8 @@ final class CardOrderWorker {
   }
 
   /**
-   * Charges {@code amount} at the provider. Then records in the engine that the payment has
-   * received {@code total} so far.
+   * Charges {@code amount} at the provider. Then records {@code total} in the engine as the
+   * payment's cumulative received amount.
    */
   private void charge(Order order, String paymentId, Money amount, Money total) {
     provider.charge(order.id(), paymentId, amount);

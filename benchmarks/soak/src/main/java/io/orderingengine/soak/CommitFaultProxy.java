@@ -20,8 +20,8 @@ final class CommitFaultProxy implements AutoCloseable {
   private static final String COMMIT = "transaction_number";
 
   /**
-   * An SQL fragment that identifies the query for a commit's outcome. No fault is injected into
-   * that query.
+   * An SQL fragment that identifies the query with which the store checks whether a commit
+   * succeeded. No fault is injected into that query.
    */
   private static final String OUTCOME = COMMIT + " <";
 
@@ -40,7 +40,7 @@ final class CommitFaultProxy implements AutoCloseable {
     FROZEN
   }
 
-  /** Forwards bytes in one direction, or returns false to close the connection. */
+  /** Forwards bytes in one direction. Its method returns false if the connection must be closed. */
   @FunctionalInterface
   private interface Direction {
     boolean pass(byte[] bytes, int size, OutputStream out) throws IOException;
@@ -50,7 +50,10 @@ final class CommitFaultProxy implements AutoCloseable {
   private final int server;
   private final Supplier<Fault> faults;
 
-  /** Starts a proxy on a free loopback port. It calls {@code faults} once for each commit. */
+  /**
+   * Starts a proxy on a free loopback port. The proxy calls {@code faults} once per commit to
+   * choose the fault to inject.
+   */
   CommitFaultProxy(int server, Supplier<Fault> faults) throws IOException {
     this.server = server;
     this.faults = faults;

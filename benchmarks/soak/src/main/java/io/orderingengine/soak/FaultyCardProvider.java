@@ -21,7 +21,8 @@ import java.util.Optional;
 
 /**
  * A fake payment provider that keeps its records in memory, independent of the database under test.
- * It drops some refund requests and some responses. Thread-safe: its monitor guards all state.
+ * It drops some refund requests and some responses. Thread-safe, because access to all state is
+ * synchronized.
  */
 final class FaultyCardProvider implements RefundHandler {
   /**
@@ -30,10 +31,13 @@ final class FaultyCardProvider implements RefundHandler {
    */
   static final Duration LEASE = Duration.ofMinutes(1);
 
-  /** Selects every tenth refund to fail, and every tenth order for a dashboard refund. */
+  /**
+   * One in this many refunds fails, and one in this many orders gets a refund in the provider's
+   * dashboard.
+   */
   private static final int SAMPLE_INTERVAL = 10;
 
-  /** The number of refund requests in a cycle. Each cycle drops one request and one response. */
+  /** In every cycle of this many refund requests, one request and one response are dropped. */
   private static final int LOSS_CYCLE = 5;
 
   /** The provider limitations to simulate. */

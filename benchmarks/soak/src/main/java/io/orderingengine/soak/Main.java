@@ -3,13 +3,16 @@ package io.orderingengine.soak;
 import java.util.Map;
 
 /**
- * Runs one soak goal against one database server, and prints the result. Called by {@code
+ * Runs one soak test against one database server, and prints the result. Called by {@code
  * .ci/soak}.
  */
 public final class Main {
   private Main() {}
 
-  /** A soak test. {@code amount} sets its length, such as a number of kills or of minutes. */
+  /**
+   * A soak test. The parameter {@code amount} sets the length of the run, for example as a number
+   * of process kills or a number of minutes.
+   */
   @FunctionalInterface
   private interface Goal {
     SoakResult run(ScriptedDatabaseServer server, int amount) throws Exception;
@@ -25,8 +28,8 @@ public final class Main {
           "stale-reads", StaleReadCheck::run);
 
   /**
-   * Runs a goal. The arguments are the goal's name, the server's control script, and the length of
-   * the run.
+   * Runs a soak test. The arguments are the test's name, the server's control script, and the
+   * length of the run.
    */
   public static void main(String[] arguments) throws Exception {
     Goal goal = GOALS.get(arguments[0]);

@@ -66,7 +66,7 @@ final class MixedLoadSoak {
     }
   }
 
-  @SuppressWarnings("try") // the relay runs in the background
+  @SuppressWarnings("try") // the relay variable is only needed for closing
   private SoakResult run(Duration time) throws Exception {
     List<ProductOptionId> options = new ArrayList<>();
     for (int i = 0; i < PRODUCTS; i++) {

@@ -14,7 +14,9 @@ import java.util.logging.Logger;
  * killed repeatedly.
  */
 final class RefundCrashSoak {
-  /** Held in a field, because a logger that is garbage collected loses its level. */
+  /**
+   * A strong reference to the logger, because a logger that is garbage collected loses its level.
+   */
   private static final Logger MAINTENANCE_LOG = Logger.getLogger("io.orderingengine.maintenance");
 
   private static final Logger PAYMENTS_LOG = Logger.getLogger("io.orderingengine.payments");

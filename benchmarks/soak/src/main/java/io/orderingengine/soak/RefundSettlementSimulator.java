@@ -73,15 +73,15 @@ final class RefundSettlementSimulator {
   }
 
   /**
-   * Sends refunds until none is pending. The clock step doubles in each round, to keep up with the
-   * engine's exponential backoff.
+   * Sends refunds until none is pending. Each round advances the clock twice as far as the previous
+   * round, to keep up with the engine's exponential backoff.
    */
   private void sendAll(OrderingEngine engine, FaultyCardProvider provider, Duration firstPause) {
     Payments payments = engine.payments();
     for (int round = 0; round < MAX_ROUNDS && !pending(payments).isEmpty(); round++) {
       skipped = skipped.plus(firstPause.multipliedBy(1L << round));
       while (engine.maintenance().runOnce(MaintenanceTask.REFUNDS).hasMore()) {
-        // Repeats until no more refunds are due.
+        // Repeat until no more refunds are due.
       }
       pending(payments).stream()
           .filter(refund -> refund.status() == PendingRefund.Status.NEEDS_OPERATOR)
@@ -94,8 +94,8 @@ final class RefundSettlementSimulator {
   }
 
   /**
-   * Records the order's events from the provider's dashboard, and then retries the refund. The
-   * engine rejects the retry if those events show that the refund was made.
+   * Copies the order's payment events from the provider into the engine, and then retries the
+   * refund. The engine rejects the retry if those events show that the refund was already made.
    */
   private void resolve(Payments payments, FaultyCardProvider provider, PendingRefund refund) {
     lookups++;

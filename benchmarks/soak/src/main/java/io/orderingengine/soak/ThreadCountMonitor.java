@@ -39,8 +39,8 @@ final class ThreadCountMonitor {
   }
 
   /**
-   * Compares the run's second quarter with its last quarter, and lists the thread names whose count
-   * grew.
+   * Compares the run's second quarter with its last quarter, and lists each thread name for which
+   * the number of threads grew.
    */
   SoakResult growth() {
     List<SoakResult> all = new ArrayList<>();
@@ -94,7 +94,10 @@ final class ThreadCountMonitor {
     return median(count, samples.size() - samples.size() / 4);
   }
 
-  /** Returns the median count over one quarter of the samples, starting at index {@code from}. */
+  /**
+   * Returns the median thread count in the quarter of the samples that starts at index {@code
+   * from}.
+   */
   private long median(ToLongFunction<Map<String, Long>> count, int from) {
     long[] quarter =
         samples.subList(from, from + samples.size() / 4).stream().mapToLong(count).toArray();

@@ -61,7 +61,7 @@ class SoakFixtureTest {
   }
 
   @Test
-  void failsWhenOrderOfFailedCheckoutIsStored() {
+  void detectsOrderStoredByFailedCheckout() {
     buy("one");
     shop.deny("one");
     assertFound("1 of 1 denied were written");

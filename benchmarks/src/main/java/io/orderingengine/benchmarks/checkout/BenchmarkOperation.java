@@ -14,7 +14,7 @@ enum BenchmarkOperation {
   /** A checkout and an insert into the application's own table, in one transaction. */
   JOINED_TRANSACTION,
 
-  /** A claim of a first-come coupon that all callers compete for. */
+  /** A request for a coupon of limited quantity. All callers compete for the same coupon. */
   COUPON_ISSUE,
 
   /** A checkout that is rejected because its last SKU is sold out. */

@@ -125,7 +125,7 @@ final class BenchmarkTrial {
    * @throws IllegalStateException if the rows do not match the calls that were made
    */
   void check() throws SQLException {
-    if (path != BenchmarkOperation.CHECKOUT) { // add checkouts for the verifier to replay
+    if (path != BenchmarkOperation.CHECKOUT) { // the verifier needs checkouts to replay
       prepare(BenchmarkOperation.CHECKOUT, carts.workload(), StoredRowVerifier.REPEATED);
       for (int i = 0; i < StoredRowVerifier.REPEATED; i++) {
         run();

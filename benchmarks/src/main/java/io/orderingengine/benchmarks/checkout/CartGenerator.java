@@ -11,8 +11,8 @@ record CartGenerator(Workload workload, SeedData rows) {
 
   /**
    * Returns the cart with this zero-based number. A cart has one SKU from each third of the
-   * catalog. The hot SKU has the highest id, so an implementation that locks in id order holds its
-   * lock for the shortest time.
+   * catalog. The contended SKU has the highest id, so an implementation that locks SKUs in id order
+   * locks that SKU last.
    */
   Cart get(int number) {
     var random = new SplittableRandom(number);

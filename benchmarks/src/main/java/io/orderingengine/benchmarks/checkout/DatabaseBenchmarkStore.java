@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The engine's tables in a database. Each implementation opens its own connection pool. */
+/**
+ * A benchmark store that keeps the engine's tables in a database. Each benchmarked implementation
+ * opens its own connection pool.
+ */
 final class DatabaseBenchmarkStore implements BenchmarkStore {
   static {
     // Fill each pool at startup, so that no connections are opened during the measurement.
@@ -147,7 +150,7 @@ final class DatabaseBenchmarkStore implements BenchmarkStore {
               || (kind != Implementation.JPA && database == DatabaseVendor.POSTGRESQL));
       database.baselineDriverProperties(kind).forEach(config::addDataSourceProperty);
     }
-    if (database == DatabaseVendor.MYSQL) { // as docs/databases.md recommends
+    if (database == DatabaseVendor.MYSQL) { // docs/databases.md recommends this setting
       config.addDataSourceProperty("useLocalSessionState", "true");
     }
     if (kind == Implementation.UPDATE

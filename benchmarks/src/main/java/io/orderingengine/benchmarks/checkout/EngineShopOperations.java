@@ -39,9 +39,8 @@ record EngineShopOperations(
   private static final Delivery DELIVERY = Delivery.to(event -> {});
 
   /**
-   * Builds an engine on the store {@code own}. For {@link Implementation#RELAYED}, also starts
-   * event relays on a second store, which {@code stores} supplies. Both stores must access the same
-   * data.
+   * Builds an engine on the given store. For {@link Implementation#RELAYED}, also starts event
+   * relays on a second store, which comes from the supplier. Both stores must access the same data.
    */
   static EngineShopOperations of(
       Implementation kind,

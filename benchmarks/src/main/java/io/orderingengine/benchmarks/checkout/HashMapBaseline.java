@@ -24,7 +24,7 @@ final class HashMapBaseline implements ShopOperations {
    */
   private final Map<String, Order> orders = new LinkedHashMap<>();
 
-  /** The total units sold and money charged, which {@link #close} checks against the maps. */
+  /** The total units sold. {@link #close} checks this total and {@code money} against the maps. */
   private long units;
 
   private long money;

@@ -17,7 +17,7 @@ enum Implementation {
   /** Hibernate ORM. */
   JPA,
 
-  /** One single-row UPDATE instead of an order, which shows the speed of the database alone. */
+  /** A single-row UPDATE instead of a checkout. It measures the speed of the database alone. */
   UPDATE,
 
   /** Plain maps under one lock, as the baseline for the in-memory store. */

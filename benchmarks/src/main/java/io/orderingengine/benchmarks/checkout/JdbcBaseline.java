@@ -41,7 +41,7 @@ abstract class JdbcBaseline extends RetryingBaseline {
   final DataSource pool;
   private final SimulatedApplicationTransaction transaction;
 
-  /** The SQL text, cached by the number of cart lines. */
+  /** The SQL queries that read a cart's data, cached by the number of cart lines. */
   private final Map<Integer, String> cartQueries = new ConcurrentHashMap<>();
 
   JdbcBaseline(DataSource pool) {

@@ -26,8 +26,8 @@ final class LatencyProxy {
   private static final int MAX_CONNECTIONS = 1_000;
 
   /**
-   * The final part of each delay that is spent spinning, because a parked thread may wake up this
-   * late.
+   * How long a thread spins at the end of each delay. A parked thread can wake up late by about
+   * this much.
    */
   private static final long SPIN_NANOS = TimeUnit.MICROSECONDS.toNanos(60);
 

@@ -52,7 +52,7 @@ final class MySqlJdbcBaseline extends JdbcBaseline {
 
   private final boolean hasBlocks;
 
-  /** The scripts, cached by the number of cart lines. */
+  /** The SQL scripts for a checkout, keyed by the number of cart lines. */
   private final Map<Integer, String> checkouts = new ConcurrentHashMap<>();
 
   private final Map<Integer, String> joinedCheckouts = new ConcurrentHashMap<>();

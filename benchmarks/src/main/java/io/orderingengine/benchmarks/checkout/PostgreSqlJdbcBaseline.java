@@ -10,9 +10,10 @@ import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 
 /**
- * The JDBC baseline for PostgreSQL. One auto-committed round trip writes the whole order. Stock is
- * updated last, in id order. If a conditional update misses its row, the statement aborts with a
- * division by zero. Callers queue on an advisory lock for a hot SKU or coupon.
+ * The JDBC baseline for PostgreSQL. One auto-committed round trip writes the whole order. Stock
+ * rows are updated last, in id order. If a conditional update matches no row, a deliberate division
+ * by zero aborts the statement. For a heavily contended SKU or coupon, callers queue on an advisory
+ * lock.
  */
 final class PostgreSqlJdbcBaseline extends JdbcBaseline {
   private static final String VALUES =
@@ -130,8 +131,8 @@ final class PostgreSqlJdbcBaseline extends JdbcBaseline {
       SELECT id + 1, id % 13, 'ORDER_PAID', id, user_id, payment_amount, version, now() FROM o""";
 
   /**
-   * The SQL that cancels an order. It locks in the same order as a checkout: balance, coupon,
-   * stock.
+   * The SQL that cancels an order. It locks rows in the same sequence as a checkout: first the
+   * balance, then the coupon, then the stock.
    */
   private static final String CANCEL =
       """
@@ -187,12 +188,14 @@ final class PostgreSqlJdbcBaseline extends JdbcBaseline {
         RETURNING 1)
       SELECT 1 / COUNT(*) FROM e""";
 
-  /** The number of rows that a checkout writes, excluding items and stock. */
+  /**
+   * The number of rows that a checkout writes, excluding the order item rows and the stock rows.
+   */
   private static final long OTHER_ROWS = 7;
 
   /**
-   * The last SKU of the previous order. A SKU is treated as hot if two consecutive orders end with
-   * it.
+   * The last SKU in the previous order. A SKU is treated as hot (heavily contended) if it is the
+   * last SKU in two consecutive orders.
    */
   private final AtomicLong previousSku = new AtomicLong();
 

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * A baseline's order after validation and pricing, ready to be written. Its payment, balance entry
- * and event reuse the order's id.
+ * A validated and priced order that a baseline implementation is about to write. The order's
+ * payment, balance history entry and event all reuse the order's id.
  */
 final class PricedOrder {
   final Cart cart;

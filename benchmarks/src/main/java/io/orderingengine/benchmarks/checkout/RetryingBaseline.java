@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The base class of the JDBC and JPA baselines, which retries a checkout after a conflict. It makes
- * as many attempts as the engine does, but with a shorter backoff. The idempotency key is looked up
- * only on a retry.
+ * The base class of the JDBC and JPA baselines. It retries a checkout after a conflict, as many
+ * times as the engine does, but with a shorter backoff. The idempotency key is looked up only on a
+ * retry.
  */
 abstract class RetryingBaseline implements ShopOperations {
   private static final int ATTEMPTS = 10;
@@ -20,8 +20,9 @@ abstract class RetryingBaseline implements ShopOperations {
   private final AtomicLong nextId = new AtomicLong(1L << 48);
 
   /**
-   * Runs a checkout with retries. A rejected checkout is also retried once, because only a retry
-   * looks up the idempotency key, and the order may already exist.
+   * Runs a checkout, and retries it after a conflict. A rejected checkout is retried once too,
+   * because it might repeat a request that has already succeeded. Only a retry looks up the
+   * idempotency key and finds the existing order.
    */
   @Override
   public final long checkout(Cart cart) throws SQLException {
@@ -50,8 +51,8 @@ abstract class RetryingBaseline implements ShopOperations {
   abstract long checkout(Cart cart, String digest, boolean isRetry) throws SQLException;
 
   /**
-   * Reserves one id per cart line, and returns the first. The order uses the first id, and its
-   * items use the whole range.
+   * Reserves one id per cart line, and returns the first id. Each order item uses one of these ids,
+   * and the order itself reuses the first.
    */
   final long newId(Cart cart) {
     return newIds(cart.lines().size());

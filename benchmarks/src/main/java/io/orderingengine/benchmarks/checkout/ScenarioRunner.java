@@ -24,7 +24,8 @@ import java.util.concurrent.Future;
  */
 public final class ScenarioRunner {
   /**
-   * The maximum number of warm-up rounds for a JVM's first scenario. Later scenarios need fewer.
+   * The maximum number of warm-up rounds for a JVM's first scenario. Later scenarios need fewer
+   * rounds.
    */
   private static final int FIRST_WARM_UP = 45;
 
@@ -57,13 +58,13 @@ public final class ScenarioRunner {
       System.exit(0);
     } catch (Exception | Error failure) {
       failure.printStackTrace(System.err);
-      System.exit(1); // also stops the servers
+      System.exit(1); // exiting also stops the database servers
     }
   }
 
   /**
-   * Returns the named scenarios. Scenarios without foreign keys come last, because dropped keys are
-   * not restored.
+   * Returns the named scenarios in run order. Scenarios without foreign keys come last, because
+   * they drop the foreign keys and nothing restores them.
    */
   static List<BenchmarkScenario> inRunOrder(List<String> names) {
     return names.stream()
@@ -121,8 +122,8 @@ public final class ScenarioRunner {
 
   /**
    * Warms up the implementations in turn until their throughput is stable. Each implementation
-   * first runs an uncontended workload to reach the minimum number of calls, and then runs the real
-   * scenario.
+   * first runs an uncontended workload until it has made a minimum number of warm-up calls, and
+   * then runs the real scenario.
    */
   private void warmUp(BenchmarkScenario scenario) throws Exception {
     int limit = history.isEmpty() ? FIRST_WARM_UP : LATER_WARM_UP;

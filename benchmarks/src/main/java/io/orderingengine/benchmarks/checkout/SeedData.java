@@ -76,8 +76,8 @@ record SeedData(int users, int skus, int issued, int orders) {
   }
 
   /**
-   * Returns the id of the user who owns the issued coupon with this number. The same user owns the
-   * seeded order with this number.
+   * Returns the id of the user who owns the issued coupon with the given sequence number. This user
+   * also owns the seeded order with that sequence number.
    */
   long owner(int issuedCoupon) {
     return id((int) (issuedCoupon * STRIDE % users));
@@ -92,8 +92,8 @@ record SeedData(int users, int skus, int issued, int orders) {
   }
 
   /**
-   * Returns an upper bound of the seed data's ids. Rows that an implementation creates have higher
-   * ids.
+   * Returns an upper bound for the ids in the seed data. Rows that are created during a benchmark
+   * have higher ids.
    */
   long lastId() {
     return (long) users + skus + MAX_ISSUED + orders + salesRows();
@@ -119,7 +119,8 @@ record SeedData(int users, int skus, int issued, int orders) {
   /**
    * Inserts a coupon and issues it to every user.
    *
-   * @param first the number of the first checkout that uses one of these issued coupons
+   * @param first the sequence number of the first issued coupon; each checkout uses the issued
+   *     coupon that has the checkout's sequence number
    */
   void insertIssuedCoupons(OrderingStore store, int first) {
     insert(store, 1, (changes, n) -> addCoupon(changes, id(first / users), 0));
@@ -127,8 +128,10 @@ record SeedData(int users, int skus, int issued, int orders) {
   }
 
   /**
-   * Returns the id of the first-come-first-served coupon that the claim with this number requests.
-   * Each such coupon can be issued as many times as there are users.
+   * Returns the id of the first-come-first-served coupon to request. Each such coupon can be issued
+   * as many times as there are users.
+   *
+   * @param claim the sequence number of the coupon request
    */
   long firstComeCoupon(int claim) {
     return id(MAX_ISSUED / 2 + claim / users);

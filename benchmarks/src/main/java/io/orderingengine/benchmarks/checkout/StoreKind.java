@@ -18,8 +18,8 @@ enum StoreKind {
   URL(15_000);
 
   /**
-   * An upper bound of any implementation's throughput. It determines how many coupons are prepared,
-   * because each checkout uses one.
+   * An upper bound on the throughput of any implementation on this store. The bound determines how
+   * many coupons are prepared, because each checkout uses one coupon.
    */
   final int checkoutsPerSecond;
 

@@ -15,14 +15,14 @@ record StoredRowVerifier(OrderingStore store, CartGenerator carts) {
   private static final int CHUNK = 10_000;
 
   /**
-   * Replays the last checkouts with their idempotency keys, which must not create new orders, and
-   * closes the implementation. Then audits the rows, and compares the row counts with the numbers
-   * of completed calls.
+   * Verifies the stored rows after a benchmark. First repeats the last checkouts with the same
+   * idempotency keys; these repeats must not create new orders. Then closes {@code operations},
+   * audits the rows, and compares the row counts with the numbers of completed calls.
    *
    * @param completed the number of orders
    * @param changed the number of payments and cancellations
    * @param issued the number of issued first-come coupons
-   * @throws IllegalStateException if the rows are inconsistent or a count differs
+   * @throws IllegalStateException if the rows are inconsistent or a row count is wrong
    */
   void verify(
       ShopOperations operations, Implementation kind, int completed, long changed, long issued)

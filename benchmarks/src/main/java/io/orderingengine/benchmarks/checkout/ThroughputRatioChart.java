@@ -14,7 +14,7 @@ final class ThroughputRatioChart {
   private static final int ROW = 38;
   private static final int BAR = 14;
 
-  /** The x coordinate of the ratio 1. */
+  /** The x coordinate at which the throughput ratio is 1. */
   private static final int RATIO_ONE_X = 630;
 
   private static final int PIXELS_PER_DOUBLING = 52;

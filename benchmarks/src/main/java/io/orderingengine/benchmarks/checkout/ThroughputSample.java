@@ -24,7 +24,10 @@ import java.util.stream.Stream;
  */
 record ThroughputSample(
     long calls, double rate, double ownMicros, double databaseMicros, double compiling) {
-  /** The measurement time divided by this number gives the ramp-up time, which is not measured. */
+  /**
+   * The ratio of the measurement time to the ramp-up time. Calls during the ramp-up are not
+   * measured.
+   */
   private static final int RAMP_UP = 8;
 
   /**
