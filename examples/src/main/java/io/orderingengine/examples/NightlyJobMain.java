@@ -30,7 +30,7 @@ public final class NightlyJobMain {
 
   private static void runJob(OrderingEngine engine) {
     while (engine.maintenance().runOnce().orElseThrow().hasMore()) {
-      // Each run does a limited amount of work, so repeat until none is left.
+      // Each call does a limited amount of work, so repeat the call until no work is left.
     }
 
     Catalog catalog = engine.catalog();

@@ -84,8 +84,8 @@ final class DeprecatedUseScanner {
   private DeprecatedUseScanner() {}
 
   /**
-   * Maps each user API method to a key, and returns the keys that belong only to deprecated
-   * methods.
+   * Applies {@code key} to each public API method outside the store SPI. Returns the keys that
+   * belong only to deprecated methods.
    */
   private static Set<String> onlyDeprecated(Function<Method, String> key) {
     Set<String> current =

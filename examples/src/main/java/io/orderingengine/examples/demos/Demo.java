@@ -33,8 +33,10 @@ interface Demo {
   }
 
   /**
-   * Prints the first five problems, or the success message {@code proof} if there are none. Returns
-   * true if there are no problems.
+   * Prints the first five problems. If there are no problems, prints a success message and returns
+   * true.
+   *
+   * @param proof the text of the success message
    */
   static boolean verdict(List<String> problems, String proof, PrintStream out) {
     out.println();

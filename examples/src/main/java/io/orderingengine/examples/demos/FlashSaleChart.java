@@ -54,8 +54,8 @@ final class FlashSaleChart {
   }
 
   /**
-   * Returns a running total over the results. It starts at {@code begin}, and adds {@code step} for
-   * each matching result.
+   * Returns a running total over {@code visits}. The total starts at {@code begin}, and changes by
+   * {@code step} for each visit that matches the predicate.
    */
   private static long[] count(
       List<ShopperResult> visits, long begin, int step, Predicate<ShopperResult> matches) {
@@ -69,8 +69,8 @@ final class FlashSaleChart {
 
   private static void draw(XYChart chart, String name, Color color, long[] counts) {
     int last = counts.length - 1;
-    // A multiple of 7 usually leaves a shorter last interval. XChart puts axis labels at
-    // round numbers only if the points are unevenly spaced.
+    // XChart puts axis labels at round numbers only if the points are unevenly spaced. A distance
+    // that is a multiple of 7 usually achieves this, because the last interval is then shorter.
     int distance = 7 * (1 + last / (7 * MAX_POINTS));
     double[] x =
         IntStream.concat(

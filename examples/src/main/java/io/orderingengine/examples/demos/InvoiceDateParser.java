@@ -24,7 +24,7 @@ record InvoiceDateParser(boolean dayFirst, boolean isCertain) {
           "(\\d{1,4})[-/. ]+(\\d{1,2}|\\p{L}{3,9})[-/., ]+(\\d{1,4})\\.?"
               + "([T, ]+\\d{1,2}:\\d{2}(:\\d{2}(\\.\\d+)?)?( ?[AaPp]\\.?[Mm]\\.?)?(Z|[+-][\\d:]+)?)?");
 
-  /** A spreadsheet's serial date: the number of days since 30 December 1899. */
+  /** Matches a spreadsheet's serial date, which is the number of days since 30 December 1899. */
   private static final Pattern SERIAL = Pattern.compile("([2-6]\\d{4})([.,]\\d+)?");
 
   private static final LocalDate SERIAL_ZERO = LocalDate.of(1899, 12, 30);
@@ -68,8 +68,8 @@ record InvoiceDateParser(boolean dayFirst, boolean isCertain) {
   }
 
   /**
-   * Returns the first date in which the given regex group is greater than 12, or null if there is
-   * none.
+   * Returns the first date in which the given regex group is greater than 12, and so cannot be a
+   * month. Returns null if there is no such date.
    */
   private static @Nullable String first(List<String> dates, int group) {
     for (String each : dates) {

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
  * The outcomes and timings of one shopper in the flash sale.
  *
  * @param order the order after any payment or cancellation, or the checkout's rejection
- * @param begin the {@link System#nanoTime} before the checkout
+ * @param begin the {@link System#nanoTime} value just before the checkout
  * @param latency the duration of the checkout, in nanoseconds
- * @param end the {@link System#nanoTime} after the shopper's last call
+ * @param end the {@link System#nanoTime} value after the shopper's last call
  */
 record ShopperResult(
     UserId shopper,

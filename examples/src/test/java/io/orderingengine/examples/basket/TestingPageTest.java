@@ -117,7 +117,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void concurrentClaimsGetOnlyAvailableCoupons() {
+  void concurrentUsersGetOnlyAvailableCoupons() {
     Coupons coupons = shop.engine().coupons();
     CouponId sale = coupons.create(NewCoupon.of(Money.of(500), 10)).orElseThrow().id();
     RaceResult claims = shop.raceCoupons(100, user -> coupons.issue(sale, user.id()).orElseThrow());

@@ -98,8 +98,8 @@ final class ExistingShopPageTest {
             .means("ABORTED", PaymentStatus.CANCELLED)
             .means("BONUS", BalanceEntryType.TOP_UP)
             .shipped("ON_ITS_WAY") // paid, and can no longer be cancelled
-            .fromBalance("STORE_CREDIT") // a method of payments
-            .accept("PAYMENT_KEPT"); // what the import would do is right
+            .fromBalance("STORE_CREDIT") // a payment method
+            .accept("PAYMENT_KEPT"); // the proposed repair is right
     // end::explain[]
     // tag::copy[]
     Schema.in(pool).migrate();

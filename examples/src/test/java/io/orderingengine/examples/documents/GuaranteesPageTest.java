@@ -36,7 +36,7 @@ final class GuaranteesPageTest {
   }
 
   @Test
-  void acceptedOutcomeIsFoldedIntoMessage() {
+  void foldReturnsSuccessMessageForAcceptedOutcome() {
     // tag::result[]
     Outcome<Order> outcome = engine.orders().checkout(cart);
     String message =

@@ -113,7 +113,7 @@ final class OrdersPageTest {
   }
 
   @Test
-  void orderIsCancelledIfVersionMatches() {
+  void orderIsCancelledIfExpectedVersionMatches() {
     Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 1);
     Order shown = engine.orders().checkout(cart).orElseThrow();
     // tag::query[]
@@ -210,7 +210,7 @@ final class OrdersPageTest {
     String bought = order.items().get(0).name(); // still Acme Mug, standard
 
     engine.orders().ship(order.id()).orElseThrow(); // from now on, cancel(...) is rejected
-    ReturnedItem worn = ReturnedItem.toStock(mug.id(), 1).keep(Money.of(500)); // for the label
+    ReturnedItem worn = ReturnedItem.toStock(mug.id(), 1).keep(Money.of(500)); // the return fee
     List<ReturnedItem> back = List.of(worn);
     engine.orders().refundItems(order.id(), back, "return-5").orElseThrow();
     engine.orders().refund(order.id(), order.feeAmount(), "late-5").orElseThrow(); // delivery

@@ -107,7 +107,7 @@ final class RecipesPageTest {
   @Test
   void couponCodeIgnoresCaseAndPunctuation() {
     // tag::winter[]
-    NewCoupon winter = NewCoupon.percent(20, 500).externalId("WINTER20"); // capitals
+    NewCoupon winter = NewCoupon.percent(20, 500).externalId("WINTER20"); // store it in upper case
     // end::winter[]
     Coupon coupon = engine.coupons().create(winter).orElseThrow();
     engine.coupons().addQuantity(coupon.id(), -499).orElseThrow();

@@ -35,7 +35,10 @@ final class SqlRecipesTest {
     application.close();
   }
 
-  /** Runs the page's first query that contains {@code marker}, and returns its rows. */
+  /**
+   * Finds the first query in docs/recipes.md that contains the text {@code marker}, runs the query,
+   * and returns its rows.
+   */
   private List<String> rows(String marker) throws IOException {
     String query =
         QUERY

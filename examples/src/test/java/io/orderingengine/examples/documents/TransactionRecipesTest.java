@@ -125,7 +125,7 @@ final class TransactionRecipesTest {
   // end::transfer[]
 
   @Test
-  void concurrentOppositeTransfersAreAtomic() {
+  void concurrentTransfersInOppositeDirectionsAreAtomic() {
     for (int i = 0; i < 30; i++) {
       String key = "t" + i;
       JdbiShop.runConcurrently(

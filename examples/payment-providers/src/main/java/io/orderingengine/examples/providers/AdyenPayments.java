@@ -56,11 +56,14 @@ public final class AdyenPayments implements RefundHandler {
 
   /**
    * The id of the reversal that is recorded when a payment is never captured. Several Adyen events
-   * can report this, so a fixed id ensures that the reversal is recorded only once.
+   * can report the missing capture, so a fixed id ensures that the reversal is recorded only once.
    */
   private static final String VOID = "void";
 
-  /** The id of the reversal that is recorded for the remainder of a partially captured payment. */
+  /**
+   * The id of the reversal that is recorded for the uncaptured remainder of a partially captured
+   * payment.
+   */
   private static final String UNCAPTURED = "uncaptured";
 
   /** The HTTP statuses of a malformed, forbidden or invalid request. */
@@ -112,7 +115,10 @@ public final class AdyenPayments implements RefundHandler {
     this.extraDecimals = Util.getDecimalPlaces(this.currency) - currency.getDefaultFractionDigits();
   }
 
-  /** Returns the {@code reference} for an order's payment or session. */
+  /**
+   * Returns the merchant reference to send to Adyen when creating a payment or session for an
+   * order.
+   */
   public String reference(OrderId order) {
     return shop + "-" + order;
   }
@@ -294,7 +300,8 @@ public final class AdyenPayments implements RefundHandler {
       case CAPTURE -> received(payment, known, amount, amount);
       case RECAPTURE -> List.of(PaymentEvent.reinstated(payment, VOID, amount));
       case FAILED_CAPTURE -> {
-        // If the uncaptured remainder has already expired, that reversal has taken the VOID id.
+        // If the uncaptured remainder has already expired, the reversal for that expiry already
+        // uses the id VOID.
         boolean isTaken =
             find(history, payment, PaymentEvent.Type.REVERSED, VOID).compareTo(amount) > 0;
         yield List.of(PaymentEvent.reversed(payment, isTaken ? "capture" : VOID, amount));
@@ -308,15 +315,15 @@ public final class AdyenPayments implements RefundHandler {
       case REFUND -> List.of(PaymentEvent.refunded(payment, id, refunded));
       case FAILED_REFUND -> List.of(PaymentEvent.refundFailed(payment, id, refunded));
       case CHARGEBACK -> List.of(PaymentEvent.reversed(payment, id, amount));
-      // All events of a dispute have the same pspReference.
+      // All events of a dispute have the same pspReference, so the id needs a suffix to be unique.
       case SECOND_CHARGEBACK -> List.of(PaymentEvent.reversed(payment, id + "-second", amount));
       case REVERSED_CHARGEBACK -> List.of(PaymentEvent.reinstated(payment, id, amount));
     };
   }
 
   /**
-   * Returns the events for a received payment. Any uncaptured amount is reversed first. Otherwise a
-   * partly paid order would briefly appear ready to ship.
+   * Returns the events for a received payment. The reversal of any uncaptured amount comes first,
+   * because otherwise a partly paid order would briefly appear ready to ship.
    */
   private static List<PaymentEvent> received(
       String payment, Money authorised, Money captured, Money reported) {

@@ -132,10 +132,11 @@ public final class TossPayments implements RefundHandler {
   /**
    * Creates the integration for one secret key.
    *
-   * @param api {@code https://api.tosspayments.com}
-   * @param isLive whether the shop takes real money; the key must be of that mode
-   * @param shop 1 to 20 letters or digits, unique among the shops that share the key
-   * @param refundAccounts returns the customer's account, if the order was paid by virtual account
+   * @param api the base URL of the Toss API, normally {@code https://api.tosspayments.com}
+   * @param isLive true if {@code secretKey} must be a live key, false if it must be a test key
+   * @param shop a name of 1 to 20 letters or digits, unique among the shops that share the key
+   * @param refundAccounts returns the customer's bank account for refunding an order that was paid
+   *     by virtual account
    */
   public TossPayments(
       OrderingEngine engine,
@@ -160,7 +161,10 @@ public final class TossPayments implements RefundHandler {
     this.refundAccounts = refundAccounts;
   }
 
-  /** Returns an {@code orderId} for the payment window. Toss needs a new one for each payment. */
+  /**
+   * Returns a new value for the {@code orderId} parameter of Toss's payment window. Toss requires a
+   * different value for each payment.
+   */
   public String newOrderId(OrderId order) {
     return shop + "-" + order + "-" + UUID.randomUUID().toString().substring(24);
   }
@@ -266,9 +270,9 @@ public final class TossPayments implements RefundHandler {
   /**
    * Fetches a payment from Toss, and records the events that the ledger is missing.
    *
-   * <p>A payment's status can move backwards, and concurrent calls may record newer statuses. To
-   * avoid keeping a stale status, this method reads the ledger before it fetches the payment. It
-   * repeats both steps until no event is missing.
+   * <p>A payment can return to an earlier status, and a concurrent call can record a newer status
+   * than the one fetched here. So that a stale status never remains in the ledger, this method
+   * first reads the ledger, then fetches the payment, and repeats both until no event is missing.
    *
    * @return the payment, or null if Toss has no such payment for the order
    */
@@ -309,9 +313,9 @@ public final class TossPayments implements RefundHandler {
     boolean isCounted = !known.isEmpty() && !isReversed;
     boolean isPaid = Set.of("DONE", "PARTIAL_CANCELED").contains(payment.status());
     List<PaymentEvent> events = new ArrayList<>();
-    // Record a cancelled payment only if the ledger shows it as received, because the customer may
-    // never have paid. Record refunds before the payment, so that the engine does not send them
-    // again.
+    // A cancelled payment is recorded only if the ledger already shows it as received, because the
+    // customer might never have paid. Toss's refunds are recorded before the payment, so that the
+    // engine does not refund the same money again.
     if (isPaid || (isCounted && payment.status().equals("CANCELED"))) {
       cancels(payment).forEach(cancel -> events.add(event(key, cancel)));
       events.add(PaymentEvent.received(key, total));
@@ -383,8 +387,8 @@ public final class TossPayments implements RefundHandler {
   }
 
   /**
-   * Records the payment's missing events and returns an empty list, since the caller has nothing
-   * left to record. Returns an empty optional if the payment is unknown.
+   * Fetches the payment and records any events that the ledger is missing. Returns an empty list,
+   * because the caller has nothing left to record, or an empty optional if the payment is unknown.
    */
   @Override
   public Optional<List<PaymentEvent>> events(String paymentId) throws IOException {

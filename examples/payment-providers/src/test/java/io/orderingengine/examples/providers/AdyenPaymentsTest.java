@@ -282,7 +282,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void capturedAmountIsKeptWhenExpiryArrivesBeforePartialCapture() throws IOException {
+  void partialCaptureIsKeptWhenExpiryWebhookArrivesFirst() throws IOException {
     pay();
     mock.book("EXPIRE", PAYMENT, "", 1_000, 0);
     mock.book("CAPTURE", "C1", PAYMENT, 600, -400);

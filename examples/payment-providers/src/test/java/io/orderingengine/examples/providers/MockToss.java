@@ -30,7 +30,8 @@ final class MockToss extends MockProvider {
   volatile Response fetchError;
 
   /**
-   * A hook that runs once, just before the next payment lookup sends its already built response.
+   * A hook that runs once during the next payment lookup, after the response is built and before it
+   * is sent.
    */
   volatile Runnable afterFetch;
 

@@ -150,8 +150,10 @@ final class ProviderTestFixture implements AutoCloseable {
   }
 
   /**
-   * Asserts that both the provider and the ledger show the expected net amount, with no pending
-   * refunds and no logged errors.
+   * Asserts that both the provider and the ledger show the expected net amount. Also asserts that
+   * no refund is pending and that no error was logged.
+   *
+   * @param books the net amount according to the provider
    */
   void assertSettled(long books, long expected) {
     assertThat(books).as("the provider's books").isEqualTo(expected);

@@ -155,7 +155,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void declineIsReportedWithoutPaymentLookup() {
+  void declinedCardIsReportedEvenIfPaymentLookupFails() {
     mock.declines = true;
     mock.fetchError = MockToss.error(500, "COMMON_ERROR");
     assertThatThrownBy(this::confirm)
@@ -223,7 +223,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void liveShopRefusesTestKey() {
+  void liveModeRejectsTestApiKey() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> create(true))
         .withMessageContaining("live_");

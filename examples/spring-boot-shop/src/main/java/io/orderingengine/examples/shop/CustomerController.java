@@ -91,7 +91,10 @@ final class CustomerController {
       Money points,
       @Nullable String card) {}
 
-  /** Registers a customer. A repeated idempotency key returns the same customer. */
+  /**
+   * Registers a customer. If a request repeats an idempotency key, returns the customer that the
+   * first request registered.
+   */
   @PostMapping
   User register(@RequestParam String name, @RequestHeader(KEY) String key) {
     NewUser customer = NewUser.named(name).openingBalance(WELCOME_POINTS);

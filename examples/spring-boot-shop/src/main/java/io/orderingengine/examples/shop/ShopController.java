@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The REST endpoints for the storefront, which is the same for all customers. */
+/** The REST endpoints for the storefront data that all customers share. */
 @RestController
 @RequestMapping("/api/shop")
 final class ShopController {

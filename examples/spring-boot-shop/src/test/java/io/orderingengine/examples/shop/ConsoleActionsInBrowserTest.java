@@ -167,8 +167,8 @@ final class ConsoleActionsInBrowserTest {
 
     visit.browser.navigate().back();
     visit.until("the browser went back", () -> !visit.text().contains("Refunded $8.00."));
-    if (visit.evaluate(
-        "!!document.querySelector('main button')")) { // restored from the back/forward cache
+    if (visit.evaluate("!!document.querySelector('main button')")) {
+      // The browser restored the form from its back/forward cache.
       visit.follow("Refund");
     }
     assertThat(visit.text()).containsAnyOf("out of date", "submitted more than once");
@@ -290,7 +290,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void twiceSubmittedRefundIsAppliedOnceAcrossProcesses() throws Exception {
+  void submittingRefundToTwoProcessesRefundsOnce() throws Exception {
     Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
     openOnSecond("act?do=refund&id=" + order.id());
     visit.fill("amount", "8");
@@ -304,7 +304,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void whenProcessCrashesBulkCancellationCanBeResumed() throws Exception {
+  void userCanResumeBulkCancellationAfterProcessCrash() throws Exception {
     ProductOptionId mug = mug(203);
     Checkout cart = cart(mug);
     List<Order> orders =

@@ -251,7 +251,7 @@ final class ConsoleIncidentResponseTest {
     FailingDependencies.refundsFail = false;
     FailingDependencies.passed =
         FailingDependencies.passed.plus(
-            FailingDependencies.LEASE); // the refund's lease expires, but its backoff does not
+            FailingDependencies.LEASE); // outlasts the refund's lease, but not its backoff
     click("A refund of");
     click("Retry refund");
     confirm("Retry refund", "The refund will be retried.");

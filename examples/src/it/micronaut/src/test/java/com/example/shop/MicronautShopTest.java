@@ -70,7 +70,7 @@ class MicronautShopTest extends ShopContract {
   }
 
   @Test
-  void storeCannotBeBuiltUnlessItJoinsTransactions() {
+  void storeCannotBeBuiltUnlessItJoinsMicronautTransactions() {
     String reason =
         assertThrows(IllegalStateException.class, () -> JdbiStore.of(database).build())
             .getMessage();
