@@ -87,7 +87,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void balanceCreditIsAttributedToPaymentThatCoversChargeback() {
+  void paymentAfterSettledChargebackIsShownWithBalanceCredit() {
     receive(engine, order, "card", 60);
     engine
         .payments()

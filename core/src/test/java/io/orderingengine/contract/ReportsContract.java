@@ -195,7 +195,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void orderIsListedAsReversedOnlyWhileAmountIsDue() {
+  void chargedBackOrderIsListedOnlyWhileCustomerOwesMoney() {
     List<OrderId> orders = Stream.of("a", "b", "c", "d", "e").map(this::payByCard).toList();
     engine.orders().cancel(orders.get(1)).orElseThrow();
     engine

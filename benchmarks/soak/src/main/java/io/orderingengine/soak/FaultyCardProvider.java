@@ -32,8 +32,8 @@ final class FaultyCardProvider implements RefundHandler {
   static final Duration LEASE = Duration.ofMinutes(1);
 
   /**
-   * One in this many refunds fails, and one in this many orders gets a refund in the provider's
-   * dashboard.
+   * The sampling rate, as 1 in N, for refunds that fail and for orders that are refunded from the
+   * provider's dashboard.
    */
   private static final int SAMPLE_INTERVAL = 10;
 

@@ -134,7 +134,8 @@ final class SpringTransactionTracker
       return false;
     }
     if (!open.containsKey(holder)) {
-      track(holder); // not tracked yet, because its transaction manager is not a bean
+      // The transaction is still untracked if its transaction manager is not a bean.
+      track(holder);
     }
     return Boolean.TRUE.equals(open.get(holder));
   }

@@ -104,7 +104,8 @@ public final class OpenPaymentTracker {
     if (row == null || !RowConverter.isReached(row.checkAt(), now)) {
       return Optional.empty();
     }
-    if (checkAt(order).isAfter(now)) { // accepted unpaid by an engine on schema version 6
+    if (checkAt(order).isAfter(now)) {
+      // A version 6 process called acceptUnpaid, which did not postpone this payment's check.
       schedule(row, checkAt(order));
       return Optional.empty();
     }

@@ -104,8 +104,8 @@ final class RecentActivity implements EngineListener {
   }
 
   /**
-   * Returns one data point per completed interval, oldest first. Each data point aggregates the
-   * minute that ends with its interval.
+   * Returns one data point per completed interval, oldest first. Each data point covers a trailing
+   * window of one minute.
    */
   List<MinuteStatistics> minutes() {
     long now = now();
