@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
  * Runs the model-based test in memory, with 40 times as many random sequences as the database tests
  * use.
  */
-@Tag("everything")
+@Tag("soak")
 class LongModelTest extends ModelContract {
   @Override
   protected StoreFixture newFixture() {

@@ -2,7 +2,6 @@ package io.orderingengine.jdbi.contract;
 
 import io.orderingengine.contract.CheckoutContract;
 import io.orderingengine.contract.CommitContract;
-import io.orderingengine.contract.GuardsContract;
 import io.orderingengine.contract.OvertakenContract;
 import io.orderingengine.contract.OvertakenMoneyContract;
 import io.orderingengine.contract.ParcelsContract;
@@ -14,9 +13,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the store contract's read and commit tests inside the application's transactions. The other
- * contract tests are omitted, because they either send the same SQL statements as these tests or do
- * not join a transaction. {@link JoinedContractSuite} also runs the omitted tests.
+ * Runs the store contract's read and commit tests inside the application's transactions. To keep CI
+ * short, it omits the tests that send the same SQL statements as these tests or as the engine's own
+ * transactions. {@link JoinedContractSuite} runs the whole contract.
  */
 @Tag("everything")
 abstract class JoinedCommitsSuite {
@@ -28,14 +27,6 @@ abstract class JoinedCommitsSuite {
 
   @Nested
   class Commits extends CommitContract {
-    @Override
-    protected StoreFixture newFixture() {
-      return databases.take().joined();
-    }
-  }
-
-  @Nested
-  class Guards extends GuardsContract {
     @Override
     protected StoreFixture newFixture() {
       return databases.take().joined();
