@@ -47,7 +47,7 @@
     <!-- Fixed, so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Where the project is on the web: .ci/bundle sets it. -->
+    <!-- The project's home page, which .ci/bundle sets. -->
     <address />
 
     <!-- Tests with the tag 'everything', and the programs in src/it, run only with mvn verify -P everything. Tests with
@@ -57,17 +57,17 @@
     <!-- How many JVMs share the test classes of a module, and how many tests each runs at once. -->
     <tests.jvms>1</tests.jvms>
     <tests.threads>4</tests.threads>
-    <!-- Whether the module has no tests with the tag 'alone', which run in a JVM of their own after the others. -->
+    <!-- False if the module has tests tagged 'alone', which run in their own JVM after the other tests. -->
     <tests.none-alone>true</tests.none-alone>
-    <!-- After this time a test counts as hanging and is named. One that cannot be interrupted ends with its JVM, after
-         some seconds more. No test comes near it, even on a busy machine. -->
+    <!-- The timeout of a test, which is generous even for a busy machine. If a hanging test ignores the interrupt,
+         surefire.timeout (in seconds) ends its JVM. -->
     <tests.limit>20 m</tests.limit>
     <surefire.timeout>5400</surefire.timeout>
     <!-- Tests run so much different code that the optimizing compiler costs more than it saves. Huge pages, which only
          Linux has, save some percent in a virtual machine. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
 
-    <!-- Source files whose public types need no Javadoc: those that are exported to nobody. -->
+    <!-- Source files whose public types need no Javadoc, because their packages are not exported. -->
     <javadoc.optional />
 
     <!-- Compile-time and run-time libraries -->
@@ -92,7 +92,7 @@
     <hibernate.version>7.1.14.Final</hibernate.version>
     <jboss-logging.version>3.6.1.Final</jboss-logging.version>
 
-    <!-- The starter's: what applications on Spring Boot 3.4, 3.5 and 4 bring -->
+    <!-- For the starter: the versions that Spring Boot 3.4, 3.5 and 4 manage -->
     <spring-boot-oldest.version>3.4.13</spring-boot-oldest.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.1.3</spring-boot-4.version>
@@ -108,26 +108,26 @@
     <tomcat.version>10.1.50</tomcat.version>
     <flyway.version>11.7.2</flyway.version>
 
-    <!-- The Stripe module's: the SDK, and the Gson that it brings -->
+    <!-- For the Stripe module: the SDK and its Gson version -->
     <stripe.version>31.1.0</stripe.version>
     <stripe-gson.version>2.10.1</stripe-gson.version>
 
-    <!-- JTA transactions, and the pool that takes part in them, as Quarkus has both -->
+    <!-- The JTA transaction manager and the connection pool that Quarkus uses -->
     <narayana.version>7.3.3.Final</narayana.version>
     <agroal.version>3.0.1</agroal.version>
     <jakarta-transaction.version>2.0.1</jakarta-transaction.version>
     <jboss-transaction-spi.version>8.0.0.Final</jboss-transaction-spi.version>
 
-    <!-- A pool that cannot be asked whether it is closed -->
+    <!-- A connection pool without an isClosed() method -->
     <c3p0.version>0.11.2</c3p0.version>
 
-    <!-- Of the applications in examples/src/it -->
+    <!-- For the applications in examples/src/it -->
     <quarkus.version>3.33.2</quarkus.version>
     <micronaut.version>4.10.8</micronaut.version>
 
     <!-- Tests -->
     <junit.version>6.1.3</junit.version>
-    <!-- The oldest with which hosts can test -->
+    <!-- The oldest JUnit version that the testing kit supports -->
     <junit-5.version>5.10.2</junit-5.version>
     <assertj.version>3.27.7</assertj.version>
     <selenium.version>4.53.0</selenium.version>
@@ -146,7 +146,7 @@
     <postgresql-16-binaries.version>16.15.0</postgresql-16-binaries.version>
     <postgresql-17-binaries.version>17.11.0</postgresql-17-binaries.version>
     <mariadb-10.11-binaries.version>10.11.5</mariadb-10.11-binaries.version>
-    <!-- The drivers that the last releases of Spring Boot 3.4, 3.5 and 4 bring -->
+    <!-- The driver versions of the latest releases of Spring Boot 3.4, 3.5 and 4 -->
     <postgresql-boot-3.4.version>42.7.8</postgresql-boot-3.4.version>
     <postgresql-boot-3.5.version>42.7.11</postgresql-boot-3.5.version>
     <postgresql-boot-4.version>42.7.14</postgresql-boot-4.version>
@@ -163,7 +163,7 @@
     <nullaway.version>0.12.10</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
-    <!-- Plugins that a host program's pom names too -->
+    <!-- Plugins that the poms in src/it also use -->
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <exec-plugin.version>3.6.4</exec-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
@@ -247,7 +247,7 @@
         <artifactId>mysql-connector-j</artifactId>
         <version>${mysql.version}</version>
         <exclusions>
-          <!-- For its other API, which JDBC does not use. -->
+          <!-- Needed only by the X DevAPI, not by JDBC. -->
           <exclusion>
             <groupId>com.google.protobuf</groupId>
             <artifactId>protobuf-java</artifactId>
@@ -294,7 +294,7 @@
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
       </dependency>
-      <!-- Several libraries bring these, each in its own version. -->
+      <!-- Pinned, because several libraries depend on different versions of these. -->
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
@@ -399,7 +399,8 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
-                <!-- Tests are compiled and run on the class path; what the modules hide, the host program proves. -->
+                <!-- Tests run on the class path. The host-program project in examples/src/it checks the module path.
+                     -->
                 <useModulePath>false</useModulePath>
               </configuration>
             </execution>
@@ -413,7 +414,7 @@
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.left-out}</excludedGroups>
-            <!-- Not UTC, so that a time that somebody shifts on the way is noticed -->
+            <!-- Not UTC, so that tests detect an accidental time zone conversion -->
             <environmentVariables>
               <TZ>America/New_York</TZ>
             </environmentVariables>
@@ -463,7 +464,7 @@
               <pomInclude>*/pom.xml</pomInclude>
             </pomIncludes>
             <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
-            <!-- Nothing of this build leaves target. -->
+            <!-- Keeps this build's artifacts out of the user's local repository. -->
             <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
             <settingsFile>src/it/settings.xml</settingsFile>
             <mergeUserSettings>true</mergeUserSettings>
@@ -526,7 +527,7 @@
           <artifactId>maven-source-plugin</artifactId>
           <version>3.4.0</version>
           <executions>
-            <!-- So that a host's IDE shows the Javadoc. -->
+            <!-- Lets the user's IDE show the Javadoc. -->
             <execution>
               <id>attach-sources</id>
               <phase>package</phase>
@@ -677,7 +678,7 @@
               </execution>
             </executions>
           </plugin>
-          <!-- What is public has Javadoc: in the packages that are exported. -->
+          <!-- Requires Javadoc on the public members of exported packages. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-checkstyle-plugin</artifactId>
@@ -759,7 +760,7 @@
       </build>
     </profile>
 
-    <!-- mvn -q -P shop: the run itself stands under the same id in examples/spring-boot-shop/pom.xml. -->
+    <!-- mvn -q -P shop: the profile with the same id in examples/spring-boot-shop/pom.xml runs the shop. -->
     <profile>
       <id>shop</id>
       <modules>
@@ -772,7 +773,7 @@
       </build>
     </profile>
 
-    <!-- mvn -q -P flash-sale: the run itself stands under the same id in examples/pom.xml. -->
+    <!-- mvn -q -P flash-sale: the profile with the same id in examples/pom.xml runs the demo. -->
     <profile>
       <id>flash-sale</id>
       <build>
@@ -780,7 +781,7 @@
       </build>
     </profile>
 
-    <!-- mvn -q -P replay -Dfile=PATH: likewise. -->
+    <!-- mvn -q -P replay -Dfile=PATH: the profile with the same id in examples/pom.xml runs the demo. -->
     <profile>
       <id>replay</id>
       <build>
@@ -788,7 +789,7 @@
       </build>
     </profile>
 
-    <!-- What a repository asks for beside the classes and their sources; .ci/bundle uses it. -->
+    <!-- Builds the Javadoc jars that Maven Central requires. Used by .ci/bundle. -->
     <profile>
       <id>publish</id>
       <modules>
@@ -810,7 +811,7 @@
               </execution>
             </executions>
           </plugin>
-          <!-- No published pom has a parent. -->
+          <!-- The parent is not published, because the flattened poms do not refer to it. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-deploy-plugin</artifactId>

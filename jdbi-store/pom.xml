@@ -18,7 +18,7 @@
     <javadoc.optional>**/database/**,**/rows/**,**/sql/**,**/transaction/**</javadoc.optional>
     <postgresql.platform>linux-amd64</postgresql.platform>
     <mariadb.platform>linux64</mariadb.platform>
-    <!-- Those on which tests run that are the same on each -->
+    <!-- The databases on which @OnEachDatabase tests run -->
     <tests.databases>H2,POSTGRESQL</tests.databases>
   </properties>
 
@@ -207,7 +207,8 @@
       </properties>
       <build>
         <plugins>
-          <!-- The older databases and drivers, and MariaDB, are no dependencies: tests load each by itself. -->
+          <!-- Copies MariaDB and the older databases and drivers. They are not dependencies, because the tests load
+               each of them separately. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
