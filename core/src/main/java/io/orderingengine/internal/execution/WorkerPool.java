@@ -220,7 +220,9 @@ final class WorkerPool {
     /**
      * Parks the worker until there is work. Checks the wake-up count first, so that a wake-up that
      * arrived while the worker was busy is not lost. A worker above the concurrency limit passes
-     * the wake-up on to another worker. @return false if the worker's thread must end
+     * the wake-up on to another worker.
+     *
+     * @return false if the worker's thread must end
      */
     private boolean park(long seenWakeUps, long pause) {
       boolean isAboveLimit = index >= limit.getAsInt();

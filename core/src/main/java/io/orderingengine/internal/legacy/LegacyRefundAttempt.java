@@ -8,9 +8,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund request that the application sends itself, through the deprecated {@code
- * whileSending}. @param claimedUntil the expiry of the refund's previous lease, or null. That lease
- * is restored if the request fails.
+ * A refund request that the application sends itself, through the deprecated {@code whileSending}.
+ *
+ * @param claimedUntil the expiry of the refund's previous lease, or null. That lease is restored if
+ *     the request fails.
  */
 record LegacyRefundAttempt(Instant until, @Nullable Instant claimedUntil) {
   /**

@@ -22,9 +22,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The maintenance operations of the standard engine, {@code ShopEngine}. @param checkUnsentRefunds
- * the check for unsent refunds. It runs with the order expiry task, because every engine has that
- * task. @param events returns the engine's events, or throws if events are disabled
+ * The maintenance operations of the standard engine, {@code ShopEngine}.
+ *
+ * @param checkUnsentRefunds the check for unsent refunds. It runs with the order expiry task,
+ *     because every engine has that task.
+ * @param events returns the engine's events, or throws if events are disabled
  */
 public record ShopMaintenanceWork(
     CommandGateway gateway,

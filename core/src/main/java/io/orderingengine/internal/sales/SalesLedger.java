@@ -66,9 +66,10 @@ public final class SalesLedger {
   public record Sales(int rows, List<Map.Entry<Long, Long>> top) {}
 
   /**
-   * Returns the best sellers between two times, which must be boundaries of 15-minute
-   * periods. @param compactAt the current time if this call should also compact the rows, or null
-   * for a read-only call. Only one thread compacts at a time.
+   * Returns the best sellers between two times, which must be boundaries of 15-minute periods.
+   *
+   * @param compactAt the current time if this call should also compact the rows, or null for a
+   *     read-only call. Only one thread compacts at a time.
    */
   public Sales between(
       Instant from, Instant until, int limit, StoreQueries queries, @Nullable Instant compactAt) {
