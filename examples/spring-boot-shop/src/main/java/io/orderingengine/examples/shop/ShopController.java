@@ -25,17 +25,17 @@ final class ShopController {
   private final OrderingEngine engine;
   private final CatalogInitializer shelves;
   private final DataPlatformEventHandler platform;
-  private final ShopperSimulator crowd;
+  private final ShopperSimulator simulator;
 
   ShopController(
       OrderingEngine engine,
       CatalogInitializer shelves,
       DataPlatformEventHandler platform,
-      ShopperSimulator crowd) {
+      ShopperSimulator simulator) {
     this.engine = engine;
     this.shelves = shelves;
     this.platform = platform;
-    this.crowd = crowd;
+    this.simulator = simulator;
   }
 
   /**
@@ -67,6 +67,6 @@ final class ShopController {
 
   @PostMapping("/crowd")
   void startShoppers(@RequestParam int shoppers) {
-    crowd.startShoppers(shoppers);
+    simulator.startShoppers(shoppers);
   }
 }
