@@ -13,11 +13,13 @@ import io.orderingengine.value.PageRequest;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Checks that an order uses as much memory as the Javadoc of {@link InMemoryStore} states. The test
  * takes about a second, because it creates many orders.
  */
+@Isolated
 @Tag("alone")
 @Tag("everything")
 class MemoryPerOrderTest {
