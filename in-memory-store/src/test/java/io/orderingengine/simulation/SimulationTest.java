@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * prints its log.
  */
 class SimulationTest {
-  private static final int SEEDS = 80;
-  private static final int REFUND_SEEDS = 50;
+  private static final int SEEDS = 200;
+  private static final int REFUND_SEEDS = 100;
   private static final int UNPAID_SEEDS = 25;
   private static final long MAX_CLIENTS = 5;
   private static final long MAX_CALLS = 6;
