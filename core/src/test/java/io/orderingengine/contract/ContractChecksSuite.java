@@ -1,6 +1,6 @@
 package io.orderingengine.contract;
 
-import io.orderingengine.contract.model.ModelMutationContract;
+import io.orderingengine.contract.model.BrokenRulesContract;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
@@ -22,7 +22,7 @@ public abstract class ContractChecksSuite {
   }
 
   @Nested
-  class BrokenRules extends ModelMutationContract {
+  class BrokenRules extends BrokenRulesContract {
     @Override
     protected StoreFixture newFixture() {
       return ContractChecksSuite.this.newFixture();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * Mutation tests for {@link ModelContract}: its random sequences must detect each bug that is
  * seeded into the model.
  */
-public abstract class ModelMutationContract {
+public abstract class BrokenRulesContract {
   private static final int MAX_SEEDS = 3_000;
 
   /** Returns a fixture with a new, empty store. */
