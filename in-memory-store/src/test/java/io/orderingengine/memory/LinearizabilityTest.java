@@ -46,7 +46,7 @@ class LinearizabilityTest {
 
   @Test
   void concurrentCallsAreLinearizable() {
-    scenarios(Integer.getInteger("lincheck.scenarios", 15)).check(StoreOperations.class);
+    scenarios(Integer.getInteger("lincheck.scenarios", 30)).check(StoreOperations.class);
   }
 
   @Test
