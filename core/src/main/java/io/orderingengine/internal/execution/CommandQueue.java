@@ -128,13 +128,20 @@ final class CommandQueue {
    * Removes a command that is queued or is waiting for a locked row, and returns whether it was
    * found.
    */
-  boolean withdraw(QueuedCommand<?> command) {
+  private boolean withdraw(QueuedCommand<?> command) {
     return remove(command) || locked.withdraw(command);
   }
 
-  /** Fails a command that was withdrawn because it timed out. */
-  void failTimedOut(QueuedCommand<?> command) {
-    command.fail(groupCommit.timeoutException(command));
+  /**
+   * Fails a command whose deadline has passed, and returns true, unless a group is running it. The
+   * command may be in no queue, if memory ran out while it was deferred or released.
+   */
+  boolean failTimedOut(QueuedCommand<?> command) {
+    boolean isIdle = withdraw(command) || command.runningGroups.get() == 0;
+    if (isIdle) {
+      command.fail(groupCommit.timeoutException(command));
+    }
+    return isIdle;
   }
 
   private long runGroup() {
@@ -143,9 +150,14 @@ final class CommandQueue {
       take(group);
       groupCommit.run(group);
     } catch (Error failure) {
-      group.forEach(member -> member.fail(failure));
+      for (int i = 0; i < group.size(); i++) { // allocates nothing, because the heap may be full
+        group.get(i).fail(failure);
+      }
     } finally {
       running.addAndGet(-group.size());
+    }
+    for (int i = 0; i < group.size(); i++) {
+      group.get(i).runningGroups.decrementAndGet();
     }
     if (!group.isEmpty()) {
       limit.recordGroup(group.size(), System.nanoTime());
@@ -180,9 +192,11 @@ final class CommandQueue {
         }
         group.add(next); // before dequeuing, because add() can run out of memory
         running.incrementAndGet();
+        next.runningGroups.incrementAndGet();
         if (!remove(next)) {
           group.remove(group.size() - 1);
           running.decrementAndGet();
+          next.runningGroups.decrementAndGet();
         }
       }
       if (!group.isEmpty()) {

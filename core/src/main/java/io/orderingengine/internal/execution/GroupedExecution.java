@@ -65,9 +65,7 @@ public final class GroupedExecution implements ExecutionStrategy {
   private void await(QueuedCommand<?> queued) {
     boolean interrupted = false;
     while (!queued.isCompleted()) {
-      if (queued.deadline().isExpired() && queue.withdraw(queued)) {
-        queue.failTimedOut(queued);
-      } else {
+      if (!queued.deadline().isExpired() || !queue.failTimedOut(queued)) {
         long left = queued.deadline().remainingNanos();
         LockSupport.parkNanos(queue, Math.max(left, MIN_PARK_NANOS));
         interrupted |= Thread.interrupted();

@@ -11,6 +11,7 @@ import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.RowKeys;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,9 @@ final class QueuedCommand<T> {
   private int soloAttempts;
   private long nextAttemptAt = System.nanoTime();
   private volatile boolean completed;
+
+  /** The number of running groups that have taken this command. */
+  final AtomicInteger runningGroups = new AtomicInteger();
 
   /**
    * Creates a queued command.

@@ -238,6 +238,7 @@ final class WorkerPool {
       while (state.get() == parkedState) {
         long left = end - System.nanoTime();
         if (left > 0) {
+          var unused = Thread.interrupted(); // an interrupted thread would spin instead of parking
           LockSupport.parkNanos(this, left);
         } else if (state.compareAndSet(parkedState, isPolling ? State.WORKING : State.ABSENT)) {
           return isPolling;

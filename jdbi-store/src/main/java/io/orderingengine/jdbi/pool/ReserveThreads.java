@@ -8,6 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,9 +51,15 @@ final class ReserveThreads {
   void repeat(Runnable task) {
     execute(
         () -> {
-          do {
-            task.run();
-          } while (!isClosedAfterTick());
+          boolean isClosed = false;
+          while (!isClosed) {
+            try {
+              task.run();
+              isClosed = isClosedAfterTick();
+            } catch (OutOfMemoryError e) {
+              LockSupport.parkNanos(TICK.toNanos());
+            }
+          }
         });
   }
 
