@@ -4,6 +4,7 @@ SET STATEMENT max_statement_time=30.0, innodb_lock_wait_timeout=1, lock_wait_tim
 ROLLBACK;
 SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;
 START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;
+SELECT ... AS token;
 SELECT t.id, CAST(t.name AS BINARY), CAST(t.email AS BINARY), CAST(t.external_id AS BINARY), CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY) FROM JSON_TABLE('[[26]]', '$[*]' COLUMNS (id BIGINT PATH '$[0]')) AS d STRAIGHT_JOIN ordering_user AS t FORCE INDEX (PRIMARY) ON t.id = d.id;
 SELECT t.id, t.discount_price, t.quantity, t.opening_quantity, t.validity_micros, CAST(t.issue_from AS BINARY), CAST(t.issue_until AS BINARY), CAST(t.external_id AS BINARY), CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY), CAST(t.name AS BINARY), t.percent, t.highest_discount, t.minimum_order, CAST(t.usable_until AS BINARY), CAST(t.earlier_end AS BINARY) FROM JSON_TABLE('[[9]]', '$[*]' COLUMNS (id BIGINT PATH '$[0]')) AS d STRAIGHT_JOIN ordering_coupon AS t FORCE INDEX (PRIMARY) ON t.id = d.id;
 SELECT t.id, t.user_id, t.coupon_id, t.status, CAST(t.used_at AS BINARY), CAST(t.expired_at AS BINARY), CAST(t.created_at AS BINARY) FROM JSON_TABLE('[[26,9]]', '$[*]' COLUMNS (user_id BIGINT PATH '$[0]', coupon_id BIGINT PATH '$[1]')) AS d STRAIGHT_JOIN ordering_issued_coupon AS t ON t.user_id = d.user_id AND t.coupon_id = d.coupon_id;
@@ -15,6 +16,7 @@ SET STATEMENT max_statement_time=0.0, innodb_lock_wait_timeout=1, lock_wait_time
 ROLLBACK;
 SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
 START TRANSACTION READ WRITE;
+SELECT ... AS token;
 UPDATE ordering_commit_marker AS t FORCE INDEX (PRIMARY) SET transaction_number = 1, used_at = TIMESTAMP'...' WHERE t.id = 10008 AND t.transaction_number = 1 - 1;
 IF ROW_COUNT() <> 1 THEN SIGNAL SQLSTATE 'OE001' SET MESSAGE_TEXT = 'a row has changed since it was read'; END IF;
 UPDATE ordering_coupon AS t FORCE INDEX (PRIMARY) SET quantity = t.quantity + -1, modified_at = GREATEST(t.modified_at, TIMESTAMP'...') WHERE t.id = 9 AND TRUE AND t.quantity + -1 >= 0 AND t.opening_quantity <=> 10 AND t.validity_micros <=> 31536000000000 AND t.issue_until <=> NULL AND t.name <=> CONVERT(UNHEX(NULL) USING utf8mb4) COLLATE utf8mb4_nopad_bin AND t.usable_until <=> NULL AND t.earlier_end <=> NULL;
@@ -30,6 +32,7 @@ SET STATEMENT max_statement_time=0.0, innodb_lock_wait_timeout=1, lock_wait_time
 ROLLBACK;
 SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
 START TRANSACTION READ WRITE;
+SELECT ... AS token;
 UPDATE ordering_commit_marker AS t FORCE INDEX (PRIMARY) SET transaction_number = 2, used_at = TIMESTAMP'...' WHERE t.id = 10001 AND t.transaction_number = 2 - 1;
 IF ROW_COUNT() <> 1 THEN SIGNAL SQLSTATE 'OE001' SET MESSAGE_TEXT = 'a row has changed since it was read'; END IF;
 UPDATE ordering_balance AS t FORCE INDEX (PRIMARY) SET balance = t.balance + -65, modified_at = GREATEST(t.modified_at, TIMESTAMP'...') WHERE t.id = 26 AND TRUE AND t.balance + -65 >= 0;
@@ -48,12 +51,17 @@ END;
 
 -- A refund of one item
 
+BEGIN NOT ATOMIC
+SELECT ... AS token;
+END;
+
 SELECT o.id, o.user_id, o.issued_coupon_id, CAST(o.order_date AS BINARY), o.status, o.total_amount, o.discount_amount, o.payment_amount, CAST(o.external_id AS BINARY), CAST(o.expires_at AS BINARY), o.version, CAST(o.created_at AS BINARY), CAST(o.modified_at AS BINARY), CAST(o.shipped_at AS BINARY), o.fee_amount, o.balance_amount, o.other_refunds, o.outside_amount, o.is_shared, CAST(o.accepted_at AS BINARY), o.kept_amount, o.chosen_balance_amount, o.deducted_amount, o.settled_amount, o.coupon_id, o.is_expired, o.own_discount, o.open_payments, p.id, p.order_id, p.status, p.amount, CAST(p.paid_at AS BINARY), CAST(p.reference AS BINARY), CAST(p.created_at AS BINARY), CAST(p.modified_at AS BINARY), i.id, i.order_id, i.product_detail_id, i.unit_price, i.quantity, i.discount_share, i.refunded, i.restocked, CAST(i.created_at AS BINARY), CAST(i.modified_at AS BINARY), CAST(i.name AS BINARY), i.customer_limit_id, i.charge, i.own_discount, i.shipped, i.returned FROM (SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments FROM ordering_order AS t WHERE t.id = ? ORDER BY t.id FETCH FIRST ? ROWS ONLY) AS o JOIN ordering_payment AS p ON p.order_id = o.id JOIN ordering_order_item AS i ON i.order_id = o.id ORDER BY o.id, i.id;
 
 SET STATEMENT max_statement_time=30.0, innodb_lock_wait_timeout=1, lock_wait_timeout=1, innodb_snapshot_isolation=OFF FOR BEGIN NOT ATOMIC
 ROLLBACK;
 SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;
 START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;
+SELECT ... AS token;
 SELECT t.id, t.user_id, t.balance, CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY) FROM JSON_TABLE('[[26]]', '$[*]' COLUMNS (id BIGINT PATH '$[0]')) AS d STRAIGHT_JOIN ordering_balance AS t FORCE INDEX (PRIMARY) ON t.id = d.id;
 SELECT t.id, t.product_id, CAST(t.option_value AS BINARY), t.price, t.stock, t.on_sale, CAST(t.external_id AS BINARY), CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY), CAST(t.item_name AS BINARY), t.per_customer, t.limit_option_id, CAST(t.counted_at AS BINARY), t.shortage, t.count_version FROM JSON_TABLE('[[3]]', '$[*]' COLUMNS (id BIGINT PATH '$[0]')) AS d STRAIGHT_JOIN ordering_product_details AS t FORCE INDEX (PRIMARY) ON t.id = d.id;
 SELECT t.id, t.user_id, t.issued_coupon_id, CAST(t.order_date AS BINARY), t.status, t.total_amount, t.discount_amount, t.payment_amount, CAST(t.external_id AS BINARY), CAST(t.expires_at AS BINARY), t.version, CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY), CAST(t.shipped_at AS BINARY), t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, CAST(t.accepted_at AS BINARY), t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments FROM JSON_TABLE('[[31]]', '$[*]' COLUMNS (id BIGINT PATH '$[0]')) AS d STRAIGHT_JOIN ordering_order AS t FORCE INDEX (PRIMARY) ON t.id = d.id;
@@ -67,6 +75,7 @@ SET STATEMENT max_statement_time=0.0, innodb_lock_wait_timeout=1, lock_wait_time
 ROLLBACK;
 SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
 START TRANSACTION READ WRITE;
+SELECT ... AS token;
 UPDATE ordering_commit_marker AS t FORCE INDEX (PRIMARY) SET transaction_number = 2, used_at = TIMESTAMP'...' WHERE t.id = 10002 AND t.transaction_number = 2 - 1;
 IF ROW_COUNT() <> 1 THEN SIGNAL SQLSTATE 'OE001' SET MESSAGE_TEXT = 'a row has changed since it was read'; END IF;
 UPDATE ordering_balance AS t FORCE INDEX (PRIMARY) SET balance = t.balance + 37, modified_at = GREATEST(t.modified_at, TIMESTAMP'...') WHERE t.id = 26 AND TRUE AND t.balance + 37 >= 0;

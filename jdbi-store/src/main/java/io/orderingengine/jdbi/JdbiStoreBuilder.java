@@ -223,7 +223,7 @@ public final class JdbiStoreBuilder {
             answerTimeout,
             outcomeTimeout);
     PoolInfo pool = PoolInfo.of(dataSource);
-    var connections = new StoreConnections(dataSource, pool, reserveConnections);
+    var connections = new StoreConnections(dataSource, pool, tables.database(), reserveConnections);
     var own = new StoreManagedTransactions(connections, logger, tables, timeouts);
     JoinedTransactions joined = host == null ? null : joined(host, own, tables, timeouts);
     return new JdbiStore(own, tables, pool.size(), joined, connections::close);

@@ -6,6 +6,7 @@ import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.TablePrefix;
 import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.pool.ConnectionGuard;
 import io.orderingengine.jdbi.pool.DruidWallFilterCheck;
 import io.orderingengine.jdbi.pool.MicronautDataSourceCheck;
 import io.orderingengine.jdbi.pool.SpringDataSourceCheck;
@@ -212,6 +213,9 @@ public final class Schema {
   private StoreSessionFactory sessions(Database database, Duration wait) {
     var timeouts = new Timeouts(wait, Duration.ofMinutes(10), Duration.ofSeconds(30));
     return new StoreSessionFactory(
-        dataSource::getConnection, SqlLogger.NOP_SQL_LOGGER, database, timeouts);
+        () -> ConnectionGuard.wrap(dataSource.getConnection(), database),
+        SqlLogger.NOP_SQL_LOGGER,
+        database,
+        timeouts);
   }
 }

@@ -112,6 +112,19 @@ public interface Database {
    */
   List<Simple> beginWrite(Timeouts timeouts);
 
+  /** Returns whether a failure in the driver can leave a part of a response on a socket. */
+  default boolean needsConnectionGuard() {
+    return true;
+  }
+
+  /**
+   * Returns whether every commit's response must prove that it belongs to that commit. Otherwise
+   * only the first response on a borrowed connection must.
+   */
+  default boolean verifiesEveryCommit() {
+    return false;
+  }
+
   /** Executes the statements, in one round trip if the database supports that. */
   void send(Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
       throws SQLException;

@@ -115,6 +115,12 @@ public final class H2 implements Database {
     return false;
   }
 
+  /** Returns false: embedded H2 has no socket, and H2's driver cannot abort a connection. */
+  @Override
+  public boolean needsConnectionGuard() {
+    return false;
+  }
+
   @Override
   public WriteLock writeLock() {
     return writeLock;

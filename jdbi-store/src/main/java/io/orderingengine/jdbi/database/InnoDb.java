@@ -2,10 +2,8 @@ package io.orderingengine.jdbi.database;
 
 import io.orderingengine.jdbi.database.JoinedStepSettings.ReadVisibility;
 import io.orderingengine.jdbi.sql.SqlStatement;
-import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -83,20 +81,19 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /**
-   * Returns whether all statements are {@link Simple}. Such statements are sent without a temporary
-   * timeout, because they never wait for locks, and because some of them set session timeouts that
-   * must stay in effect afterwards.
+   * Returns whether all statements are {@link Simple}, apart from a {@link ResponseToken}. Such
+   * statements are sent without a temporary timeout, because they never wait for locks, and because
+   * some of them set session timeouts that must stay in effect afterwards.
    */
   static boolean areSimple(List<? extends SqlStatement> statements) {
-    return statements.stream().allMatch(Simple.class::isInstance);
+    return statements.stream()
+        .allMatch(each -> each instanceof Simple || ResponseToken.isQuery(each));
   }
 
-  static void read(Statement statement, Select<?> select) throws SQLException {
-    try (ResultSet results = statement.getResultSet()) {
-      while (results.next()) {
-        select.each().take(results);
-      }
-    }
+  /** Returns true, because nothing else in the protocol ties a response to its request. */
+  @Override
+  public boolean verifiesEveryCommit() {
+    return true;
   }
 
   /** Rounds up to whole seconds, the unit of InnoDB's lock timeout. */

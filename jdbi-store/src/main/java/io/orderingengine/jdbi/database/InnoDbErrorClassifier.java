@@ -1,6 +1,7 @@
 package io.orderingengine.jdbi.database;
 
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.Map;
 import java.util.Set;
 
@@ -61,5 +62,19 @@ record InnoDbErrorClassifier(
   @Override
   public boolean provesNotCommitted(SQLException e) {
     return notCommittedCodes.contains(e.getErrorCode());
+  }
+
+  /**
+   * Recognizes the server's errors by their code, which a driver's own errors lack. Connector/J
+   * drops the code of a cancelled statement. It also refuses oversized packets and writes on a
+   * read-only connection itself, but uses the same SQL states for wrapped failures.
+   */
+  @Override
+  public boolean leavesNoPendingResponse(SQLException e) {
+    return !SqlErrorKind.isConnectionLost(e)
+        && (e.getErrorCode() > 0
+            || e instanceof SQLTimeoutException
+            || e.getClass().getSimpleName().equals("PacketTooBigException")
+            || (SqlErrorKind.isReadOnly(e) && e.getCause() == null));
   }
 }

@@ -40,6 +40,12 @@ public final class MariaDb extends InnoDb {
       "SELECT SESSION_VALUE FROM INFORMATION_SCHEMA.SYSTEM_VARIABLES"
           + " WHERE VARIABLE_NAME = 'INNODB_SNAPSHOT_ISOLATION'";
 
+  /**
+   * Stops Galera from running an aborted compound statement again. The second run would omit column
+   * definitions, so the driver could not read the response.
+   */
+  private static final String NO_RETRY = "wsrep_retry_autocommit=0";
+
   private final SqlSyntax syntax;
   private final boolean isCluster;
   private final boolean hasSnapshotIsolation;
@@ -139,23 +145,12 @@ public final class MariaDb extends InnoDb {
   public void send(
       Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
       throws SQLException {
-    String prefix =
-        areSimple(statements) ? "" : settingsPrefix(timeouts, statements.contains(Simple.COMMIT));
-    if (isCluster) {
-      GaleraResponseCheck.send(statements, checked -> run(connection, prefix, checked));
-    } else {
-      run(connection, prefix, statements);
-    }
-  }
-
-  private static void run(
-      Connection connection, String prefix, List<? extends SqlStatement> statements)
-      throws SQLException {
-    try (Statement statement = connection.createStatement()) {
+    String prefix = settingsPrefix(timeouts, statements);
+    try (Statement statement = JdbcStatements.fetchingAllRows(connection.createStatement())) {
       statement.execute(compoundSql(prefix, statements));
       for (SqlStatement each : statements) {
         if (each instanceof Select<?> select) {
-          read(statement, select);
+          JdbcStatements.read(statement, select);
           statement.getMoreResults();
         }
       }
@@ -177,7 +172,11 @@ public final class MariaDb extends InnoDb {
    * Returns a {@code SET STATEMENT} prefix that sets the timeouts for one statement, without
    * changing the session.
    */
-  private String settingsPrefix(Timeouts timeouts, boolean commits) {
+  private String settingsPrefix(Timeouts timeouts, List<? extends SqlStatement> statements) {
+    if (areSimple(statements)) {
+      return isCluster ? "SET STATEMENT " + NO_RETRY + " FOR " : "";
+    }
+    boolean commits = statements.contains(Simple.COMMIT);
     double seconds = commits ? 0 : timeouts.answer().toMillis() / 1_000.0;
     return "SET STATEMENT max_statement_time="
         + seconds
@@ -185,6 +184,7 @@ public final class MariaDb extends InnoDb {
         + seconds(timeouts.lock())
         + ", lock_wait_timeout="
         + seconds(timeouts.lock())
+        + (isCluster ? ", " + NO_RETRY : "")
         + (isCluster && !commits ? ", " + MariaDbSyntax.SYNC : "")
         + (hasSnapshotIsolation && !commits ? ", " + MariaDbSyntax.LOCK_LATEST : "")
         + " FOR ";

@@ -42,13 +42,6 @@ public final class MySql extends InnoDb {
   /** A statement that fails if the previous update did not match the expected number of rows. */
   private static final String GUARD = "SELECT IF(ROW_COUNT() = %s, 1, (SELECT 1 UNION SELECT 2))";
 
-  /**
-   * The value to set as both the fetch size and the row limit, so that the driver fetches all rows
-   * at once, regardless of the JDBC URL's settings. If rows were fetched in batches, an error in a
-   * later batch would go unnoticed.
-   */
-  private static final int ALL_ROWS = 0;
-
   private static final SqlSyntax SYNTAX = new MySqlSyntax();
 
   private final boolean allowsMultiQueries;
@@ -170,7 +163,9 @@ public final class MySql extends InnoDb {
     try {
       run(connection, all);
     } catch (SQLException e) {
-      restoreTimeouts(connection, e);
+      if (!SqlErrorKind.isConnectionLost(e)) {
+        restoreTimeouts(connection, e);
+      }
       throw e.getErrorCode() == MORE_THAN_ONE_ROW ? SqlErrorKind.guardFailure(e) : e;
     } catch (RuntimeException | Error e) {
       restoreTimeouts(connection, e);
@@ -214,10 +209,7 @@ public final class MySql extends InnoDb {
   }
 
   private static Statement statement(Connection connection) throws SQLException {
-    Statement statement = connection.createStatement();
-    statement.setFetchSize(ALL_ROWS);
-    statement.setMaxRows(ALL_ROWS);
-    return statement;
+    return JdbcStatements.fetchingAllRows(connection.createStatement());
   }
 
   private static void sendTogether(
@@ -234,7 +226,7 @@ public final class MySql extends InnoDb {
       statement.execute(all.toString());
       for (SqlStatement each : statements) {
         if (each instanceof Select<?> select) {
-          read(statement, select);
+          JdbcStatements.read(statement, select);
         }
         statement.getMoreResults();
         if (each instanceof Update<?>) {
@@ -251,7 +243,7 @@ public final class MySql extends InnoDb {
       for (int i = 0; i < texts.size(); i++) {
         statement.execute(texts.get(i));
         if (statements.get(i) instanceof Select<?> select) {
-          read(statement, select);
+          JdbcStatements.read(statement, select);
         }
         if (statements.get(i) instanceof Update<?> update
             && statement.getUpdateCount() != update.items().size()) {

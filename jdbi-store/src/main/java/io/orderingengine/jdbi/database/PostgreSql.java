@@ -5,7 +5,6 @@ import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -197,7 +196,8 @@ public final class PostgreSql implements Database {
       throws SQLException {
     List<PostgreSqlCombinedStatement> steps = PostgreSqlCombinedStatement.of(statements);
     String sql = cachedSql(steps);
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+    try (PreparedStatement statement =
+        JdbcStatements.fetchingAllRows(connection.prepareStatement(sql))) {
       int next = 1;
       for (PostgreSqlCombinedStatement step : steps) {
         next = step.bind(statement, next);
@@ -205,7 +205,7 @@ public final class PostgreSql implements Database {
       statement.execute();
       for (PostgreSqlCombinedStatement step : steps) {
         if (step.parts().get(0) instanceof Select<?> select) {
-          read(statement, select);
+          JdbcStatements.read(statement, select);
         }
         statement.getMoreResults();
       }
@@ -241,14 +241,6 @@ public final class PostgreSql implements Database {
     }
     sqlCache.put(cacheKey, text);
     return text;
-  }
-
-  private static void read(Statement statement, Select<?> select) throws SQLException {
-    try (ResultSet results = statement.getResultSet()) {
-      while (results.next()) {
-        select.each().take(results);
-      }
-    }
   }
 
   /**

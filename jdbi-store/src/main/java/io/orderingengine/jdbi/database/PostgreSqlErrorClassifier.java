@@ -56,6 +56,14 @@ final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
         || state.equals(LOCK_TIMEOUT);
   }
 
+  /** Recognizes pgjdbc's own failures, such as running out of memory, by their cause. */
+  @Override
+  public boolean leavesNoPendingResponse(SQLException e) {
+    return e.getSQLState() != null
+        && !SqlErrorKind.isConnectionLost(e)
+        && (e.getCause() == null || e.getCause() instanceof SQLException);
+  }
+
   @Override
   public String message(SQLException e) {
     String message = SqlErrorClassifier.super.message(e);

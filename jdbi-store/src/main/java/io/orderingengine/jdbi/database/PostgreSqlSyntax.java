@@ -7,6 +7,7 @@ import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
+import io.orderingengine.jdbi.sql.SqlType;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -106,5 +107,12 @@ final class PostgreSqlSyntax implements SqlSyntax {
         new Simple(
             "SELECT COUNT(nextval(s)) FROM (SELECT CAST(pg_get_serial_sequence('%s', 'id') AS regclass) AS s) AS q, generate_series(1, %s - COALESCE(pg_sequence_last_value(s), 0))"
                 .formatted(table, number)));
+  }
+
+  /** Binds the token, so that the round trip's SQL text stays the same and can be prepared. */
+  @Override
+  public Select<?> selectToken(long token, RowHandler result) {
+    List<SqlColumn<Long>> column = List.of(new SqlColumn<>("token", SqlType.BIGINT, one -> one));
+    return new Select<>("SELECT (CAST(? AS BIGINT[]))[1] AS token", column, List.of(token), result);
   }
 }

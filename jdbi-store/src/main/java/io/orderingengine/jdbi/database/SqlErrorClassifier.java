@@ -17,6 +17,14 @@ public interface SqlErrorClassifier {
    */
   boolean provesNotCommitted(SQLException e);
 
+  /**
+   * Returns whether the server sent the error, or the driver refused the call before it sent
+   * anything. After any other error, a part of a request or response may be left on the socket.
+   */
+  default boolean leavesNoPendingResponse(SQLException e) {
+    return false;
+  }
+
   /** Returns the exception message for an error, including the likely cause if known. */
   default String message(SQLException e) {
     return e.getMessage() + " (SQL state " + e.getSQLState() + ")";

@@ -7,6 +7,7 @@ import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.DatabaseException;
 import io.orderingengine.spi.StoreGuardException;
 import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTimeoutException;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +59,7 @@ public enum SqlErrorKind {
       }
     }
     String state = String.valueOf(e.getSQLState());
-    if (state.startsWith("08") || state.equals(LOST_IN_FAILOVER)) {
+    if (isConnectionLost(e) || state.equals(LOST_IN_FAILOVER)) {
       return UNREACHABLE;
     }
     if (state.equals("40001")) {
@@ -69,6 +70,21 @@ public enum SqlErrorKind {
 
   static SQLException guardFailure(@Nullable Throwable cause) {
     return new SQLException("a row has changed since it was read", GUARD, cause);
+  }
+
+  /** Returns an error that is classified as {@link #UNREACHABLE}, and proves no outcome. */
+  public static SQLException connectionLost(String message, @Nullable Throwable cause) {
+    return new SQLNonTransientConnectionException(message, "08S01", cause);
+  }
+
+  /** Returns the error for a response that does not belong to its request. */
+  public static SQLException outOfStep() {
+    return connectionLost("the connection's response belongs to another statement", null);
+  }
+
+  /** Returns whether the SQL state is in the class "connection exception". */
+  public static boolean isConnectionLost(SQLException e) {
+    return String.valueOf(e.getSQLState()).startsWith("08");
   }
 
   public static boolean isGuardFailure(SQLException e) {

@@ -78,6 +78,11 @@ public interface SqlSyntax {
    */
   Select<?> selectOverRange(String expression, IdRange range, RowHandler value);
 
+  /** Returns a query whose only result is {@code token}. */
+  default Select<?> selectToken(long token, RowHandler result) {
+    return Select.of("SELECT " + token + " AS token", result);
+  }
+
   /** Returns the clause that limits a SELECT's row count. The limit is a JDBC parameter. */
   default String limitClause() {
     return " FETCH FIRST ? ROWS ONLY";

@@ -22,15 +22,15 @@ final class BorrowedConnection {
    * Returns whether the connection is closed. Also checks the physical connection, because a pool's
    * wrapper may still appear open.
    */
-  boolean isClosed() {
+  static boolean isClosed(Connection connection) {
     try {
-      return connection.isClosed() || physical().isClosed();
+      return connection.isClosed() || physical(connection).isClosed();
     } catch (SQLException | RuntimeException e) {
       return false;
     }
   }
 
-  private Connection physical() throws SQLException {
+  static Connection physical(Connection connection) throws SQLException {
     return connection.isWrapperFor(Connection.class)
         ? connection.unwrap(Connection.class)
         : connection;
@@ -42,7 +42,7 @@ final class BorrowedConnection {
    */
   void closePhysical() {
     try {
-      physical().close();
+      physical(connection).close();
     } catch (SQLException | RuntimeException e) {
       // The pool has already closed the connection.
     }

@@ -1,6 +1,7 @@
 package io.orderingengine.jdbi.pool;
 
 import io.orderingengine.check.ThrottledLogger;
+import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.pool.PoolMonitor.State;
 import java.lang.System.Logger;
 import java.lang.ref.WeakReference;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
@@ -44,13 +46,20 @@ import org.jspecify.annotations.Nullable;
  * is ahead of the application's threads in the pool's queue. Otherwise those threads would take
  * every connection when the pool resumes. HikariCP's wait cannot be interrupted, so the reserve's
  * threads end only after the pool resumes.
+ *
+ * <p>A full heap must not make the reserve lose track of a connection, or calls would wait forever.
+ * Returned connections and finished borrows are therefore recorded without allocating. If the
+ * rebalancing that follows runs out of memory, the timer repeats it.
  */
 final class ConnectionReserve {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
 
   private static final Map<Object, WeakReference<ConnectionReserve>> BY_POOL = new WeakHashMap<>();
 
+  private static final long LOCK_POLL_NANOS = 100_000;
+
   private final DataSource pool;
+  private final Database database;
   private final PoolMonitor monitor;
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final ThrottledLogger logger = new ThrottledLogger(LOG);
@@ -67,8 +76,9 @@ final class ConnectionReserve {
   private final ReserveAllocator allocator;
   private @Nullable ReserveThreads threads;
 
-  private ConnectionReserve(DataSource pool, PoolMonitor monitor) {
+  private ConnectionReserve(DataSource pool, PoolMonitor monitor, Database database) {
     this.pool = pool;
+    this.database = database;
     this.monitor = monitor;
     allocator = new ReserveAllocator(monitor.limits());
   }
@@ -78,7 +88,8 @@ final class ConnectionReserve {
    * Also returns null for a second data source on the same pool, because its connections may have
    * different settings.
    */
-  static @Nullable ConnectionReserve of(DataSource dataSource, PoolInfo pool, PoolMonitor monitor) {
+  static @Nullable ConnectionReserve of(
+      DataSource dataSource, PoolInfo pool, PoolMonitor monitor, Database database) {
     if (pool.size() == 0) {
       return null;
     }
@@ -86,7 +97,7 @@ final class ConnectionReserve {
       WeakReference<ConnectionReserve> known = BY_POOL.get(pool.identity());
       ConnectionReserve reserve = known == null ? null : known.get();
       if (reserve == null) {
-        reserve = new ConnectionReserve(dataSource, monitor);
+        reserve = new ConnectionReserve(dataSource, monitor, database);
         BY_POOL.put(pool.identity(), new WeakReference<>(reserve));
       }
       return reserve.pool == dataSource ? reserve : null;
@@ -118,15 +129,17 @@ final class ConnectionReserve {
   Connection acquire(ConnectionPurpose purpose, Object store) throws SQLException {
     var result = new CompletableFuture<Connection>();
     if (monitor.hasRefusedAsClosed()) {
-      return monitor.borrow(pool); // a new pool may have replaced the closed pool
-    }
-    if (!update(() -> request(purpose, store, result))) {
-      return borrowDirectly();
+      return borrowGuarded(); // a new pool may have replaced the closed pool
     }
     try {
-      return result.join();
+      return update(() -> request(purpose, store, result)) ? result.join() : borrowDirectly();
     } catch (CompletionException refused) {
       throw refused.getCause() instanceof SQLException e ? e : new SQLException(refused.getCause());
+    } catch (OutOfMemoryError e) {
+      if (!result.complete(null) && !result.isCompletedExceptionally()) {
+        release(result.join()); // the request was served before it could be withdrawn
+      }
+      throw e;
     }
   }
 
@@ -135,7 +148,11 @@ final class ConnectionReserve {
       refreshLimits(); // no timer refreshes this pool's size limits
     }
     monitor.requireOpen();
-    return monitor.borrow(pool);
+    return borrowGuarded();
+  }
+
+  private Connection borrowGuarded() throws SQLException {
+    return ConnectionGuard.wrapOrClose(monitor.borrow(pool), database);
   }
 
   private boolean request(
@@ -149,8 +166,27 @@ final class ConnectionReserve {
   }
 
   void release(Connection connection) throws SQLException {
-    if (!update(() -> allocator.release(connection))) {
+    boolean isReserved;
+    lock();
+    try {
+      isReserved = allocator.release(connection);
+    } finally {
+      lock.unlock();
+    }
+    if (!isReserved) {
       connection.close();
+    }
+    update(() -> true);
+  }
+
+  /** Takes the lock, even if there is no memory to join its queue. */
+  private void lock() {
+    try {
+      lock.lock();
+    } catch (OutOfMemoryError e) {
+      while (!lock.tryLock()) {
+        LockSupport.parkNanos(LOCK_POLL_NANOS);
+      }
     }
   }
 
@@ -253,44 +289,52 @@ final class ConnectionReserve {
    *     borrowing fails, that request and all older requests fail.
    */
   private void borrow(long last) {
-    Connection connection;
+    BorrowedConnection borrowed = null;
+    Throwable refusal = null;
     try {
-      connection = connection();
-    } catch (SQLException | RuntimeException | Error refusal) {
-      boolean isReported = update(() -> allocator.borrowFailed(last, refusal) || threads == null);
-      if (!isReported && monitor.state() == State.OPEN) {
-        logger.warnPerMessage(
-            "the connection reserve got no connection from the pool and will try again", refusal);
-      }
-      return;
+      borrowed = connection();
+    } catch (SQLException | RuntimeException | Error e) {
+      refusal = e;
     }
-    update(
-        () -> {
-          allocator.borrowSucceeded(connection);
-          return true;
-        });
+    boolean isReported = true;
+    lock();
+    try {
+      if (borrowed != null) {
+        allocator.borrowSucceeded(borrowed);
+      } else if (refusal != null) {
+        isReported = allocator.borrowFailed(last, refusal) || threads == null;
+      }
+    } finally {
+      lock.unlock();
+    }
+    update(() -> true);
+    if (refusal != null && !isReported && monitor.state() == State.OPEN) {
+      logger.warnPerMessage(
+          "the connection reserve got no connection from the pool and will try again", refusal);
+    }
   }
 
-  private Connection connection() throws SQLException {
+  private BorrowedConnection connection() throws SQLException {
     if (monitor.state() == State.CLOSED) {
       throw State.CLOSED.refusal();
     }
-    Connection connection = monitor.borrow(pool);
+    Connection connection = borrowGuarded();
     try {
       var unused = connection.getMetaData(); // initializes Spring's lazy connection
-      return connection;
+      return new BorrowedConnection(connection);
     } catch (SQLException | RuntimeException | Error broken) {
-      close(new BorrowedConnection(connection));
+      close(connection);
       throw broken;
     }
   }
 
   private void returnToPool(List<BorrowedConnection> toReturn, State state) {
-    for (BorrowedConnection borrowed : toReturn) {
+    for (int i = 0; i < toReturn.size(); i++) {
+      BorrowedConnection borrowed = toReturn.get(i);
       if (state == State.CLOSED) {
         borrowed.closePhysical();
       }
-      close(borrowed);
+      close(borrowed.connection);
     }
   }
 
@@ -298,11 +342,11 @@ final class ConnectionReserve {
    * Returns a connection to the pool. A failure is not logged if the connection is broken, because
    * the pool's attempt to reset such a connection is expected to fail.
    */
-  private void close(BorrowedConnection borrowed) {
-    boolean isBroken = borrowed.isClosed();
-    try {
-      borrowed.connection.close();
-    } catch (SQLException | RuntimeException failure) {
+  private void close(Connection connection) {
+    boolean isBroken = false;
+    try (connection) {
+      isBroken = BorrowedConnection.isClosed(connection);
+    } catch (SQLException | RuntimeException | OutOfMemoryError failure) {
       if (!isBroken) {
         logger.warnPerMessage("a connection could not be returned to the pool", failure);
       }

@@ -103,10 +103,10 @@ final class ReserveAllocator {
   }
 
   /** Adds a connection that was just borrowed from the pool. */
-  void borrowSucceeded(Connection connection) {
+  void borrowSucceeded(BorrowedConnection borrowed) {
     pendingBorrows--;
     refillNow();
-    idle.push(new BorrowedConnection(connection));
+    idle.push(borrowed);
   }
 
   /**
@@ -118,7 +118,11 @@ final class ReserveAllocator {
   boolean borrowFailed(long last, Throwable refusal) {
     pendingBorrows--;
     nextRefill = System.nanoTime() + RENEWAL_NANOS;
-    return fail(last, refusal);
+    try {
+      return fail(last, refusal);
+    } catch (OutOfMemoryError e) {
+      return false; // the calls wait for the next borrow
+    }
   }
 
   /**
@@ -171,9 +175,10 @@ final class ReserveAllocator {
       BorrowedConnection borrowed = oldest.next();
       boolean isReturnable =
           borrowed.isOlderThan(EXTRA_HOLD_NANOS) || (!borrowed.wasUsed && requests.isEmpty());
-      if ((isReturnable && held() - queryConnections > minimumHeld()) || borrowed.isClosed()) {
-        oldest.remove();
+      if ((isReturnable && held() - queryConnections > minimumHeld())
+          || BorrowedConnection.isClosed(borrowed.connection)) {
         toReturn.add(borrowed);
+        oldest.remove();
       }
     }
   }
@@ -183,13 +188,15 @@ final class ReserveAllocator {
       if (idle.isEmpty() || held() - queryConnections <= withheldFrom(next.purpose())) {
         return;
       }
+      requests.remove();
       BorrowedConnection borrowed = idle.pop();
       borrowed.purpose = next.purpose();
       borrowed.wasUsed = true;
       count(borrowed, 1);
       inUse.put(borrowed.connection, borrowed);
-      requests.remove();
-      next.served().complete(borrowed.connection);
+      if (!next.served().complete(borrowed.connection)) {
+        release(borrowed.connection); // the caller has withdrawn its request
+      }
     }
   }
 

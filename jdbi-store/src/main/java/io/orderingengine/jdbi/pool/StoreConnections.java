@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.pool;
 
+import io.orderingengine.jdbi.database.Database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreConnections implements AutoCloseable {
   private final DataSource dataSource;
+  private final Database database;
   private final PoolMonitor monitor;
   private final @Nullable ConnectionReserve reserve;
 
@@ -19,23 +21,27 @@ public final class StoreConnections implements AutoCloseable {
    * Creates the connection source. If {@code reserved} is true, also registers the store with the
    * pool's connection reserve.
    */
-  public StoreConnections(DataSource dataSource, PoolInfo pool, boolean reserved) {
+  public StoreConnections(
+      DataSource dataSource, PoolInfo pool, Database database, boolean reserved) {
+    this.database = database;
     this.dataSource = dataSource;
     monitor = new PoolMonitor(pool);
-    reserve = reserved ? ConnectionReserve.of(dataSource, pool, monitor) : null;
+    reserve = reserved ? ConnectionReserve.of(dataSource, pool, monitor, database) : null;
     if (reserve != null) {
       reserve.register(this);
     }
   }
 
-  /** Returns a factory of connections for the given purpose. */
+  /**
+   * Returns a factory of {@linkplain ConnectionGuard guarded} connections for the given purpose.
+   */
   public ConnectionFactory factoryFor(ConnectionPurpose purpose) {
     return reserve == null ? this::borrow : new ReserveConnectionFactory(reserve, purpose);
   }
 
   private Connection borrow() throws SQLException {
     monitor.requireOpen();
-    return dataSource.getConnection();
+    return ConnectionGuard.wrapOrClose(dataSource.getConnection(), database);
   }
 
   private final class ReserveConnectionFactory implements ConnectionFactory {

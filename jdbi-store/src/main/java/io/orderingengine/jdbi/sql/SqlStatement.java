@@ -52,5 +52,8 @@ public sealed interface SqlStatement {
   @FunctionalInterface
   interface RowHandler {
     void take(ResultSet results) throws SQLException;
+
+    /** Called after the last row of a server's response, also if there were no rows. */
+    default void finish() throws SQLException {}
   }
 }

@@ -12,6 +12,7 @@ import io.orderingengine.jdbi.database.JoinedStepSettings.LockWaitSlices;
 import io.orderingengine.jdbi.database.JoinedStepSettings.ReadVisibility;
 import io.orderingengine.jdbi.database.SqlErrorKind;
 import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.pool.ConnectionGuard;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import io.orderingengine.spi.StoreGuardException;
@@ -38,11 +39,15 @@ final class JoinedStep {
   private static final Simple UNDO = new Simple("ROLLBACK TO " + SAVEPOINT);
 
   private final Handle handle;
+  private final ConnectionGuard guard;
   private final StatementPipeline pipeline;
   private final Database database;
   private final Timeouts timeouts;
   private final JoinedStepSettings settings;
   private final LockWaitDeadlines.LockWaitDeadline deadline;
+
+  /** Whether a part of the step may have run without being completed or rolled back. */
+  private boolean mayBePartial;
 
   JoinedStep(
       Handle handle,
@@ -51,6 +56,7 @@ final class JoinedStep {
       LockWaitDeadlines.LockWaitDeadline deadline,
       boolean isLockingQuery) {
     this.handle = handle;
+    guard = ConnectionGuard.of(handle.getConnection(), database);
     this.database = database;
     this.timeouts = timeouts;
     this.deadline = deadline;
@@ -58,12 +64,14 @@ final class JoinedStep {
     try {
       settings = database.joinedSettings(handle, isLockingQuery);
     } catch (SQLException | JdbiException e) {
-      throw failure(e, database);
+      guard.abort(); // reading a setting fails only if the connection is broken or out of step
+      throw new HostTransactionLostException(e);
     }
   }
 
+  /** Returns the application's connection, only to identify it. */
   Connection connection() {
-    return handle.getConnection();
+    return guard.unguarded();
   }
 
   ReadVisibility reads() {
@@ -187,8 +195,12 @@ final class JoinedStep {
   private <R extends @Nullable Object> R run(Work<R> work, Duration slice) {
     Duration wait =
         Collections.min(List.of(slice, deadline.left(), timeouts.answer().dividedBy(2)));
+    mayBePartial = true;
     try {
-      return work.run(timeouts.withLock(Collections.max(List.of(wait, LockWaitDeadlines.STEP))));
+      R result =
+          work.run(timeouts.withLock(Collections.max(List.of(wait, LockWaitDeadlines.STEP))));
+      mayBePartial = false;
+      return result;
     } catch (SQLException | JdbiException e) {
       RuntimeException failure = isReadOnly(e) ? readOnly(e) : failure(e, database);
       if (failure instanceof HostTransactionLostException lost) {
@@ -200,6 +212,10 @@ final class JoinedStep {
     } catch (RuntimeException | Error e) {
       rollBackAfter(e);
       throw e;
+    } finally {
+      if (mayBePartial) {
+        guard.abort();
+      }
     }
   }
 
@@ -222,7 +238,7 @@ final class JoinedStep {
         cause);
   }
 
-  private static StoreException failure(Exception e, Database database) {
+  static StoreException failure(Exception e, Database database) {
     StoreException failure = SqlErrorKind.exception(e, database);
     boolean lost =
         failure instanceof StoreUnavailableException
@@ -236,7 +252,7 @@ final class JoinedStep {
    * application commit it.
    */
   private void abort(HostTransactionLostException lost) {
-    try (Statement statement = connection().createStatement()) {
+    try (Statement statement = handle.getConnection().createStatement()) {
       database.abort(statement);
       if (!settings.afterRollback().isEmpty()) {
         pipeline.send(settings.afterRollback());
@@ -244,6 +260,7 @@ final class JoinedStep {
     } catch (SQLException e) {
       lost.addSuppressed(e);
     }
+    mayBePartial = false;
   }
 
   /**
@@ -257,6 +274,7 @@ final class JoinedStep {
       List<Simple> undo = new ArrayList<>(List.of(UNDO, UNDO, RELEASE));
       undo.addAll(settings.afterRollback());
       pipeline.send(undo);
+      mayBePartial = false;
     } catch (SQLException e) {
       var lost = new HostTransactionLostException(e);
       lost.addSuppressed(failure);

@@ -8,6 +8,7 @@ import io.orderingengine.jdbi.database.SqlErrorKind;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.Timeouts;
 import io.orderingengine.jdbi.database.WriteLock;
+import io.orderingengine.jdbi.pool.ConnectionGuard;
 import io.orderingengine.jdbi.rows.CommitStatements;
 import io.orderingengine.jdbi.rows.QueryRunner;
 import io.orderingengine.jdbi.rows.ReadStatements;
@@ -162,7 +163,7 @@ public final class JoinedTransactions implements TransactionStrategy {
   private final class JoinedConnectionFactory implements ConnectionFactory {
     @Override
     public Connection openConnection() throws SQLException {
-      return Objects.requireNonNull(connectionSource.current());
+      return ConnectionGuard.wrap(Objects.requireNonNull(connectionSource.current()), database);
     }
 
     @Override
@@ -343,7 +344,7 @@ public final class JoinedTransactions implements TransactionStrategy {
       return work.apply(
           new JoinedStep(handle, database, timeouts, waits.deadline(), isLockingQuery));
     } catch (JdbiException e) {
-      throw SqlErrorKind.exception(e, database);
+      throw JoinedStep.failure(e, database);
     }
   }
 }

@@ -1,8 +1,12 @@
 package io.orderingengine.jdbi.transaction;
 
 import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.ResponseToken;
+import io.orderingengine.jdbi.database.SqlErrorKind;
 import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.pool.ConnectionGuard;
 import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -32,7 +36,30 @@ final class StatementPipeline {
     this.timeouts = timeouts;
   }
 
+  /**
+   * Sends the statements, with a {@link ResponseToken} if the connection is not verified. An error
+   * carries no token, so it can be trusted only after the rollback that follows it has succeeded.
+   */
   void send(List<? extends SqlStatement> statements) throws SQLException {
+    ConnectionGuard guard = ConnectionGuard.of(handle.getConnection(), database);
+    if (database.verifiesEveryCommit() && statements.contains(Simple.COMMIT)) {
+      guard.setVerified(false);
+    }
+    try {
+      execute(
+          guard.isVerified()
+              ? statements
+              : new ResponseToken().addTo(statements, database.syntax()));
+      guard.setVerified(true);
+    } catch (SQLException e) {
+      if (SqlErrorKind.isConnectionLost(e)) {
+        guard.abort();
+      }
+      throw e;
+    }
+  }
+
+  private void execute(List<? extends SqlStatement> statements) throws SQLException {
     if (handle.getJdbi().getConfig(SqlStatements.class).getSqlLogger()
         == SqlLogger.NOP_SQL_LOGGER) {
       database.send(handle.getConnection(), timeouts, statements);

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
+import org.jdbi.v3.core.JdbiException;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jspecify.annotations.Nullable;
 
@@ -125,13 +126,20 @@ public final class StoreManagedTransactions implements TransactionStrategy {
     List<SqlStatement> statements = new ArrayList<>();
     statements.add(markers.increment(marker));
     statements.addAll(writes.of(changes));
-    try (StoreSession session = sessions.open()) {
-      session.commit(statements);
-      return null;
+    try {
+      return sessions.<@Nullable SQLException>run(
+          session -> {
+            try {
+              session.commit(statements);
+              return null;
+            } catch (SQLException e) {
+              return e;
+            } catch (JdbiException e) {
+              return new SQLException(e);
+            }
+          });
     } catch (StoreException nothingSent) {
       throw nothingSent;
-    } catch (SQLException e) {
-      return e;
     } catch (RuntimeException e) {
       return new SQLException("the JDBC driver or the connection pool failed", e);
     }

@@ -3,6 +3,7 @@ package io.orderingengine.jdbi.transaction;
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.SqlErrorKind;
 import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.pool.ConnectionGuard;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
@@ -15,9 +16,9 @@ import org.jdbi.v3.core.HandleCallback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that is borrowed from the application's pool and configured for the store. On close,
- * the connection is returned with its original settings and no open transaction, or is aborted if
- * that fails. Not thread-safe.
+ * A borrowed connection that is configured for the store. On close, the connection has its original
+ * settings and no open transaction, or is aborted. {@link ConnectionGuard} decides whether a
+ * connection can still be used after a failure. Not thread-safe.
  */
 final class StoreSession implements AutoCloseable {
   private final Handle handle;
@@ -27,18 +28,23 @@ final class StoreSession implements AutoCloseable {
   private final Timeouts timeouts;
   private final boolean autoCommit;
   private final Database.SavedSettings settings;
+  private final ConnectionGuard guard;
+
+  /** Set before a transaction begins, so that it is never left open if its rollback is not sent. */
+  private boolean mayBeInTransaction;
 
   StoreSession(Handle handle, Database database, Timeouts timeouts) throws SQLException {
     this.handle = handle;
     this.database = database;
     this.timeouts = timeouts;
     connection = handle.getConnection();
+    guard = ConnectionGuard.of(connection, database);
     pipeline = new StatementPipeline(handle, database, timeouts);
     try {
       autoCommit = connection.getAutoCommit();
       settings = database.configure(connection, timeouts);
-    } catch (SQLException | RuntimeException e) {
-      abort();
+    } catch (SQLException | RuntimeException | Error e) {
+      guard.abort();
       release();
       throw e;
     }
@@ -85,7 +91,20 @@ final class StoreSession implements AutoCloseable {
   <R extends @Nullable Object> R inAutoCommit(HandleCallback<R, SQLException> work)
       throws SQLException {
     commitEachStatement();
+    if (!guard.isVerified()) {
+      verify();
+    }
     return work.withHandle(handle);
+  }
+
+  /** Verifies the connection in a round trip of its own, because a JDBI query carries no token. */
+  private void verify() throws SQLException {
+    try {
+      pipeline.send(List.of());
+    } catch (SQLException e) {
+      guard.abort();
+      throw SqlErrorKind.connectionLost(database.errors().message(e), e);
+    }
   }
 
   private void commitEachStatement() throws SQLException {
@@ -113,9 +132,11 @@ final class StoreSession implements AutoCloseable {
       throws SQLException {
     commitEachStatement();
     try {
+      mayBeInTransaction = true;
       pipeline.send(begin);
       R result = work.withHandle(handle);
       pipeline.send(end);
+      mayBeInTransaction = false;
       return result;
     } catch (SQLException | RuntimeException | Error e) {
       end(undo, e);
@@ -133,7 +154,9 @@ final class StoreSession implements AutoCloseable {
     all.addAll(statements);
     all.add(end);
     try {
+      mayBeInTransaction = true;
       pipeline.send(all);
+      mayBeInTransaction = false;
     } catch (SQLException | RuntimeException | Error e) {
       end(List.of(Simple.ROLLBACK), e);
       throw e;
@@ -141,39 +164,35 @@ final class StoreSession implements AutoCloseable {
   }
 
   /**
-   * Rolls back after a failure. Aborts the connection instead if the server is unreachable or the
-   * rollback fails, because the next transaction would fail too.
+   * Rolls back after a failure. Aborts the connection if the rollback fails or the server is
+   * unavailable, because the next transaction would fail too.
+   *
+   * @throws SQLException instead of the failure, if the failure may belong to an earlier statement
    */
-  private void end(List<Simple> statements, Throwable failure) {
-    if (failure instanceof SQLException e
-        && database.errors().classify(e) == SqlErrorKind.UNREACHABLE) {
-      abort();
-      return;
-    }
+  private void end(List<Simple> statements, Throwable failure) throws SQLException {
     try {
       pipeline.send(statements);
+      mayBeInTransaction = false;
     } catch (SQLException lost) {
+      guard.abort();
       failure.addSuppressed(lost);
-      abort();
     }
-  }
-
-  /**
-   * Aborts a connection whose state is unknown. The physical connection is aborted, because
-   * aborting Agroal's wrapper would leak its slot in the pool.
-   */
-  private void abort() {
-    try {
-      boolean isPooled = connection.isWrapperFor(Connection.class);
-      (isPooled ? connection.unwrap(Connection.class) : connection).abort(Runnable::run);
-    } catch (SQLException e) {
-      // The connection is already closed.
+    if (failure instanceof SQLException e) {
+      if (database.errors().classify(e) == SqlErrorKind.UNREACHABLE) {
+        guard.abort();
+      }
+      if (!guard.isVerified() && !SqlErrorKind.isConnectionLost(e)) {
+        throw SqlErrorKind.connectionLost(database.errors().message(e), e);
+      }
     }
   }
 
   @Override
   public void close() {
     try {
+      if (mayBeInTransaction) {
+        guard.abort();
+      }
       if (!connection.getAutoCommit()) {
         connection.rollback();
       }
@@ -182,7 +201,7 @@ final class StoreSession implements AutoCloseable {
       }
       settings.restore();
     } catch (SQLException | RuntimeException e) {
-      abort();
+      guard.abort();
     } finally {
       release();
     }

@@ -6,15 +6,16 @@ import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.SqlErrorKind;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.pool.ConnectionGuard;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlType;
 import io.orderingengine.spi.StoreGuardException;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
-import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.Handles;
@@ -42,13 +43,22 @@ public final class StoreSessionFactory {
         }
       };
 
+  /**
+   * Passes a borrowed connection to JDBI. JDBI does not borrow and return connections itself,
+   * because it would leak them if it ran out of memory.
+   */
+  private static final ThreadLocal<Connection> BORROWED = new ThreadLocal<>();
+
+  private final ConnectionFactory pool;
   private final Jdbi jdbi;
   private final Database database;
   private final Timeouts timeouts;
 
+  /** Creates a factory. The pool must supply connections from {@link ConnectionGuard#wrap}. */
   public StoreSessionFactory(
       ConnectionFactory pool, SqlLogger logger, Database database, Timeouts timeouts) {
-    jdbi = jdbi(pool, logger, database, timeouts);
+    this.pool = pool;
+    jdbi = jdbi(new BorrowedConnectionFactory(), logger, database, timeouts);
     this.database = database;
     this.timeouts = timeouts;
   }
@@ -69,15 +79,39 @@ public final class StoreSessionFactory {
     return jdbi;
   }
 
-  StoreSession open() {
+  private static final class BorrowedConnectionFactory implements ConnectionFactory {
+    @Override
+    public Connection openConnection() {
+      return Objects.requireNonNull(BORROWED.get());
+    }
+
+    @Override
+    public void closeConnection(Connection connection) {}
+  }
+
+  private Connection borrow() {
     try {
-      return new StoreSession(jdbi.open(), database, timeouts);
-    } catch (ConnectionException e) {
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      throw new StoreUnavailableException(
-          "cannot get a connection from the pool: " + cause.getMessage(), cause);
+      return pool.openConnection();
     } catch (SQLException e) {
-      throw failure(e);
+      throw new StoreUnavailableException(
+          "cannot get a connection from the pool: " + e.getMessage(), e);
+    }
+  }
+
+  private StoreSession open(Connection connection) throws SQLException {
+    try {
+      BORROWED.set(connection);
+      return new StoreSession(jdbi.open(), database, timeouts);
+    } finally {
+      BORROWED.remove();
+    }
+  }
+
+  private void release(Connection connection) {
+    try {
+      pool.closeConnection(connection);
+    } catch (SQLException | RuntimeException e) {
+      // The transaction has ended, so a failure to close does not affect the result.
     }
   }
 
@@ -101,10 +135,13 @@ public final class StoreSessionFactory {
    * unknown.
    */
   <R extends @Nullable Object> R run(Work<R> work) {
-    try (StoreSession session = open()) {
+    Connection connection = borrow();
+    try (StoreSession session = open(connection)) {
       return work.with(session);
     } catch (JdbiException | SQLException e) {
       throw failure(e);
+    } finally {
+      release(connection);
     }
   }
 

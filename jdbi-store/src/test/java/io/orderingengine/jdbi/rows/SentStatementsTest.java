@@ -38,8 +38,9 @@ import javax.sql.DataSource;
 class SentStatementsTest {
   private static final Path DOCUMENTS = Path.of("..", "docs", "statements");
 
-  /** Matches timestamps, which are masked because some come from the system clock. */
-  private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+");
+  /** Matches timestamps and response tokens, which are masked because they vary. */
+  private static final Pattern VARYING =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\d+(?= AS token)");
 
   private final Queue<String> sent = new ConcurrentLinkedQueue<>();
 
@@ -108,6 +109,6 @@ class SentStatementsTest {
   private String drainStatements(String what) {
     String statements = String.join(";\n\n", sent);
     sent.clear();
-    return "-- %s\n\n%s;\n\n".formatted(what, TIME.matcher(statements).replaceAll("..."));
+    return "-- %s\n\n%s;\n\n".formatted(what, VARYING.matcher(statements).replaceAll("..."));
   }
 }

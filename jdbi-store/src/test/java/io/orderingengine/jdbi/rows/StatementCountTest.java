@@ -312,13 +312,14 @@ class StatementCountTest {
    * Returns the expected number of round trips for a command. Placing an order takes one, because
    * its rows are cached. Issuing a coupon takes two: a read and the commit. The other commands take
    * three, because they need a second read, either to find an order's rows or to return the balance
-   * after the commit.
+   * after the commit. This pool has no connection reserve, so that read takes a fourth round trip
+   * to verify its connection.
    */
   private static int roundTrips(String command) {
     return switch (command.replaceFirst("[, ].*", "")) {
       case "checkout", "place" -> 1;
       case "issue" -> 2;
-      default -> 3;
+      default -> 4;
     };
   }
 }

@@ -1,0 +1,53 @@
+package io.orderingengine.jdbi.database;
+
+import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
+import io.orderingengine.jdbi.sql.SqlStatement.Simple;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * A random number that a round trip selects, to prove that the response belongs to that round trip.
+ * Not thread-safe.
+ */
+public final class ResponseToken implements RowHandler {
+  private final long value = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
+  private boolean hasArrived;
+
+  /**
+   * Returns the statements with the token's query. The query follows the statements that begin or
+   * repair a transaction, as PostgreSQL requires. It precedes all other results and the COMMIT, so
+   * that no foreign row or update count is used.
+   */
+  public List<SqlStatement> addTo(List<? extends SqlStatement> statements, SqlSyntax syntax) {
+    List<SqlStatement> all = new ArrayList<>(statements);
+    int index = 0;
+    while (index < all.size()
+        && all.get(index) instanceof Simple simple
+        && !simple.equals(Simple.COMMIT)) {
+      index++;
+    }
+    all.add(index, syntax.selectToken(value, this));
+    return all;
+  }
+
+  static boolean isQuery(SqlStatement statement) {
+    return statement instanceof Select<?> select && select.each() instanceof ResponseToken;
+  }
+
+  @Override
+  public void take(ResultSet results) throws SQLException {
+    hasArrived = Long.toString(value).equals(results.getString(1));
+  }
+
+  @Override
+  public void finish() throws SQLException {
+    if (!hasArrived) {
+      throw SqlErrorKind.outOfStep();
+    }
+  }
+}
