@@ -22,6 +22,12 @@ public final class JsonEncoding {
    */
   private static final String HEX = "VARCHAR(6400) CHARACTER SET ascii";
 
+  /**
+   * The encoding of SQL NULL. JSON_TABLE converts an array in a scalar column to NULL without a
+   * warning, whereas MySQL 8.0.19 rejects a JSON null.
+   */
+  private static final String NULL = "[]";
+
   private final String collation;
 
   /**
@@ -50,7 +56,9 @@ public final class JsonEncoding {
   }
 
   private static void append(StringBuilder json, SqlType type, @Nullable Object value) {
-    if (value instanceof Long || value == null) {
+    if (value == null) {
+      json.append(NULL);
+    } else if (value instanceof Long) {
       json.append(value);
     } else if (value instanceof Boolean flag) {
       json.append(flag ? 1 : 0);
