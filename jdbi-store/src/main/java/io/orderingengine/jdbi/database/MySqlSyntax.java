@@ -12,6 +12,15 @@ final class MySqlSyntax extends InnoDbSyntax {
   }
 
   /**
+   * Returns true. With alternations instead of classes, a long search exceeds {@code
+   * regexp_time_limit} on MySQL 8.0.19.
+   */
+  @Override
+  public boolean hasUnicodeRegexClasses() {
+    return true;
+  }
+
+  /**
    * Locks only the table with the alias {@code t}. MySQL reports an error if the lock also covers
    * the joined batch items.
    */

@@ -106,6 +106,11 @@ public interface SqlSyntax {
     return column + " REGEXP " + stringPlaceholder();
   }
 
+  /** Returns whether a regular expression's character classes may contain non-ASCII characters. */
+  default boolean hasUnicodeRegexClasses() {
+    return false;
+  }
+
   /**
    * Returns a condition that bypasses the database's query result cache, or "" if none is needed.
    * Every SELECT appends the condition, so that results are never stale.

@@ -16,18 +16,15 @@ final class CaseInsensitiveRegex {
   /** An upper bound for the code points that have case variants. */
   private static final int MAX_CASED_CODE_POINT = 0x1FFFF;
 
-  /**
-   * Maps each lower-case letter that has case variants to a pattern that matches all of its
-   * variants.
-   */
-  private static final Map<Integer, String> FORMS =
+  /** Maps each lower-case letter that has case variants to all of its variants. */
+  private static final Map<Integer, List<Integer>> FORMS =
       IntStream.rangeClosed(0, MAX_CASED_CODE_POINT)
           .boxed()
           .collect(groupingBy(CaseInsensitiveRegex::foldCase))
           .values()
           .stream()
           .filter(forms -> forms.size() > 1)
-          .collect(toUnmodifiableMap(forms -> foldCase(forms.get(0)), CaseInsensitiveRegex::anyOf));
+          .collect(toUnmodifiableMap(forms -> foldCase(forms.get(0)), List::copyOf));
 
   private CaseInsensitiveRegex() {}
 
@@ -41,13 +38,12 @@ final class CaseInsensitiveRegex {
 
   /**
    * Returns a pattern that matches any of the forms, such as {@code [Aa]} or {@code (?:Σ|ς|σ)}. A
-   * character class is faster, but is safe only for ASCII, because some databases match byte by
-   * byte.
+   * character class is faster, but is safe only for ASCII if the database matches byte by byte.
    */
-  private static String anyOf(List<Integer> forms) {
-    boolean areBytes = forms.stream().allMatch(CaseInsensitiveRegex::isAscii);
-    String all = forms.stream().map(Character::toString).collect(joining(areBytes ? "" : "|"));
-    return areBytes ? "[" + all + "]" : "(?:" + all + ")";
+  private static String anyOf(List<Integer> forms, boolean unicodeClasses) {
+    boolean isClass = unicodeClasses || forms.stream().allMatch(CaseInsensitiveRegex::isAscii);
+    String all = forms.stream().map(Character::toString).collect(joining(isClass ? "" : "|"));
+    return isClass ? "[" + all + "]" : "(?:" + all + ")";
   }
 
   private static boolean isAscii(int character) {
@@ -55,16 +51,21 @@ final class CaseInsensitiveRegex {
   }
 
   /**
-   * Returns a regular expression that finds {@code text} regardless of case, and works on all
-   * supported databases.
+   * Returns a regular expression that finds {@code text} regardless of case.
+   *
+   * @param unicodeClasses whether character classes may contain non-ASCII characters
    */
-  static String regex(String text) {
-    return text.codePoints().mapToObj(CaseInsensitiveRegex::regex).collect(joining());
+  static String regex(String text, boolean unicodeClasses) {
+    return text.codePoints().mapToObj(each -> regex(each, unicodeClasses)).collect(joining());
   }
 
-  private static String regex(int character) {
+  private static String regex(int character, boolean unicodeClasses) {
+    List<Integer> forms = FORMS.get(foldCase(character));
+    if (forms != null) {
+      return anyOf(forms, unicodeClasses);
+    }
     String itself = Character.toString(character);
     boolean mayBeSyntax = isAscii(character) && !Character.isDigit(character);
-    return FORMS.getOrDefault(foldCase(character), mayBeSyntax ? "\\" + itself : itself);
+    return mayBeSyntax ? "\\" + itself : itself;
   }
 }

@@ -220,7 +220,8 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<UserRow> users(String text, int limit) {
-    Object regex = syntax.toParameter(CaseInsensitiveRegex.regex(text));
+    Object regex =
+        syntax.toParameter(CaseInsensitiveRegex.regex(text, syntax.hasUnicodeRegexClasses()));
     return rows(Table.USERS, RowSelection.users(syntax::regexCondition, regex, limit));
   }
 
