@@ -152,7 +152,8 @@ public interface OrderingEngine extends AutoCloseable {
    *
    * <p>The audit reads all rows from one snapshot. It uses a constant amount of memory, but can
    * take minutes. Commands keep running meanwhile, except on the in-memory store, which blocks
-   * commits until the audit ends.
+   * commits until the audit ends. On MySQL and MariaDB, a concurrent table rebuild can restart the
+   * audit and its progress.
    *
    * @throws UnsupportedOperationException if the calling thread has a transaction open
    */

@@ -2,6 +2,7 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
+import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderingStore;
@@ -53,11 +54,16 @@ public final class StoreAuditor {
   }
 
   /**
-   * Audits a store.
+   * Audits a store. Restarts after a conflict, which occurs if a table rebuild invalidates the
+   * snapshot.
    *
    * @param progress receives the completed fraction, from 0 to 1
    */
   public static AuditReport of(OrderingStore store, DoubleConsumer progress) {
+    return RetryPolicy.retryConflicts(() -> attempt(store, progress));
+  }
+
+  private static AuditReport attempt(OrderingStore store, DoubleConsumer progress) {
     long lastId = store.reserveIds(1);
     return store.atOneMoment(queries -> new StoreAuditor(queries, lastId, progress).report());
   }

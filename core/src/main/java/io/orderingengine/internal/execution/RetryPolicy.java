@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RetryPolicy {
   private static final int MAX_ATTEMPTS = 100;
+  private static final Duration NO_TIMEOUT = Duration.ofDays(365);
   private static final ExponentialBackoff BACKOFF =
       new ExponentialBackoff(Duration.ofMillis(1), Duration.ofMillis(64));
 
@@ -88,6 +89,11 @@ public final class RetryPolicy {
           commit.run();
           return null;
         });
+  }
+
+  /** Runs work that may take longer than any timeout, and retries only conflicts. */
+  public static <R> R retryConflicts(Supplier<R> work) {
+    return run(Deadline.after(NO_TIMEOUT), StoreConflictException.class::isInstance, false, work);
   }
 
   static boolean isTransient(StoreException failure) {

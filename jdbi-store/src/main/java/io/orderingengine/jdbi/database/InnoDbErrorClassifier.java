@@ -16,9 +16,10 @@ record InnoDbErrorClassifier(
   static final SqlErrorClassifier MARIADB =
       new InnoDbErrorClassifier(
           Map.of(
-              // A deadlock occurred, or a row has changed since it was read.
+              // A deadlock occurred, a row has changed since it was read, or a table was rebuilt
+              // after the snapshot.
               SqlErrorKind.SERIALIZATION_FAILURE,
-              Set.of(1213, 1020),
+              Set.of(1213, 1020, 1412),
               // The server is shutting down or is read-only, or the connection was killed.
               SqlErrorKind.UNREACHABLE,
               Set.of(1053, 1290, 1927),
@@ -35,9 +36,10 @@ record InnoDbErrorClassifier(
   static final SqlErrorClassifier MYSQL =
       new InnoDbErrorClassifier(
           Map.of(
-              // A deadlock occurred, or the transaction conflicts with another cluster node.
+              // A deadlock occurred, the transaction conflicts with another cluster node, or a
+              // table was rebuilt after the snapshot.
               SqlErrorKind.SERIALIZATION_FAILURE,
-              Set.of(1213, 3101),
+              Set.of(1213, 3101, 1412),
               // The server is shutting down or is read-only, or the connection was killed or was
               // idle for too long.
               SqlErrorKind.UNREACHABLE,
