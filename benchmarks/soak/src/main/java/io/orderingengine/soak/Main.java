@@ -25,6 +25,7 @@ public final class Main {
           "anomalies", IsolationAnomalyCheck::run,
           "load", MixedLoadSoak::run,
           "refunds", RefundCrashSoak::run,
+          "aborted-commits", AbortedCommitCheck::run,
           "stale-reads", StaleReadCheck::run);
 
   /**
