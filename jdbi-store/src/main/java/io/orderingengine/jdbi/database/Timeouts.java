@@ -35,7 +35,7 @@ public record Timeouts(Duration lock, Duration answer, Duration outcome) {
    * value is longer than the server-side timeouts. If the application has set a shorter network
    * timeout, it is kept.
    */
-  Database.SavedSettings applyNetworkTimeout(Connection connection) throws SQLException {
+  public Database.SavedSettings applyNetworkTimeout(Connection connection) throws SQLException {
     int original = connection.getNetworkTimeout();
     int limit = Math.toIntExact(answer.plus(lock).toMillis());
     if (original > 0 && original <= limit) {

@@ -229,6 +229,19 @@ final class CommitMarkers {
     }
   }
 
+  /** Returns whether the current commit took effect, given that it has ended in this session. */
+  boolean isCommitted(CommitMarker marker, StoreSession session) throws SQLException {
+    var found = new AtomicLong();
+    session.select(selectNumber(marker, found));
+    return found.get() == marker.next();
+  }
+
+  private Select<?> selectNumber(CommitMarker marker, AtomicLong found) {
+    return Select.of(
+        "SELECT transaction_number FROM " + table + " WHERE id = " + marker.id,
+        results -> found.set(results.getLong(1)));
+  }
+
   private boolean resolveOutcome(CommitMarker marker) {
     long committed = marker.next();
     var found = new AtomicLong(Long.MIN_VALUE);
@@ -237,9 +250,7 @@ final class CommitMarkers {
             new Simple(
                 "UPDATE %s SET transaction_number = %s WHERE id = %s AND transaction_number < %s"
                     .formatted(table, committed + 1, marker.id, committed)),
-            Select.of(
-                "SELECT transaction_number FROM " + table + " WHERE id = " + marker.id,
-                results -> found.set(results.getLong(1)))));
+            selectNumber(marker, found)));
     if (found.get() == Long.MIN_VALUE) {
       throw new StoreException("row " + marker.id + " of " + table + " was deleted");
     }

@@ -341,10 +341,23 @@ public final class JoinedTransactions implements TransactionStrategy {
   private <R extends @Nullable Object> R with(
       boolean isLockingQuery, Function<JoinedStep, R> work) {
     try (Handle handle = jdbi.open()) {
-      return work.apply(
-          new JoinedStep(handle, database, timeouts, waits.deadline(), isLockingQuery));
-    } catch (JdbiException e) {
+      Database.SavedSettings networkTimeout = timeouts.applyNetworkTimeout(handle.getConnection());
+      try {
+        return work.apply(
+            new JoinedStep(handle, database, timeouts, waits.deadline(), isLockingQuery));
+      } finally {
+        restore(networkTimeout);
+      }
+    } catch (SQLException | JdbiException e) {
       throw JoinedStep.failure(e, database);
+    }
+  }
+
+  private static void restore(Database.SavedSettings settings) {
+    try {
+      settings.restore();
+    } catch (SQLException aborted) {
+      // The connection is closed, so the transaction cannot commit.
     }
   }
 }

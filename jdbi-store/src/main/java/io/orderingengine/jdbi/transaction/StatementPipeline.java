@@ -38,7 +38,7 @@ final class StatementPipeline {
 
   /**
    * Sends the statements, with a {@link ResponseToken} if the connection is not verified. An error
-   * carries no token, so it can be trusted only after the rollback that follows it has succeeded.
+   * carries no token, so it leaves the connection unverified.
    */
   void send(List<? extends SqlStatement> statements) throws SQLException {
     ConnectionGuard guard = ConnectionGuard.of(handle.getConnection(), database);

@@ -127,21 +127,38 @@ public final class StoreManagedTransactions implements TransactionStrategy {
     statements.add(markers.increment(marker));
     statements.addAll(writes.of(changes));
     try {
-      return sessions.<@Nullable SQLException>run(
-          session -> {
-            try {
-              session.commit(statements);
-              return null;
-            } catch (SQLException e) {
-              return e;
-            } catch (JdbiException e) {
-              return new SQLException(e);
-            }
-          });
+      return sessions.<@Nullable SQLException>run(session -> send(session, statements, marker));
     } catch (StoreException nothingSent) {
       throw nothingSent;
     } catch (RuntimeException e) {
       return new SQLException("the JDBC driver or the connection pool failed", e);
+    }
+  }
+
+  private @Nullable SQLException send(
+      StoreSession session, List<SqlStatement> statements, CommitMarker marker) {
+    boolean wasVerified = session.isVerified();
+    try {
+      session.commit(statements);
+      return null;
+    } catch (SQLException e) {
+      return wasVerified || SqlErrorKind.isConnectionLost(e) ? e : confirm(e, session, marker);
+    } catch (JdbiException e) {
+      return new SQLException(e);
+    }
+  }
+
+  /**
+   * Returns null if the commit took effect despite the error, which the application may have left
+   * on the connection. A verified rollback does not rule that out, because Connector/J discards
+   * unread responses.
+   */
+  private @Nullable SQLException confirm(
+      SQLException error, StoreSession session, CommitMarker marker) {
+    try {
+      return markers.isCommitted(marker, session) ? null : error;
+    } catch (SQLException | JdbiException lost) {
+      return SqlErrorKind.connectionLost(database.errors().message(error), lost);
     }
   }
 

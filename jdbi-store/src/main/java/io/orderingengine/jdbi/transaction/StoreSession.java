@@ -30,8 +30,11 @@ final class StoreSession implements AutoCloseable {
   private final Database.SavedSettings settings;
   private final ConnectionGuard guard;
 
-  /** Set before a transaction begins, so that it is never left open if its rollback is not sent. */
-  private boolean mayBeInTransaction;
+  /**
+   * Whether closing aborts the connection. Set while a transaction runs, so that it is not left
+   * open if memory runs out before its rollback.
+   */
+  private boolean mustAbort;
 
   StoreSession(Handle handle, Database database, Timeouts timeouts) throws SQLException {
     this.handle = handle;
@@ -48,6 +51,15 @@ final class StoreSession implements AutoCloseable {
       release();
       throw e;
     }
+  }
+
+  boolean isVerified() {
+    return guard.isVerified();
+  }
+
+  /** Runs one query without beginning a transaction, which also works on a read-only server. */
+  void select(Select<?> select) throws SQLException {
+    pipeline.send(List.of(select));
   }
 
   /** Runs queries in one transaction. */
@@ -132,11 +144,11 @@ final class StoreSession implements AutoCloseable {
       throws SQLException {
     commitEachStatement();
     try {
-      mayBeInTransaction = true;
+      mustAbort = true;
       pipeline.send(begin);
       R result = work.withHandle(handle);
       pipeline.send(end);
-      mayBeInTransaction = false;
+      mustAbort = false;
       return result;
     } catch (SQLException | RuntimeException | Error e) {
       end(undo, e);
@@ -154,9 +166,9 @@ final class StoreSession implements AutoCloseable {
     all.addAll(statements);
     all.add(end);
     try {
-      mayBeInTransaction = true;
+      mustAbort = true;
       pipeline.send(all);
-      mayBeInTransaction = false;
+      mustAbort = false;
     } catch (SQLException | RuntimeException | Error e) {
       end(List.of(Simple.ROLLBACK), e);
       throw e;
@@ -172,15 +184,13 @@ final class StoreSession implements AutoCloseable {
   private void end(List<Simple> statements, Throwable failure) throws SQLException {
     try {
       pipeline.send(statements);
-      mayBeInTransaction = false;
+      mustAbort = false;
     } catch (SQLException lost) {
       guard.abort();
       failure.addSuppressed(lost);
     }
     if (failure instanceof SQLException e) {
-      if (database.errors().classify(e) == SqlErrorKind.UNREACHABLE) {
-        guard.abort();
-      }
+      mustAbort |= database.errors().classify(e) == SqlErrorKind.UNREACHABLE;
       if (!guard.isVerified() && !SqlErrorKind.isConnectionLost(e)) {
         throw SqlErrorKind.connectionLost(database.errors().message(e), e);
       }
@@ -190,7 +200,7 @@ final class StoreSession implements AutoCloseable {
   @Override
   public void close() {
     try {
-      if (mayBeInTransaction) {
+      if (mustAbort) {
         guard.abort();
       }
       if (!connection.getAutoCommit()) {
