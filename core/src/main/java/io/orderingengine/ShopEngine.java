@@ -50,6 +50,7 @@ import io.orderingengine.user.Users;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +88,10 @@ final class ShopEngine implements OrderingEngine {
         new ReliableExecutor(
             settings.executor == null ? DefaultExecutor.get() : settings.executor, timeout);
     gateway =
-        gateway(new CommandContext(store, clock, ids, settings.events, sold), executor, settings);
+        gateway(
+            new CommandContext(store, clock, ids, settings.events, sold, new AtomicBoolean()),
+            executor,
+            settings);
     users = new EngineUsers(gateway);
     BestSellerService bestSellers =
         sold == null

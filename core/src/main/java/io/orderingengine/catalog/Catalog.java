@@ -169,7 +169,8 @@ public interface Catalog {
    * Sets the units available for sale if the option's current {@linkplain ProductOption#stock
    * stock} equals {@code expected}. If a concurrent order is placed after this comparison, the
    * ordered units are subtracted from the new stock. Setting a stock above zero clears any
-   * {@linkplain StockLevel#shortage shortage}.
+   * {@linkplain StockLevel#shortage shortage}. A call that changes the stock counts as a stock
+   * count, so an earlier count that arrives later is ignored.
    *
    * <p>Rejections: {@link ProductOptionNotFound}, {@link StockChanged}.
    *

@@ -189,6 +189,13 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   }
 
   @Override
+  public Outcome<Order> changeShipmentReference(
+      OrderId orderId, long shipmentId, @Nullable String reference) {
+    String valid = reference == null ? null : Require.text("reference", reference, Require.TEXT);
+    return calls.run(orderId, OrderOperation.changeShipmentReference(shipmentId, valid));
+  }
+
+  @Override
   public List<Shipment> shipments(OrderId orderId) {
     long id = Require.present("orderId", orderId).value();
     return gateway.read(

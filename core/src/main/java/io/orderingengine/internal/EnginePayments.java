@@ -160,6 +160,11 @@ public final class EnginePayments implements Payments {
   }
 
   @Override
+  public Outcome<Order> writeOff(OrderId orderId) {
+    return calls.run(orderId, OrderOperation.writeOff());
+  }
+
+  @Override
   public Payments ifVersion(long version) {
     return with(calls.options().ifVersion(version));
   }

@@ -72,7 +72,8 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
         reversedOrders(COUNT_PAGE).items().size(),
         overdueOrders(COUNT_PAGE).items().size(),
         shortages(COUNT_PAGE).items().size(),
-        deadLetters(COUNT_PAGE).items().size());
+        deadLetters(COUNT_PAGE).items().size(),
+        refundedUnshippedOrders(COUNT_PAGE).items().size());
   }
 
   @Override
@@ -90,7 +91,12 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public Page<Order> reversedOrders(PageRequest request) {
-    return calls.pageOfFacts(request, OrderSearch.reversed()::orders);
+    return calls.pageOfFacts(request, OrderSearch::reversed);
+  }
+
+  @Override
+  public Page<Order> refundedUnshippedOrders(PageRequest request) {
+    return calls.pageOfFacts(request, OrderSearch::refundedUnshipped);
   }
 
   @Override

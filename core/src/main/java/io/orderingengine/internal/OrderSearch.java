@@ -5,6 +5,7 @@ import static io.orderingengine.order.OrderStatus.PAID;
 import static io.orderingengine.order.OrderStatus.PLACED;
 
 import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.WriteOffs;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,29 +36,48 @@ import org.jspecify.annotations.Nullable;
  * from amounts. Instead, each state maps to column filters that match all orders in that state and
  * few others. The search merges the filters' results, derives each order's state, and keeps reading
  * until the page is full. Orders with a reversal are found through their ledger rows.
- *
- * @param isAmountDue whether to match only orders that have an amount due after a reversal
  */
-record OrderSearch(OrderQuery query, boolean isAmountDue) {
-  OrderSearch(OrderQuery query) {
-    this(query, false);
-  }
-
-  /** Returns a search for paid or cancelled orders that have an amount due after a reversal. */
-  static OrderSearch reversed() {
-    return new OrderSearch(
-        OrderQuery.all()
-            .inState(OrderState.PAYMENT_REVERSED, OrderState.CANCELLED, OrderState.EXPIRED),
-        true);
-  }
+record OrderSearch(OrderQuery query) {
+  private static final OrderSearch REVERSED =
+      new OrderSearch(
+          OrderQuery.all()
+              .inState(OrderState.PAYMENT_REVERSED, OrderState.CANCELLED, OrderState.EXPIRED));
 
   List<OrderFacts> orders(StoreQueries queries, Keyset wanted) {
-    List<OrderFilter> filters = isAmountDue ? List.of() : filters();
+    List<OrderFilter> filters = filters();
+    return fillPage(
+        wanted, next -> candidates(filters, queries, next), rows -> matching(rows, queries));
+  }
+
+  /** Finds the orders whose amount due after a reversal is not written off. */
+  static List<OrderFacts> reversed(StoreQueries queries, Keyset wanted) {
+    return fillPage(
+        wanted,
+        next -> REVERSED.candidates(List.of(), queries, next),
+        rows -> {
+          List<OrderFacts> due =
+              REVERSED.matching(rows, queries).filter(order -> order.amountDue() > 0).toList();
+          WriteOffs writeOffs = WriteOffs.read(RowIds.of(due, OrderFacts::id), queries);
+          return due.stream().filter(order -> !writeOffs.cover(order));
+        });
+  }
+
+  static List<OrderFacts> refundedUnshipped(StoreQueries queries, Keyset wanted) {
+    return fillPage(
+        wanted,
+        queries::refundedUnshippedOrders,
+        rows -> OrderFacts.read(rows, queries).stream().filter(OrderFacts::isRefundedButUnshipped));
+  }
+
+  private static List<OrderFacts> fillPage(
+      Keyset wanted,
+      Function<Keyset, List<OrderRows>> source,
+      Function<List<OrderRows>, Stream<OrderFacts>> matching) {
     List<OrderFacts> found = new ArrayList<>();
     Keyset next = wanted;
     while (true) {
-      List<OrderRows> candidates = candidates(filters, queries, next);
-      matching(candidates, queries).limit(wanted.limit() - found.size()).forEach(found::add);
+      List<OrderRows> candidates = source.apply(next);
+      matching.apply(candidates).limit(wanted.limit() - found.size()).forEach(found::add);
       if (found.size() == wanted.limit() || candidates.size() < next.limit()) {
         return found;
       }
@@ -92,8 +113,7 @@ record OrderSearch(OrderQuery query, boolean isAmountDue) {
             .filter(this::mayHaveState)
             .toList();
     return OrderFacts.read(possible, queries).stream()
-        .filter(order -> query.states().contains(order.state()))
-        .filter(order -> !isAmountDue || order.amountDue() > 0);
+        .filter(order -> query.states().contains(order.state()));
   }
 
   private boolean isInAnyState() {

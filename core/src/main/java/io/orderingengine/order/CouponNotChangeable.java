@@ -14,8 +14,9 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
     /** The order already holds money from a provider payment. */
     PARTLY_PAID,
     /**
-     * The order was imported or placed before schema version 7, and only the sum of its discounts
-     * is stored.
+     * It is unknown which discount belongs to the coupon. Either the coupon was created with {@code
+     * NewCoupon.withoutDiscount} and the order has a discount of its own. Or the order was imported
+     * or placed before schema version 7, and only the sum of its discounts is stored.
      */
     UNKNOWN_DISCOUNTS
   }
@@ -35,7 +36,7 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
     String why =
         cause == Cause.PARTLY_PAID
             ? "it is partly paid through a provider"
-            : "an earlier version stored only the sum of its discounts";
+            : "it is unknown which of its discounts belongs to the coupon";
     return "The coupon of order %s cannot be changed, because %s; place a new order."
         .formatted(orderId, why);
   }

@@ -450,8 +450,14 @@ public record Order(
     return toReturn;
   }
 
-  /** Returns the most that {@link Orders#refund} accepts: the payment amount less all refunds. */
+  /**
+   * Returns the most that {@link Orders#refund} accepts: the payment amount less all refunds.
+   * Returns zero if the order is cancelled, or is neither paid nor accepted unpaid.
+   */
   public Money refundableAmount() {
-    return paymentAmount.minus(refundedAmount);
+    boolean isAccepted = status == OrderStatus.PLACED && expiresAt == null;
+    return status == OrderStatus.PAID || isAccepted
+        ? paymentAmount.minus(refundedAmount)
+        : Money.ZERO;
   }
 }

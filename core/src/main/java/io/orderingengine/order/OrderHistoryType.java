@@ -66,5 +66,7 @@ public enum OrderHistoryType {
    * The order's rows do not tell when or why its money changed by this much. Only rows that were
    * edited outside the engine have such an entry.
    */
-  UNEXPLAINED
+  UNEXPLAINED,
+  /** The shop wrote off the amount due after a reversal. No money moves. */
+  WRITTEN_OFF
 }

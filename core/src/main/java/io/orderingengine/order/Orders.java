@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates and manages the orders of all users. For calls on behalf of a customer, use {@link
@@ -354,12 +355,27 @@ public interface Orders {
   }
 
   /**
-   * Cancels an order that was shipped unpaid, for example because the customer refused the parcel.
-   * Restocks the units, restores the coupon, and refunds any balance payment. If the order has been
-   * paid since it was shipped, the command is rejected.
+   * Replaces a shipment's reference, for example to correct a tracking number. Works in every state
+   * of the order, changes no stock, and emits no event. Repeating the call changes nothing.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
-   * NotCancellable}, {@link AmountOutOfRange}.
+   * ShipmentNotFound}.
+   *
+   * @param reference 1 to 255 characters, or null to remove the reference
+   */
+  default Outcome<Order> changeShipmentReference(
+      OrderId orderId, long shipmentId, @Nullable String reference) {
+    throw new UnsupportedOperationException("these orders have no shipments");
+  }
+
+  /**
+   * Cancels an order that was shipped unpaid, for example because the customer refused the parcel.
+   * Restocks the units, restores the coupon, and refunds any balance payment. If the order has been
+   * paid since it was shipped, the command is rejected. If the order has several shipments, call
+   * {@link #refundItems} for the units that came back instead.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * NotCancellable}, {@link SeveralShipments}, {@link AmountOutOfRange}.
    */
   Outcome<Order> returnUnpaid(OrderId orderId);
 

@@ -152,6 +152,22 @@ public interface Payments {
   Outcome<Order> recordManualRefund(long refundId);
 
   /**
+   * Records that the shop no longer pursues the amount that is due after a chargeback or another
+   * reversal. The order leaves {@code reports().reversedOrders}, until a later reversal lists it
+   * again. Repeating the call changes nothing.
+   *
+   * <p>A write-off moves no money, emits no event, and changes no amount, state or total. The
+   * customer may still pay, and the money of a dispute that is won later stays with the shop. If
+   * units are left to ship, first cancel the order or refund those units.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * WriteOffRefused}.
+   */
+  default Outcome<Order> writeOff(OrderId orderId) {
+    throw new UnsupportedOperationException("these payments cannot be written off");
+  }
+
+  /**
    * Returns a view whose commands change an order only if the order has the given version; see
    * {@link io.orderingengine.order.Orders#ifVersion}. Use this optimistic check for operator
    * actions, not for webhooks.

@@ -9,9 +9,26 @@ package io.orderingengine.report;
  * @param overdueOrders the unpaid orders that maintenance should have cancelled
  * @param shortages the product options with a shortage
  * @param deadLetters the events whose delivery was given up
+ * @param refundedUnshippedOrders the refunded orders that still reserve units
  */
 public record OpenWork(
-    int stuckRefunds, int reversedOrders, int overdueOrders, int shortages, int deadLetters) {
+    int stuckRefunds,
+    int reversedOrders,
+    int overdueOrders,
+    int shortages,
+    int deadLetters,
+    int refundedUnshippedOrders) {
   /** The highest count. It means "this many or more". */
   public static final int MAX_COUNT = 100;
+
+  /**
+   * Creates counts without refunded orders.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
+  public OpenWork(
+      int stuckRefunds, int reversedOrders, int overdueOrders, int shortages, int deadLetters) {
+    this(stuckRefunds, reversedOrders, overdueOrders, shortages, deadLetters, 0);
+  }
 }

@@ -25,7 +25,7 @@ public interface Reports {
    */
   PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone);
 
-  /** Counts the items of the five lists. The call uses indexes, and suits a health check. */
+  /** Counts the items of the lists. The call uses indexes, and suits a health check. */
   OpenWork openWork();
 
   /**
@@ -36,10 +36,20 @@ public interface Reports {
 
   /**
    * Returns a page of the paid or cancelled orders that have an {@linkplain Order#toPay amount due}
-   * after a chargeback or another reversal. A paid order leaves the list when the customer pays
-   * again, the provider reinstates the money, or the shop refunds the amount due.
+   * after a chargeback or another reversal. An order leaves the list when the customer pays again,
+   * the provider reinstates the money, or the shop {@linkplain
+   * io.orderingengine.payment.Payments#writeOff writes the amount off}.
    */
   Page<Order> reversedOrders(PageRequest request);
+
+  /**
+   * Returns a page of the paid orders that still reserve units, although all their money was
+   * refunded, or all their provider money was refunded outside the engine. An order leaves the list
+   * when it is cancelled, or when its remaining units are shipped or refunded.
+   */
+  default Page<Order> refundedUnshippedOrders(PageRequest request) {
+    throw new UnsupportedOperationException("these reports do not list refunded orders");
+  }
 
   /**
    * Returns a page of the unpaid orders that should have expired at least five minutes ago. They

@@ -20,7 +20,7 @@ public record ShipmentItemRow(
     long orderItemId,
     long productDetailId,
     long quantity,
-    @Nullable String reference,
+    @Column(STATE) @Nullable String reference,
     Instant createdAt,
     @Column(STATE) @Nullable Instant voidedAt)
     implements Row {}

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -399,6 +400,22 @@ public interface StoreQueries {
    */
   default List<OrderChangeRow> orderChanges(RowIds orderIds) {
     return new TableScans(this).ofOrders(Table.ORDER_CHANGES, OrderChangeRow::orderId, orderIds);
+  }
+
+  /** Returns the write-offs of several orders. The default implementation scans the whole table. */
+  default List<WriteOffRow> writeOffs(RowIds orderIds) {
+    return new TableScans(this).ofOrders(Table.WRITE_OFFS, WriteOffRow::orderId, orderIds);
+  }
+
+  /**
+   * Returns a page of the paid orders with units left to ship, whose refunds add up to the payment
+   * amount or whose {@code outside_amount} is at most zero. The page may include other orders. The
+   * default implementation returns all paid orders that have not been shipped.
+   */
+  default List<OrderRows> refundedUnshippedOrders(Keyset keyset) {
+    var unshipped = Set.of(OrderFilter.Condition.NOT_SHIPPED);
+    return orders(
+        new OrderFilter(OrderStatus.PAID, unshipped, null, null, null, null, null), keyset);
   }
 
   /**

@@ -102,9 +102,13 @@ public final class Table<R> {
   public static final Table<OrderChangeRow> ORDER_CHANGES =
       new Table<>(23, "order_change", OrderChangeRow.class);
 
+  /** The amounts due that the shop has written off. */
+  public static final Table<WriteOffRow> WRITE_OFFS =
+      new Table<>(24, "write_off", WriteOffRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(24, "command_key", CommandKeyRow.class);
+      new Table<>(25, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -132,7 +136,8 @@ public final class Table<R> {
           ORDER_REASONS,
           OPEN_PAYMENTS,
           SHIPMENT_ITEMS,
-          ORDER_CHANGES);
+          ORDER_CHANGES,
+          WRITE_OFFS);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

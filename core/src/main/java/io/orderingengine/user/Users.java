@@ -36,7 +36,8 @@ public interface Users {
   /**
    * Erases a user's name, email address and external id. The external id can then be registered
    * again. The user's balance, balance history and orders are kept for accounting. Pay out the
-   * balance before erasing the user.
+   * balance before erasing the user. Texts passed to {@code withReason} and the references of
+   * shipments are kept too; the guide to orders shows how to clear them.
    *
    * <p>Rejections: {@link UserNotFound}.
    */

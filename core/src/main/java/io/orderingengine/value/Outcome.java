@@ -91,13 +91,15 @@ public sealed interface Outcome<T> {
   /**
    * Returns whether the command changed nothing, because an earlier call with the same idempotency
    * key had succeeded. Among all calls with one key, in any number of threads and processes, only
-   * the one that took effect is not a replay. Recording a payment event that the ledger already has
-   * is also a replay. Use this method to write your own rows only once:
+   * the one that took effect is not a replay. Use this method to write your own rows only once:
    *
    * <pre>{@code
    * Outcome<Order> outcome = engine.orders().checkout(cart, "request-1");
    * boolean isNewOrder = outcome.isAccepted() && !outcome.wasReplayed();
    * }</pre>
+   *
+   * <p>Recording a payment event that the ledger already has is also a replay. That is no proof of
+   * an earlier delivery: maintenance may have recorded the event before its only webhook arrived.
    *
    * <p>A replay equals the outcome of a first success with the same value. Only this instance and
    * the results of {@link #map} have the flag; a copy does not.

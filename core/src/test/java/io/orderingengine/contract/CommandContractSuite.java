@@ -189,6 +189,22 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class WriteOffs extends WriteOffsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class FeatureInteractions extends FeatureInteractionsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class OpenPayments extends OpenPaymentsContract {
     @Override
     protected StoreFixture newFixture() {

@@ -13,6 +13,7 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
@@ -228,6 +229,11 @@ public abstract class CommitContract extends StoreContract {
     engine.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
     List<ReturnedItem> returned = List.of(ReturnedItem.discarded(option, 1));
     engine.orders().withReason("broken").refundItems(order, returned).orElseThrow();
+    engine
+        .payments()
+        .record(order, PaymentEvent.reversed("card", "dp", Money.of(12)))
+        .orElseThrow();
+    engine.payments().writeOff(order).orElseThrow();
     insertPendingRefund(order);
     delayEvents();
     return ada;

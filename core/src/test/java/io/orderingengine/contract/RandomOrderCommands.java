@@ -10,6 +10,7 @@ import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.SeveralShipments;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.ShipmentItem;
 import java.time.Instant;
@@ -184,6 +185,9 @@ final class RandomOrderCommands {
       log.accept("cancel" + how);
       view.cancel(order.id).orElseThrow();
       cancelled(restocks);
+    } else if (!order.isPaid && order.validParcels().count() > 1) {
+      assertThat(view.returnUnpaid(order.id).rejection())
+          .containsInstanceOf(SeveralShipments.class);
     } else if (!order.isPaid && !order.hasMistake()) {
       log.accept("returnUnpaid" + how);
       view.returnUnpaid(order.id).orElseThrow();

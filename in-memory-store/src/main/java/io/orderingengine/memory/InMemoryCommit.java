@@ -28,6 +28,7 @@ import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.UserRow;
+import io.orderingengine.spi.WriteOffRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -222,6 +223,9 @@ final class InMemoryCommit {
     }
     if (row instanceof OrderChangeRow change) {
       return change.orderId();
+    }
+    if (row instanceof WriteOffRow writeOff) {
+      return writeOff.orderId();
     }
     if (row instanceof OrderReasonRow reason) {
       return reason.orderId();

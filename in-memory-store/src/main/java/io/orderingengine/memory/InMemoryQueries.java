@@ -32,6 +32,7 @@ import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.spi.WriteOffRow;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -196,6 +197,11 @@ final class InMemoryQueries implements StoreQueries {
   @Override
   public List<OrderChangeRow> orderChanges(RowIds orderIds) {
     return ofOrders(Table.ORDER_CHANGES, orderIds);
+  }
+
+  @Override
+  public List<WriteOffRow> writeOffs(RowIds orderIds) {
+    return ofOrders(Table.WRITE_OFFS, orderIds);
   }
 
   private <R extends Row> List<R> ofOrders(Table<R> table, RowIds orderIds) {

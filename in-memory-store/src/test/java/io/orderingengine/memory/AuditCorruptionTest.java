@@ -58,6 +58,8 @@ class AuditCorruptionTest {
           entry("product_details.per_customer", SETTING),
           entry("product_details.count_version", NO_AMOUNT),
           entry("stock_adjustment.shelf_units", "stored once, and used only by later counts"),
+          entry("write_off.amount", NO_AMOUNT),
+          entry("write_off.reversals", NO_AMOUNT),
           entry("order.version", NO_AMOUNT),
           entry("order.is_expired", NO_AMOUNT),
           entry("repayment.attempts", NO_AMOUNT));

@@ -3,6 +3,7 @@ package io.orderingengine.internal.audit;
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.internal.execution.RetryPolicy;
+import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderingStore;
@@ -15,6 +16,7 @@ import io.orderingengine.spi.Table;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.Supplier;
 
 /**
  * Checks the consistency of all rows, reading one snapshot in chunks. If the first pass finds a
@@ -131,7 +133,9 @@ public final class StoreAuditor {
   }
 
   private <R extends Row> void each(Table<R> table, int size, Consumer<List<R>> reader) {
-    List<R> chunk = queries.chunk(table, 0, size);
+    Supplier<List<R>> first = () -> queries.chunk(table, 0, size);
+    boolean isOptional = table == Table.OPEN_PAYMENTS || table == Table.SHIPMENT_ITEMS;
+    List<R> chunk = isOptional ? OptionalTables.read(table, queries, first) : first.get();
     while (!chunk.isEmpty()) {
       reader.accept(chunk);
       rows += chunk.size();

@@ -4,12 +4,14 @@ import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.IdGenerator;
 import io.orderingengine.internal.sales.SalesRecorder;
 import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,17 +22,19 @@ import org.jspecify.annotations.Nullable;
  * @param clock the application's clock, truncated to microseconds like database timestamps
  * @param events whether commits include outbox events
  * @param sold adds the sales counts to each commit; null if best sellers are disabled
+ * @param hasOrderChanges set once the store is known to have the table {@code order_change}
  */
 public record CommandContext(
     OrderingStore store,
     InstantSource clock,
     IdAllocator idAllocator,
     boolean events,
-    @Nullable SalesRecorder sold)
+    @Nullable SalesRecorder sold,
+    AtomicBoolean hasOrderChanges)
     implements IdGenerator {
   /** Returns a copy that uses a store which has joined the application's transaction. */
   public CommandContext withStore(OrderingStore joined) {
-    return new CommandContext(joined, clock, idAllocator, events, sold);
+    return new CommandContext(joined, clock, idAllocator, events, sold, hasOrderChanges);
   }
 
   Rows read(RowKeys keys) {
@@ -57,6 +61,13 @@ public record CommandContext(
 
   void commit(Changes changes) {
     Changes all = events ? changes : changes.withoutInserts(Table.EVENTS);
+    if (!hasOrderChanges.get() && !all.inserts(Table.ORDER_CHANGES).isEmpty()) {
+      if (OptionalTables.exists(Table.ORDER_CHANGES, store.queries())) {
+        hasOrderChanges.set(true);
+      } else {
+        all = all.withoutInserts(Table.ORDER_CHANGES); // the order's history has less detail
+      }
+    }
     store.commit(sold == null ? all : sold.merge(all, store.queries(), this::next));
   }
 }

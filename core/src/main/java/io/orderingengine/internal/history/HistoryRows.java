@@ -4,6 +4,7 @@ import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.order.PrefetchedOrder;
 import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
@@ -54,7 +55,7 @@ record HistoryRows(
         new HistoryRows(
             PrefetchedOrder.of(rows, true, queries),
             queries.refunds(id),
-            queries.orderChanges(id),
+            changes(id, queries),
             balanceEntries(rows.order(), queries),
             queries.orderReasons(orderId));
     if (!rows.order().equals(queries.find(Table.ORDERS, orderId))) {
@@ -72,7 +73,7 @@ record HistoryRows(
     Map<Long, List<RefundRow>> refunds =
         queries.refunds(ids).stream().collect(Collectors.groupingBy(RefundRow::orderId));
     Map<Long, List<OrderChangeRow>> changes =
-        queries.orderChanges(ids).stream().collect(Collectors.groupingBy(OrderChangeRow::orderId));
+        changes(ids, queries).stream().collect(Collectors.groupingBy(OrderChangeRow::orderId));
     return orders.stream()
         .map(
             known -> {
@@ -99,6 +100,10 @@ record HistoryRows(
   private static List<BalanceHistoryRow> balanceEntries(OrderRow order, StoreQueries queries) {
     Instant from = Collections.max(List.of(Instant.EPOCH, order.createdAt().minus(CLOCK_SKEW)));
     return queries.balanceHistory(order.userId(), order.id(), from, order.modifiedAt());
+  }
+
+  private static List<OrderChangeRow> changes(RowIds ids, StoreQueries queries) {
+    return OptionalTables.read(Table.ORDER_CHANGES, queries, () -> queries.orderChanges(ids));
   }
 
   OrderRows rows() {

@@ -32,7 +32,13 @@ import java.util.stream.Stream;
 record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   Stream<HistoryStep> all() {
     return Stream.of(
-            Stream.of(placed()), couponSteps(), accepted(), shipments(), refunds(), cancellation())
+            Stream.of(placed()),
+            couponSteps(),
+            accepted(),
+            shipments(),
+            refunds(),
+            cancellation(),
+            writeOffs())
         .flatMap(steps -> steps);
   }
 
@@ -78,6 +84,14 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
         source
             .changes(OrderChangeRow.Kind.COUPON_RETURNED)
             .map(row -> new HistoryStep(COUPON_RETURNED, row.createdAt(), row.id())));
+  }
+
+  private Stream<HistoryStep> writeOffs() {
+    return source.prefetched().writeOffs().rows().stream()
+        .map(
+            row ->
+                new HistoryStep(OrderHistoryType.WRITTEN_OFF, row.createdAt(), row.id())
+                    .amount(row.amount()));
   }
 
   private Stream<HistoryStep> accepted() {

@@ -49,7 +49,11 @@ final class ModelRefundQueue {
     Instant retryAt = Instant.MIN;
     boolean hasError;
 
-    Pending(long amount) {
+    /** When the refund became due. A replacement for an attempted refund keeps this time. */
+    final Instant since;
+
+    Pending(long amount, Instant since) {
+      this.since = since;
       this.amount = amount;
     }
   }
@@ -64,28 +68,36 @@ final class ModelRefundQueue {
    * Adds or removes pending refunds so that they add up to {@code owed}. Removes the newest refunds
    * first, except that a refund that may already have been sent is removed last. Returns the added
    * refund, or null.
+   *
+   * @param failed the refund that has just failed, or null
    */
-  Pending adjustTo(long owed, Instant now) {
+  Pending adjustTo(long owed, Instant now, Pending failed) {
+    Pending replaced = failed;
     List<Pending> kept = new ArrayList<>(all);
     kept.sort(Comparator.comparing(each -> each != unknown && !(each == leased && isLeased(now))));
     while (sum() > owed) {
-      all.remove(kept.remove(kept.size() - 1));
+      replaced = kept.remove(kept.size() - 1);
+      all.remove(replaced);
     }
     if (sum() == owed) {
       return null;
     }
-    var rest = new Pending(owed - sum());
-    all.add(rest);
-    return rest;
+    boolean wasAttempted = replaced != null && (replaced == failed || replaced.attempts > 0);
+    return add(new Pending(owed - sum(), wasAttempted ? replaced.since : now));
+  }
+
+  private Pending add(Pending refund) {
+    all.add(refund);
+    all.sort(Comparator.comparing(each -> each.since));
+    return refund;
   }
 
   /** Replaces a refund with a copy that has no idempotency key yet but keeps the attempt count. */
   Pending renew(Pending refund) {
-    var renewed = new Pending(refund.amount);
+    var renewed = new Pending(refund.amount, refund.since);
     renewed.attempts = refund.attempts;
     all.remove(refund);
-    all.add(renewed);
-    return renewed;
+    return add(renewed);
   }
 
   private long sum() {

@@ -55,12 +55,12 @@ final class RefundSendingRules {
    */
   void updatePending() {
     if (model.rows.hasHandler) {
-      model.rows.orders.values().forEach(this::updatePending);
+      model.rows.orders.values().forEach(order -> updatePending(order, null));
     }
   }
 
-  private Pending updatePending(Order order) {
-    return order.pending.adjustTo(payments.owed(order).longValueExact(), model.now);
+  private Pending updatePending(Order order, Pending failed) {
+    return order.pending.adjustTo(payments.owed(order).longValueExact(), model.now, failed);
   }
 
   private String run(Response response) {
@@ -188,7 +188,7 @@ final class RefundSendingRules {
     Pending refund = made.refund();
     order.pending.paid(refund);
     record(order, type, made.id(), refund.amount);
-    Pending again = updatePending(order);
+    Pending again = updatePending(order, type == PaymentEvent.Type.REFUND_FAILED ? refund : null);
     if (again != null && type == PaymentEvent.Type.REFUND_FAILED) {
       again.attempts = Math.max(1, refund.attempts);
       backOff(again);

@@ -19,7 +19,8 @@ final class OpenWorkCounts {
           Map.entry("reversedOrders", OpenWork::reversedOrders),
           Map.entry("overdueOrders", OpenWork::overdueOrders),
           Map.entry("shortages", OpenWork::shortages),
-          Map.entry("deadLetters", OpenWork::deadLetters));
+          Map.entry("deadLetters", OpenWork::deadLetters),
+          Map.entry("refundedUnshippedOrders", OpenWork::refundedUnshippedOrders));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 

@@ -13,7 +13,8 @@ public record StoreTables(Database database, TablePrefix prefix) {
           "V4__limits_and_ends_that_change.sql",
           "V5__one_form.sql",
           "V6__payment_ledger.sql",
-          "V7__after_checkout.sql");
+          "V7__after_checkout.sql",
+          "V8__open_work.sql");
 
   /** The schema version that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();

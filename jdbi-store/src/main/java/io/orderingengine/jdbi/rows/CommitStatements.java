@@ -51,7 +51,8 @@ public final class CommitStatements {
           Table.OUTSIDE_PAYMENTS,
           Table.OPEN_PAYMENTS,
           Table.SHIPMENT_ITEMS,
-          Table.ORDER_CHANGES);
+          Table.ORDER_CHANGES,
+          Table.WRITE_OFFS);
 
   /**
    * The tables with a unique key that concurrent commands compete for. Their rows never reference a

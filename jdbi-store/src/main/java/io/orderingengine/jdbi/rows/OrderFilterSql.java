@@ -55,6 +55,31 @@ record OrderFilterSql(Function<Table<?>, String> names) {
         .formatted(names.apply(Table.REPAYMENTS));
   }
 
+  /**
+   * Returns two disjoint queries for {@link StoreQueries#refundedUnshippedOrders}. Each can start
+   * from the refunds, because a shop that records no shipments has only unshipped orders.
+   */
+  List<RowSelection> refundedUnshipped(Keyset keyset) {
+    String reserving =
+        """
+        t.status = 'PAID' AND t.shipped_at IS NULL \
+        AND (SELECT SUM(x.quantity - x.refunded) FROM %s AS x WHERE x.order_id = t.id) > 0 AND \
+        """
+            .formatted(names.apply(Table.ORDER_ITEMS));
+    String inEngine =
+        """
+        (t.outside_amount IS NULL OR t.outside_amount > 0) AND t.id IN (SELECT r.order_id FROM %1$s AS r) \
+        AND t.payment_amount <= (SELECT SUM(s.amount) FROM %1$s AS s WHERE s.order_id = t.id) AND \
+        """
+            .formatted(names.apply(Table.REFUNDS));
+    String atProvider =
+        "t.outside_amount <= 0 AND t.id IN (SELECT r.order_id FROM %s AS r) AND "
+            .formatted(names.apply(Table.REPAYMENTS));
+    return List.of(
+        RowSelection.page(inEngine + reserving, List.of(), keyset),
+        RowSelection.page(atProvider + reserving, List.of(), keyset));
+  }
+
   private RowSelection of(OrderFilter filter, String coupon, String extraCondition, Keyset keyset) {
     var where = new WhereBuilder();
     if (!extraCondition.isEmpty()) {

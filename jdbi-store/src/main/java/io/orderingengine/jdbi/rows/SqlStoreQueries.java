@@ -36,6 +36,7 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TableColumn;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.UserRow;
+import io.orderingengine.spi.WriteOffRow;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -309,6 +310,11 @@ public final class SqlStoreQueries implements StoreQueries {
     return page(selections.of(filter, selections.reversed(), keyset), keyset);
   }
 
+  @Override
+  public List<OrderRows> refundedUnshippedOrders(Keyset keyset) {
+    return page(selections.refundedUnshipped(keyset), keyset);
+  }
+
   private List<OrderRows> page(List<RowSelection> parts, Keyset keyset) {
     return keyset.page(parts.stream().flatMap(part -> orders(part).stream()), OrderRows::order);
   }
@@ -465,6 +471,11 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public List<OrderChangeRow> orderChanges(RowIds orderIds) {
     return batches.byOrder(mapping(Table.ORDER_CHANGES), orderIds);
+  }
+
+  @Override
+  public List<WriteOffRow> writeOffs(RowIds orderIds) {
+    return batches.byOrder(mapping(Table.WRITE_OFFS), orderIds);
   }
 
   @Override

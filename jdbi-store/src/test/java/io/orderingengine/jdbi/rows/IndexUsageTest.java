@@ -102,6 +102,7 @@ class IndexUsageTest {
           "shipment_item (id, shipment_id, order_id, order_item_id, product_detail_id, quantity,"
               + " created_at) SELECT x, x, x, x, x, 1, AT",
           "order_change (id, order_id, kind, amount, created_at) SELECT x, x, 'SHIPPED', 0, AT",
+          "write_off (id, order_id, amount, reversals, created_at) SELECT x, x, 1, 1, AT",
           "setting (id, name, created_at) SELECT x, 'unused', AT",
           "order_reason (id, order_id, version, kind, reason, created_at)"
               + " SELECT x, x, 1, 'PLACED', 'by phone', AT",

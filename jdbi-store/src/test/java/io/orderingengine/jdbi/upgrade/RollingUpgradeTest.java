@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("everything")
 class RollingUpgradeTest {
-  private static final CompatibleRelease PREVIOUS = CompatibleRelease.VERSION_6;
+  private static final CompatibleRelease PREVIOUS = CompatibleRelease.VERSION_7;
   private static final int TABLE_DEFINITION_CHANGED = 1412;
 
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
@@ -146,12 +146,34 @@ class RollingUpgradeTest {
    * together.
    */
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void refundsAreCorrectAlongsideVersion6(DatabaseKind kind) throws Exception {
+  void refundsAreCorrectAlongsidePreviousVersion(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     newer = started(new PaymentsApiShopDriver(database, clock, true));
     runCasesOfAnyRelease();
     inBothDirections(this::leaseExcludesTheOtherSender);
     inBothDirections(this::chargebackIsCountedOnceIfItArrivesBeforePayment);
+    assertAuditsAreClean();
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  void previousVersionWorksWithWriteOffAndChangedReference(DatabaseKind kind) throws Exception {
+    startOlder(PREVIOUS, kind);
+    long order = paidOrder(older);
+    older.ship(order);
+    Webhook chargeback = provider.chargeBack(order, PRICE);
+    older.report(chargeback);
+    var shop = new PaymentsApiShopDriver(database, clock, true);
+    newer = started(shop);
+    OrderId id = OrderId.of(order);
+    shop.engine.payments().withReason("lost").writeOff(id).orElseThrow();
+    shop.engine.orders().withReason("typo").changeShipmentReference(id, order, "1Z").orElseThrow();
+    assertThat(shop.engine.reports().openWork().reversedOrders()).isZero();
+    assertThat(older.reasons(order)).hasSize(2);
+    older.deliverEvents();
+    older.report(provider.reinstate(chargeback, PRICE));
+    assertAmounts(order, 0, 0);
+    older.report(provider.chargeBack(order, 300));
+    assertThat(shop.engine.reports().openWork().reversedOrders()).isOne();
     assertAuditsAreClean();
   }
 
@@ -174,7 +196,7 @@ class RollingUpgradeTest {
 
   @OnEachDatabase(H2)
   void olderReleaseDoesNotSupportOpenPaymentsOrCouponChanges(DatabaseKind kind) throws Exception {
-    startOlder(PREVIOUS, kind);
+    startOlder(CompatibleRelease.VERSION_6, kind);
     var shop = new PaymentsApiShopDriver(database, clock, true);
     newer = started(shop);
     olderReleaseExpiresOrderDespiteOpenPayment(shop.engine);
@@ -229,7 +251,7 @@ class RollingUpgradeTest {
 
   @OnEachDatabase({H2, POSTGRESQL})
   void shipmentsAreBackwardButNotForwardCompatible(DatabaseKind kind) throws Exception {
-    startOlder(PREVIOUS, kind);
+    startOlder(CompatibleRelease.VERSION_6, kind);
     long shippedBefore = paidOrder(older);
     older.ship(shippedBefore);
     var shop = new PaymentsApiShopDriver(database, clock, true);

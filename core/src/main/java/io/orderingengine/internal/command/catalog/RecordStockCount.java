@@ -110,13 +110,13 @@ public record RecordStockCount(
    *
    * <p>A unit that was written off after the stock count was either already missing during the
    * count, or discarded afterwards. The two cases cannot be distinguished. To avoid overselling,
-   * this method assumes that such units were discarded afterwards, up to the number of units on the
-   * shelf.
+   * this method assumes that such units were discarded afterwards, up to the number of units that
+   * the shipments have left on the shelf.
    */
   private long correction() {
-    long supply = units + snapshot.adjusted();
+    long supply = units + snapshot.adjusted() - snapshot.shipped();
     long thrownAway = Math.min(snapshot.writtenOff(), Math.max(0, supply));
-    return supply - snapshot.shipped() - thrownAway - StockEditor.onHand(snapshot.stock());
+    return supply - thrownAway - StockEditor.onHand(snapshot.stock());
   }
 
   private void apply(long difference, Instant at, StockEditor stock) {

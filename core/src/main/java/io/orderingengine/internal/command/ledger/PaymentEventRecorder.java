@@ -6,6 +6,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Records payment events in a ledger. Events may arrive in any order and more than once. */
@@ -32,7 +33,8 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
   }
 
   private @Nullable Rejection refunded(ProviderPayment payment, PaymentEvent event) {
-    ProviderRefund known = payment.refund(event.id()).orElse(null);
+    ProviderRefund known =
+        payment.refund(event.id()).or(() -> resultOfSameRequest(payment, event)).orElse(null);
     if (known != null && conflict(known, event) != null) {
       return conflict(known, event);
     }
@@ -40,6 +42,9 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
     Instant requestedAt = request == null ? null : request.attempts().unresolvedSince();
     ProviderRefund refund = known == null ? markSent(payment, event, request) : known;
     refund.match().setUntyped(false);
+    if (!refund.hasProviderId(event.id())) {
+      refund.attempts().noteSecondId(event.id());
+    }
     if (request != null) {
       resolve(request, refund);
       new UnidentifiedRefundMatcher(ledger, payment).exclude(refund, requestedAt);
@@ -48,6 +53,19 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
       ledger.fail(refund);
     }
     return null;
+  }
+
+  /**
+   * Returns the refund that is recorded for the event's idempotency key under another id. One key
+   * makes one refund, unless an operator has paid or repeated the request with its outcome unknown.
+   */
+  private static Optional<ProviderRefund> resultOfSameRequest(
+      ProviderPayment payment, PaymentEvent event) {
+    return payment
+        .refunds()
+        .filter(refund -> refund.isReported() && refund.key().equals(event.refundKey()))
+        .filter(refund -> !refund.isManual() && !RefundScheduler.wasEscalatedAsUnknown(refund))
+        .findAny();
   }
 
   /**

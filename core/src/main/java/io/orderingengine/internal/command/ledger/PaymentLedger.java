@@ -72,6 +72,12 @@ public final class PaymentLedger {
     return sum(ProviderPayment::chargedBack);
   }
 
+  /** Counts the reversals, even reinstated ones, and the events that might be reversals. */
+  public long reversals() {
+    return entries.stream().filter(Reversal.class::isInstance).count()
+        + refunds().filter(refund -> refund.match().isUntyped()).count();
+  }
+
   private long sum(ToLongFunction<ProviderPayment> amount) {
     return payments().stream().mapToLong(amount).reduce(0, Math::addExact);
   }
@@ -149,6 +155,14 @@ public final class PaymentLedger {
     return add(new ProviderRefund(newId(), paymentId, amount, reason));
   }
 
+  /** Adds a refund that keeps the age of an unsuccessful one, so that it is reported as stuck. */
+  ProviderRefund addSuccessor(
+      ProviderRefund earlier, String paymentId, long amount, RepaymentReason reason) {
+    LedgerEntryId id = newId();
+    var aged = new LedgerEntryId(id.value(), id.key(), earlier.entryId().createdAt());
+    return add(new ProviderRefund(aged, paymentId, amount, reason));
+  }
+
   /** Marks a refund as failed. */
   public void fail(ProviderRefund refund) {
     if (!refund.is(State.FAILED)) {
@@ -165,7 +179,8 @@ public final class PaymentLedger {
   /** Replaces a pending refund with a copy that has a new idempotency key, and returns the copy. */
   ProviderRefund renew(ProviderRefund refund) {
     refund.end(State.WITHDRAWN, now);
-    ProviderRefund renewed = addRefund(refund.paymentId(), refund.amount(), refund.reason());
+    ProviderRefund renewed =
+        addSuccessor(refund, refund.paymentId(), refund.amount(), refund.reason());
     renewed.attempts().continueFrom(refund.attempts());
     return renewed;
   }

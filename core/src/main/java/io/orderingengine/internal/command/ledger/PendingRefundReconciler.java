@@ -77,7 +77,10 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
         earlier == null || earlier.reason() == RepaymentReason.RETURNED_ELSEWHERE
             ? cause
             : earlier.reason();
-    ProviderRefund refund = ledger.addRefund(payment.id(), amount, reason);
+    ProviderRefund refund =
+        isTracked && earlier != null && earlier.attempts().count() > 0
+            ? ledger.addSuccessor(earlier, payment.id(), amount, reason)
+            : ledger.addRefund(payment.id(), amount, reason);
     if (!isTracked) {
       refund.markSent(null, refund.entryId().createdAt());
     } else if (earlier != null && earlier.isReported() && earlier.attempts().count() > 0) {

@@ -128,7 +128,7 @@ public final class ProviderPayment {
 
   public Optional<ProviderRefund> refund(String providerId) {
     return refunds()
-        .filter(refund -> refund.isReported() && providerId.equals(refund.providerId()))
+        .filter(refund -> refund.isReported() && refund.hasProviderId(providerId))
         .findFirst();
   }
 

@@ -126,6 +126,10 @@ public final class ProviderRefund implements LedgerEntry {
     return progress.providerId;
   }
 
+  boolean hasProviderId(String id) {
+    return id.equals(providerId()) || attempts.isSecondId(id);
+  }
+
   /** Returns the idempotency key for this refund's provider requests. */
   public String key() {
     return Objects.requireNonNullElse(entryId.key(), "repayment-" + id());

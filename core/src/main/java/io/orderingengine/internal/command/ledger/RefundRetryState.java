@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class RefundRetryState {
   public static final int MAX_ATTEMPTS = 10;
   private static final int MAX_ERROR = 255;
+  private static final String SECOND_ID = "also reported as ";
   private static final ExponentialBackoff BACKOFF =
       new ExponentialBackoff(Duration.ofMinutes(1), Duration.ofMinutes(512));
 
@@ -146,11 +147,26 @@ public final class RefundRetryState {
     setError(error);
   }
 
+  /**
+   * Stores as the last error that the handler and the provider disagree on the refund's id. Later
+   * events may then use either id.
+   */
+  void noteSecondId(String providerId) {
+    setError(SECOND_ID + providerId);
+  }
+
+  boolean isSecondId(String providerId) {
+    return lastError != null && lastError.equals(storable(SECOND_ID + providerId));
+  }
+
   private void setError(String error) {
-    lastError =
-        error
-            .substring(0, Math.min(error.length(), MAX_ERROR))
-            .replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
+    lastError = storable(error);
+  }
+
+  private static String storable(String error) {
+    return error
+        .substring(0, Math.min(error.length(), MAX_ERROR))
+        .replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
   }
 
   /** Copies the attempt count, retry time and last error from the refund being replaced. */

@@ -175,9 +175,14 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
     return refund.isPending() && !refund.attempts().isExhausted() && age.compareTo(keyLifetime) < 0;
   }
 
+  static boolean wasEscalatedAsUnknown(ProviderRefund refund) {
+    String error = refund.attempts().lastError();
+    return error != null && error.startsWith(UNKNOWN_OUTCOME + refund.key());
+  }
+
   private static String describeUnknownOutcome(ProviderRefund refund) {
     String error = refund.attempts().lastError();
-    if (error != null && error.startsWith(UNKNOWN_OUTCOME + refund.key())) {
+    if (error != null && wasEscalatedAsUnknown(refund)) {
       return error;
     }
     String advice = UNKNOWN_OUTCOME + refund.key() + " is unknown: look it up at the provider";

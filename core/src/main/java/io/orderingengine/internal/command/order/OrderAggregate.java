@@ -17,14 +17,17 @@ import io.orderingengine.order.NotReturned;
 import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.SeveralShipments;
 import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.order.WrongPaymentAmount;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.payment.WriteOffRefused;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.WriteOffRow;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Duration;
@@ -163,6 +166,21 @@ public final class OrderAggregate {
     return null;
   }
 
+  @Nullable Rejection writeOff(WriteOffs earlier) {
+    if (earlier.cover(order)) {
+      return null;
+    }
+    long due = ledger.chargedBack() > 0 ? order.amountDue() : 0;
+    if (due == 0 || order.unitsToShip() > 0) {
+      return new WriteOffRefused(id(), due == 0 ? 0 : order.unitsToShip());
+    }
+    context.insert(
+        Table.WRITE_OFFS,
+        new WriteOffRow(context.nextId(), order.id(), due, order.reversals, context.now()));
+    change = OrderChangeType.WRITTEN_OFF;
+    return null;
+  }
+
   @Nullable Rejection applyCoupon(IssuedCouponId coupon) {
     boolean isRepeat =
         order.status != OrderStatus.CANCELLED
@@ -257,7 +275,15 @@ public final class OrderAggregate {
     return rejection;
   }
 
-  /** Returns the rows of the shipment that the operation has created or voided. */
+  @Nullable Rejection changeShipmentReference(long shipmentId, @Nullable String reference) {
+    Rejection rejection = shipments.changeReference(shipmentId, reference);
+    if (!shipments.changed().isEmpty()) {
+      change = OrderChangeType.REFERENCE_CHANGED;
+    }
+    return rejection;
+  }
+
+  /** Returns the rows of the shipment that the operation has created or changed. */
   List<ShipmentItemRow> changedShipment() {
     return shipments.changed();
   }
@@ -282,6 +308,9 @@ public final class OrderAggregate {
   @Nullable Rejection returnUnpaid() {
     if (order.status != OrderStatus.PLACED) {
       return new NotCancellable(id(), order.status);
+    }
+    if (shipments.count() > 1) {
+      return new SeveralShipments(id(), shipments.count());
     }
     close(OrderChangeType.CANCELLED);
     return null;

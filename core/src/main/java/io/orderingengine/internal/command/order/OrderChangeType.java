@@ -26,6 +26,8 @@ enum OrderChangeType {
    * applications that never change a deadline would not expect one.
    */
   POSTPONED(null, null, OrderReason.Change.PAYMENT),
+  WRITTEN_OFF(null, null, OrderReason.Change.PAYMENT),
+  REFERENCE_CHANGED(null, null, OrderReason.Change.SHIPPED),
   ACCEPTED(EventType.ORDER_ACCEPTED, null, OrderReason.Change.ACCEPTED),
   SHIPPED(EventType.ORDER_SHIPPED, null, OrderReason.Change.SHIPPED),
   PARTLY_SHIPPED(EventType.ORDER_PARTLY_SHIPPED, null, OrderReason.Change.SHIPPED),

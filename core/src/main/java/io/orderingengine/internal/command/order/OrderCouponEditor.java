@@ -1,8 +1,10 @@
 package io.orderingengine.internal.command.order;
 
+import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.order.CouponNotChangeable;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -31,7 +33,9 @@ record OrderCouponEditor(OrderFacts order, DecisionContext context) {
   @Nullable Rejection replace(@Nullable IssuedCouponId id) {
     OrderRow row = order.rows.order();
     OrderDiscounts discounts = OrderDiscounts.withoutCoupon(row, order.items);
-    if (order.held > 0 || discounts == null) {
+    if (order.held > 0
+        || discounts == null
+        || (discounts.total() > 0 && hasCouponWithoutDiscount())) {
       return new CouponNotChangeable(
           OrderId.of(row.id()),
           order.held > 0
@@ -45,6 +49,16 @@ record OrderCouponEditor(OrderFacts order, DecisionContext context) {
       reprice(discounts);
     }
     return rejection;
+  }
+
+  /** Returns whether the application may have added a discount in exchange for the coupon. */
+  private boolean hasCouponWithoutDiscount() {
+    if (order.issuedCouponId == null) {
+      return false;
+    }
+    long couponId = context.get(Table.ISSUED_COUPONS, order.issuedCouponId).couponId();
+    CouponTerms terms = RowConverter.terms(context.get(Table.COUPONS, couponId));
+    return terms.percent() == 0 && !terms.amount().isPositive();
   }
 
   private void use(@Nullable IssuedCouponId id) {

@@ -78,6 +78,9 @@ public final class OrderFacts {
    */
   long maxDueAgain = Long.MAX_VALUE;
 
+  /** The number of reversals before the current command, or 0 if the ledger was not read. */
+  long reversals;
+
   /** Returns the facts of a stored order. Reads the ledger only if the amount due depends on it. */
   public static OrderFacts read(OrderRows rows, StoreQueries queries) {
     var facts = new OrderFacts(rows);
@@ -97,11 +100,12 @@ public final class OrderFacts {
   }
 
   private boolean needsLedger() {
-    return wasPaid() && shortfall() > 0;
+    return (wasPaid() || status == OrderStatus.CANCELLED) && shortfall() > 0;
   }
 
   OrderFacts(OrderRows rows, PaymentLedger ledger) {
     this(rows);
+    reversals = ledger.reversals();
     updateMaxDueAgain(ledger);
   }
 
@@ -234,6 +238,23 @@ public final class OrderFacts {
   void replace(OrderItemRow item, OrderItemRow after, DecisionContext context) {
     context.update(Table.ORDER_ITEMS, item, after);
     items = items.stream().map(each -> each.id() == item.id() ? after : each).toList();
+  }
+
+  long unitsToShip() {
+    return status == OrderStatus.CANCELLED
+        ? 0
+        : items.stream().mapToLong(item -> item.unitsToShip(shippedAt)).sum();
+  }
+
+  /**
+   * Returns whether units are still reserved although all money was refunded, or although refunds
+   * outside the engine have emptied the provider payments.
+   */
+  public boolean isRefundedButUnshipped() {
+    return status == OrderStatus.PAID
+        && unitsToShip() > 0
+        && !isDueAgain()
+        && (isRefundedInFull() || (held <= 0 && shortfall() > 0));
   }
 
   long unreturnedUnits() {

@@ -192,6 +192,18 @@ public record OrderOperation<T>(
         order -> order.voidShipment(shipmentId));
   }
 
+  public static OrderOperation<Order> changeShipmentReference(long id, @Nullable String reference) {
+    return of(
+        "change shipment reference",
+        (order, keys) -> {},
+        order -> order.changeShipmentReference(id, reference));
+  }
+
+  public static OrderOperation<Order> writeOff() {
+    return onLedger(
+        "write off", null, update -> update.decide(update.order().writeOff(update.writeOffs())));
+  }
+
   public static OrderOperation<Order> returnCoupon() {
     return of("return-coupon", OrderOperation::addCouponKey, OrderAggregate::returnCoupon);
   }

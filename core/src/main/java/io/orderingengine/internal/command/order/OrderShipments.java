@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ final class OrderShipments {
     this.context = context;
   }
 
-  /** Returns the rows of the shipment that the current command has created or voided. */
+  /** Returns the rows of the shipment that the current command has created or changed. */
   List<ShipmentItemRow> changed() {
     return changed;
   }
@@ -54,6 +55,15 @@ final class OrderShipments {
         .map(ShipmentItemRow::createdAt)
         .min(Comparator.naturalOrder())
         .orElse(order.shippedAt);
+  }
+
+  /** Counts the shipments that were not voided. */
+  long count() {
+    return lines.stream()
+        .filter(line -> line.voidedAt() == null)
+        .map(ShipmentItemRow::shipmentId)
+        .distinct()
+        .count();
   }
 
   /** Ships all remaining units. */
@@ -185,36 +195,48 @@ final class OrderShipments {
         < item.unitsReturned(order.shippedAt);
   }
 
-  /**
-   * Marks a shipment's rows as voided, and clears the order's {@code shipped_at}. If the shipment
-   * has no rows because only {@code shipped_at} recorded it, the rows are inserted.
-   */
+  /** Marks a shipment's rows as voided, and clears the order's {@code shipped_at}. */
   private void markVoided(long voidedId) {
     for (ShipmentItemRow line : lines) {
-      Instant voidedAt =
-          line.shipmentId() == voidedId && line.voidedAt() == null
-              ? context.now()
-              : line.voidedAt();
-      var after =
-          new ShipmentItemRow(
-              line.id() == 0 ? context.nextId() : line.id(),
-              line.shipmentId(),
-              line.orderId(),
-              line.orderItemId(),
-              line.productDetailId(),
-              line.quantity(),
-              line.reference(),
-              line.createdAt(),
-              voidedAt);
-      if (line.id() == 0) {
-        context.insert(Table.SHIPMENT_ITEMS, after);
-        OrderItemRow item = item(line);
-        setShipped(item, item.unitsShipped(order.shippedAt), item.unitsReturned(order.shippedAt));
-      } else if (!after.equals(line)) {
-        context.update(Table.SHIPMENT_ITEMS, line, after);
-      }
+      boolean isVoidedNow = line.shipmentId() == voidedId && line.voidedAt() == null;
+      save(line, line.reference(), isVoidedNow ? context.now() : line.voidedAt());
     }
     order.shippedAt = null;
+  }
+
+  @Nullable Rejection changeReference(long id, @Nullable String reference) {
+    if (lines.stream().noneMatch(line -> line.shipmentId() == id)) {
+      return new ShipmentNotFound(OrderId.of(order.id()), id);
+    }
+    for (ShipmentItemRow line : lines) {
+      if (line.shipmentId() == id && !Objects.equals(line.reference(), reference)) {
+        save(line, reference, line.voidedAt());
+        changed.add(line);
+      }
+    }
+    return null;
+  }
+
+  /** Updates a line's row, or inserts the row if only {@code shipped_at} recorded the line. */
+  private void save(ShipmentItemRow line, @Nullable String reference, @Nullable Instant voidedAt) {
+    var after =
+        new ShipmentItemRow(
+            line.id() == 0 ? context.nextId() : line.id(),
+            line.shipmentId(),
+            line.orderId(),
+            line.orderItemId(),
+            line.productDetailId(),
+            line.quantity(),
+            reference,
+            line.createdAt(),
+            voidedAt);
+    if (line.id() == 0) {
+      context.insert(Table.SHIPMENT_ITEMS, after);
+      OrderItemRow item = item(line);
+      setShipped(item, item.unitsShipped(order.shippedAt), item.unitsReturned(order.shippedAt));
+    } else if (!after.equals(line)) {
+      context.update(Table.SHIPMENT_ITEMS, line, after);
+    }
   }
 
   private void putBack(ShipmentItemRow line) {

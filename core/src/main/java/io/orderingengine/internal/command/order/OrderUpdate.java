@@ -26,6 +26,7 @@ public final class OrderUpdate {
   private final OrderAggregate order;
   private final OpenPaymentTracker openPayments;
   private final OrderWriter writer;
+  private final WriteOffs writeOffs;
   private boolean isShopTracked;
 
   OrderUpdate(
@@ -35,6 +36,7 @@ public final class OrderUpdate {
       DecisionContext context) {
     this.context = context;
     this.tracking = tracking;
+    writeOffs = prefetched.writeOffs();
     OrderRows rows = prefetched.current(context);
     ledgerRows = prefetched.loadLedger(rows, context);
     order =
@@ -62,6 +64,10 @@ public final class OrderUpdate {
 
   OpenPaymentTracker openPayments() {
     return openPayments;
+  }
+
+  WriteOffs writeOffs() {
+    return writeOffs;
   }
 
   public LedgerPersistence ledgerRows() {

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.LedgerPersistence;
 import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.spi.OpenPaymentRow;
@@ -35,7 +36,8 @@ public record PrefetchedOrder(
     boolean hasLedger,
     StoredLedger ledger,
     List<OpenPaymentRow> openPayments,
-    List<ShipmentItemRow> shipmentItems) {
+    List<ShipmentItemRow> shipmentItems,
+    WriteOffs writeOffs) {
   /**
    * Reads an order's related rows. Skips the ledger if the order has no provider payments.
    *
@@ -60,10 +62,13 @@ public record PrefetchedOrder(
         payments != null,
         ledger,
         openPayments(rows.order(), queries),
-        rows.hasShipmentItems() ? queries.shipmentItems(rows.order().id()) : List.of());
+        rows.hasShipmentItems() ? queries.shipmentItems(rows.order().id()) : List.of(),
+        ledger.entries().stream().anyMatch(LedgerEntryEncoding::mayBeReversal)
+            ? WriteOffs.read(RowIds.of(rows.order().id()), queries)
+            : WriteOffs.NONE);
   }
 
-  /** Reads the ledgers of several orders. Does not read shipments or open payments. */
+  /** Reads the ledgers of several orders. Does not read shipments, open payments or write-offs. */
   public static List<PrefetchedOrder> withLedgers(List<OrderRows> orders, StoreQueries queries) {
     RowIds ids = RowIds.of(orders, rows -> rows.order().id());
     Map<Long, List<OutsidePaymentRow>> payments =
@@ -81,7 +86,7 @@ public record PrefetchedOrder(
                       payments.getOrDefault(id, List.of()),
                       entries.getOrDefault(id, List.of()),
                       queries);
-              return new PrefetchedOrder(rows, true, ledger, List.of(), List.of());
+              return new PrefetchedOrder(rows, true, ledger, List.of(), List.of(), WriteOffs.NONE);
             })
         .toList();
   }

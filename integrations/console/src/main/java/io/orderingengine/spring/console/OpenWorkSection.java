@@ -28,7 +28,7 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
       tiles.add(problem(Message.SHORTAGES, work.shortages(), "shortages"));
       tiles.add(problem(Message.DEAD_LETTERS, work.deadLetters(), "events"));
     }
-    boolean isAllClear = warnings.isEmpty() && new OpenWork(0, 0, 0, 0, 0).equals(work);
+    boolean isAllClear = warnings.isEmpty() && new OpenWork(0, 0, 0, 0, 0, 0).equals(work);
     return new LocalizedHtml(context)
         .section(
             Message.OPEN_WORK,

@@ -2,6 +2,7 @@ package io.orderingengine.jdbi.imports;
 
 import io.orderingengine.jdbi.imports.BatchingRowWriter.RowGroup;
 import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
@@ -56,6 +57,8 @@ final class TargetStore {
     tables =
         Table.WITH_ID.stream()
             .filter(table -> !isHousekeeping(table))
+            .filter(
+                table -> copied.contains(table) || OptionalTables.exists(table, store.queries()))
             .filter(table -> USERS.contains(table) || !USERS.containsAll(copied))
             .toList();
     isEmpty = tables.stream().noneMatch(table -> hasMoreRows(table, 0));

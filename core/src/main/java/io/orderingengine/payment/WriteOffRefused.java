@@ -1,0 +1,30 @@
+package io.orderingengine.payment;
+
+import io.orderingengine.order.OrderId;
+import io.orderingengine.value.Rejection;
+
+/**
+ * The order has no amount due after a reversal, or still has units to ship.
+ *
+ * @param orderId the order
+ * @param unitsToShip the units to cancel or refund first, or 0 if there is nothing to write off
+ */
+public record WriteOffRefused(OrderId orderId, long unitsToShip) implements Rejection {
+  @Override
+  public String code() {
+    return "WRITE_OFF_REFUSED";
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.CONFLICT;
+  }
+
+  @Override
+  public String message() {
+    return unitsToShip == 0
+        ? "Order %s has no amount due after a chargeback.".formatted(orderId)
+        : "Order %s has units left to ship (%s); cancel it or refund those units first."
+            .formatted(orderId, unitsToShip);
+  }
+}

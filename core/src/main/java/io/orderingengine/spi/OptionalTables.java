@@ -1,0 +1,58 @@
+package io.orderingengine.spi;
+
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.exception.StoreTimeoutException;
+import io.orderingengine.exception.StoreUnavailableException;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Detects the tables that a store lacks because it was written for an earlier version. Such a store
+ * may throw anything for a table that it does not know.
+ *
+ * <p>A table counts as missing only if reading it fails repeatedly while reading the users works
+ * before and after. A conflict, a timeout or an unavailable store never counts. Callers must not
+ * cache that a table is missing, so that no failure has a lasting effect.
+ */
+public final class OptionalTables {
+  private static final int PROBES = 3;
+
+  private OptionalTables() {}
+
+  /** Returns whether the store has the table. Throws the store's failure during an outage. */
+  public static boolean exists(Table<? extends Row> table, StoreQueries queries) {
+    for (int i = 0; i < PROBES; i++) {
+      try {
+        var unused = queries.chunk(table, 0, 1);
+        return true;
+      } catch (RuntimeException | AssertionError failure) {
+        if (isTransient(failure)) {
+          throw failure;
+        }
+        var unused = queries.chunk(Table.USERS, 0, 1);
+      }
+    }
+    return false;
+  }
+
+  /** Runs a query on a table, or returns no rows if the store lacks the table. */
+  public static <R extends Row> List<R> read(
+      Table<R> table, StoreQueries queries, Supplier<List<R>> query) {
+    try {
+      return query.get();
+    } catch (RuntimeException | AssertionError failure) {
+      if (isTransient(failure) || exists(table, queries)) {
+        throw failure;
+      }
+      return List.of();
+    }
+  }
+
+  private static boolean isTransient(Throwable failure) {
+    return failure instanceof StoreUnavailableException
+        || failure instanceof StoreTimeoutException
+        || failure instanceof StoreConflictException
+        || failure instanceof HostTransactionLostException;
+  }
+}
