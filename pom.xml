@@ -109,7 +109,7 @@
     <flyway.version>11.7.2</flyway.version>
 
     <!-- For the Stripe module: the SDK and its Gson version -->
-    <stripe.version>31.1.0</stripe.version>
+    <stripe.version>32.2.0</stripe.version>
     <stripe-gson.version>2.10.1</stripe-gson.version>
 
     <!-- The JTA transaction manager and the connection pool that Quarkus uses -->

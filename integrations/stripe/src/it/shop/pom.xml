@@ -79,7 +79,7 @@
         <version>@compiler-plugin.version@</version>
         <configuration>
           <includes>
-            <include>**/MockStripe.java</include>
+            <include>**/MockStripe*.java</include>
           </includes>
         </configuration>
       </plugin>

@@ -127,13 +127,10 @@ final class EngineMaintenance implements Maintenance {
     return run -> expiry.handle(run) || closing(closer).handle(run);
   }
 
-  /**
-   * Returns a batch that closes open payments and then expires orders. The batch tries to close a
-   * payment even if the grace period for closing it is over, because maintenance might not have run
-   * during that period.
-   */
+  /** Returns a batch that closes open payments and then expires orders. */
   private TaskRun.Batch closing(PaymentCloser closer) {
-    return run -> work.closePayments(closer, run) || (!run.isStopped() && work.expireOrders(run));
+    return run ->
+        work.closePayments(closer, run) || (!run.isStopped() && work.expireOrders(true, run));
   }
 
   private static MaintenanceReport run(Map<MaintenanceTask, TaskRun.Batch> tasks) {
@@ -178,11 +175,8 @@ final class EngineMaintenance implements Maintenance {
 
   private Map<MaintenanceTask, TaskRun.Batch> enabled() {
     Map<MaintenanceTask, TaskRun.Batch> tasks = new EnumMap<>(MaintenanceTask.class);
-    tasks.put(
-        EXPIRY,
-        settings.paymentCloser == null
-            ? work::expireOrders
-            : work::expireOrdersWithoutOpenPayments);
+    boolean hasCloser = settings.paymentCloser != null;
+    tasks.put(EXPIRY, run -> work.expireOrders(hasCloser, run));
     RefundHandler handler = settings.refundHandler;
     if (handler != null) {
       tasks.put(REFUNDS, run -> work.sendRefunds(handler, run));

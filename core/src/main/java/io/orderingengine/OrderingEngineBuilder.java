@@ -100,7 +100,8 @@ public final class OrderingEngineBuilder {
 
   /**
    * Sets how long an overdue order is kept while its open payments cannot be closed, because the
-   * provider is unreachable or no process has a {@link #paymentCloser}. The default is one day.
+   * provider is unreachable or no process has a {@link #paymentCloser}. The time counts from the
+   * first check that fails or finds no closer. The default is one day.
    */
   public OrderingEngineBuilder openPaymentGracePeriod(Duration time) {
     openPaymentGracePeriod = Require.positive("openPaymentGracePeriod", time);

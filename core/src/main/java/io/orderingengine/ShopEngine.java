@@ -50,6 +50,7 @@ import io.orderingengine.user.Users;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
@@ -104,16 +105,20 @@ final class ShopEngine implements OrderingEngine {
         () -> ShopSettings.enable(RefundTrackingMode.setting(clock.instant()), store);
     tracking = new RefundTrackingResolver(gateway, settings.repayments, startTracking);
     var calls = new OrderGateway(gateway, tracking);
+    MaintenanceSettings tasks = settings.maintenance.copy();
+    var expiry =
+        new OrderExpiry(
+            calls, settings.openPaymentGracePeriod, () -> Optional.ofNullable(tasks.paymentCloser));
     orders =
         new EngineOrders(
-            calls, LegacyConfirmations::new, settings.unpaidFor, settings.sharesRefunds);
+            calls, LegacyConfirmations::new, settings.unpaidFor, expiry, settings.sharesRefunds);
     payments = new EnginePayments(calls);
-    reports = new EngineReports(calls, settings.openPaymentGracePeriod);
+    reports = new EngineReports(calls);
     repayments = new LegacyRepayments(calls);
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
     hasEvents = settings.events;
     keys = new IdempotencyKeyPurger(gateway, store, retry);
-    MaintenanceSettings tasks = settings.maintenance.copy();
+
     var unsent = new UnsentRefundMonitor(gateway);
     Runnable checkRefunds =
         () -> {
@@ -125,7 +130,7 @@ final class ShopEngine implements OrderingEngine {
         new EngineMaintenance(
             new ShopMaintenanceWork(
                 gateway,
-                new OrderExpiry(calls, settings.openPaymentGracePeriod),
+                expiry,
                 payments,
                 checkRefunds,
                 this::enabledEvents,

@@ -31,7 +31,6 @@ import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -44,6 +43,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   private static final int MAX_EXPIRED = 1_000;
 
   private final Duration unpaidFor;
+  private final OrderExpiry expiry;
 
   private final Function<OrderGateway, PaymentConfirmations> confirmations;
   private final boolean sharesRefunds;
@@ -52,8 +52,10 @@ public final class EngineOrders extends AbstractOrders implements Orders {
       OrderGateway calls,
       Function<OrderGateway, PaymentConfirmations> confirmations,
       Duration unpaidFor,
+      OrderExpiry expiry,
       boolean sharesRefunds) {
     super(calls);
+    this.expiry = expiry;
     this.confirmations = confirmations;
     this.sharesRefunds = sharesRefunds;
     this.unpaidFor = unpaidFor;
@@ -217,7 +219,11 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   public int expireUnpaid(int max) {
     Require.within(1, MAX_EXPIRED, "max", max);
     calls.options().requireNoVersion("expireUnpaid");
-    return new OrderExpiry(calls, Duration.ZERO).expire(max, new LinkedHashSet<>());
+    return expiry.closeAndExpire(max);
+  }
+
+  public OrderExpiry expiry() {
+    return expiry;
   }
 
   @Override
@@ -293,7 +299,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   }
 
   private Orders with(OrderChangeOptions options) {
-    return new EngineOrders(calls.with(options), confirmations, unpaidFor, sharesRefunds);
+    return new EngineOrders(calls.with(options), confirmations, unpaidFor, expiry, sharesRefunds);
   }
 
   @Override

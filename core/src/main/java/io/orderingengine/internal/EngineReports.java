@@ -24,12 +24,8 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
-/**
- * The {@link Reports} implementation. Thread-safe.
- *
- * @param grace how long open payments keep an overdue order from expiring
- */
-public record EngineReports(OrderGateway calls, Duration grace) implements Reports {
+/** The {@link Reports} implementation. Thread-safe. */
+public record EngineReports(OrderGateway calls) implements Reports {
   private static final Duration MAX_REFUND_AGE = Duration.ofHours(1);
 
   /**
@@ -102,9 +98,8 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
   @Override
   public Page<Order> overdueOrders(PageRequest request) {
     Instant time = storable(gateway().now().minus(MAX_EXPIRY_DELAY));
-    Instant withOpenPayments = storable(time.minus(grace));
-    return calls.page(
-        request, (queries, keyset) -> queries.expiredOrders(time, withOpenPayments, keyset));
+
+    return calls.page(request, (queries, keyset) -> queries.expiredOrders(time, time, keyset));
   }
 
   private static Instant storable(Instant time) {

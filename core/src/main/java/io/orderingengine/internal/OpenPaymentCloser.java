@@ -2,8 +2,8 @@ package io.orderingengine.internal;
 
 import io.orderingengine.internal.command.order.OpenPaymentTracker;
 import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.command.order.PaymentGracePeriod;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.payment.CloseRequest;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.spi.OpenPaymentRow;
@@ -24,7 +24,7 @@ import java.util.function.Function;
  * are in {@link OpenPaymentTracker}. Each step is a separate command, so no transaction is open
  * while the provider is called.
  */
-public final class OpenPaymentCloser {
+final class OpenPaymentCloser {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.payments");
   private static final int BATCH = 1_000;
   private static final int THREADS = 10;
@@ -37,17 +37,20 @@ public final class OpenPaymentCloser {
   private final EnginePayments payments;
   private final OrderGateway calls;
   private final PaymentCloser closer;
+  private final PaymentGracePeriod grace;
   private final BooleanSupplier isStopped;
   private final Consumer<Throwable> onFailure;
   private final AtomicInteger failures = new AtomicInteger();
 
-  public OpenPaymentCloser(
+  OpenPaymentCloser(
       EnginePayments payments,
       PaymentCloser closer,
+      PaymentGracePeriod grace,
       BooleanSupplier isStopped,
       Consumer<Throwable> onFailure) {
     this.payments = payments;
     this.closer = closer;
+    this.grace = grace;
     this.isStopped = isStopped;
     this.onFailure = onFailure;
     calls = payments.calls();
@@ -56,7 +59,7 @@ public final class OpenPaymentCloser {
   /**
    * Closes one batch of open payments, and returns whether more payments could be due for closing.
    */
-  public boolean run() {
+  boolean run() {
     CommandGateway gateway = calls.gateway();
     List<OpenPaymentRow> due =
         gateway.read(queries -> queries.dueOpenPayments(gateway.now(), BATCH));
@@ -97,24 +100,25 @@ public final class OpenPaymentCloser {
   }
 
   private void close(OrderId order, String paymentId) throws Exception {
-    CloseRequest request =
+    OpenPaymentTracker.Check check =
         step(order, "claim open payment", open -> open.claim(paymentId)).orElse(null);
-    if (request == null) {
+    if (check == null) {
       return;
     }
     CloseResult result;
     try {
-      result = Objects.requireNonNull(closer.close(request), "the payment closer returned null");
+      result =
+          Objects.requireNonNull(closer.close(check.request()), "the payment closer returned null");
       result.events().forEach(event -> payments.record(order, event).orElseThrow());
     } catch (Exception | Error failure) {
-      change(order, "open payment failed", open -> open.backOff(paymentId));
+      change(order, "open payment failed", open -> open.backOff(check, grace));
       throw failure;
     }
     Duration wait = result.checkAgainAfter();
     if (wait == null) {
       change(order, "close payment", open -> open.close(paymentId));
     } else {
-      change(order, "keep open payment", open -> open.keepFor(paymentId, wait));
+      change(order, "keep open payment", open -> open.keepFor(check, wait, grace));
     }
   }
 

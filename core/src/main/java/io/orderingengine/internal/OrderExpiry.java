@@ -2,15 +2,29 @@ package io.orderingengine.internal;
 
 import io.orderingengine.check.Truncate;
 import io.orderingengine.internal.command.order.ExpireOrders;
+import io.orderingengine.internal.command.order.PaymentGracePeriod;
 import io.orderingengine.internal.command.order.PrefetchedOrder;
+import io.orderingengine.payment.PaymentCloser;
+import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.value.Position;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Cancels the orders that were not paid in time. Thread-safe. */
 public final class OrderExpiry {
@@ -32,42 +46,57 @@ public final class OrderExpiry {
   private final OrderGateway calls;
   private final CommandGateway gateway;
   private final Duration grace;
+  private final Supplier<Optional<PaymentCloser>> engineCloser;
 
   /**
    * Creates an instance.
    *
-   * @param grace how long open payments keep an overdue order from expiring
+   * @param grace the length of the {@link PaymentGracePeriod}
+   * @param engineCloser supplies the engine's current payment closer
    */
-  public OrderExpiry(OrderGateway calls, Duration grace) {
+  public OrderExpiry(
+      OrderGateway calls, Duration grace, Supplier<Optional<PaymentCloser>> engineCloser) {
     this.calls = calls;
     this.grace = grace;
+    this.engineCloser = engineCloser;
     gateway = calls.gateway();
   }
 
-  /**
-   * Returns a copy of this object that never expires an order with open payments. Use the copy for
-   * only one maintenance run.
-   */
-  public OrderExpiry withEndlessGrace() {
-    return new OrderExpiry(calls, Duration.between(Instant.EPOCH, gateway.now()));
+  /** Checks one batch of open payments at the provider, and returns whether more could be due. */
+  public boolean closePayments(
+      PaymentCloser closer, BooleanSupplier isStopped, Consumer<Throwable> onFailure) {
+    var period = new PaymentGracePeriod(grace, true);
+    return new OpenPaymentCloser(new EnginePayments(calls), closer, period, isStopped, onFailure)
+        .run();
+  }
+
+  /** Does the work of the maintenance task, but calls no provider from inside a transaction. */
+  int closeAndExpire(int max) {
+    Optional<PaymentCloser> closer = gateway.isJoined() ? Optional.empty() : engineCloser.get();
+    closer.ifPresent(it -> closePayments(it, () -> false, alreadyLogged -> {}));
+    return expire(max, closer.isPresent(), new LinkedHashSet<>());
   }
 
   /**
    * Cancels up to {@code max} expired orders, and returns how many were cancelled.
    *
+   * @param hasCloser whether the caller also {@linkplain #closePayments closes payments}
    * @param failedIds receives the ids of the orders that cannot be cancelled
    */
-  public int expire(int max, Set<Long> failedIds) {
+  public int expire(int max, boolean hasCloser, Set<Long> failedIds) {
+    var period = new PaymentGracePeriod(grace, hasCloser);
+    int limit = gateway.isJoined() ? Math.min(max, BATCH_SIZE) : max;
     int expired = 0;
     int more;
     int known;
     do {
       known = failedIds.size();
-      more = expireBatch(Math.min(max - expired, BATCH_SIZE), failedIds);
+      more = expireBatch(Math.min(max - expired, BATCH_SIZE), period, failedIds);
       expired += more;
     } while ((more == BATCH_SIZE || failedIds.size() > known)
         && expired < max
         && !gateway.isJoined());
+    expired += expireWithOpenPayments(limit - expired, period, failedIds);
     if (!failedIds.isEmpty()) {
       LOGGER.log(
           Level.WARNING,
@@ -78,7 +107,7 @@ public final class OrderExpiry {
     return expired;
   }
 
-  private int expireBatch(int limit, Set<Long> failedIds) {
+  private int expireBatch(int limit, PaymentGracePeriod period, Set<Long> failedIds) {
     int expired = 0;
     for (int search = 0; search < MAX_SEARCHES && expired == 0; search++) {
       List<PrefetchedOrder> overdue =
@@ -86,23 +115,76 @@ public final class OrderExpiry {
       if (overdue.isEmpty()) {
         return 0;
       }
-      for (int done = 0; done < overdue.size(); ) {
-        List<PrefetchedOrder> batch = firstCommitBatch(overdue.subList(done, overdue.size()));
-        done += batch.size();
-        ExpireOrders.Result result =
-            gateway.run(new ExpireOrders(batch, calls.tracking(), grace)).orElseThrow();
-        expired += result.expired();
-        failedIds.addAll(result.broken());
-      }
+      expired = commit(overdue, period, failedIds);
     }
     return expired;
   }
 
-  /** Returns expired orders, excluding those that could not be cancelled earlier in this run. */
-  private List<PrefetchedOrder> findExpired(int limit, Set<Long> failedIds, StoreQueries queries) {
+  private int commit(List<PrefetchedOrder> orders, PaymentGracePeriod period, Set<Long> failedIds) {
+    int expired = 0;
+    for (int done = 0; done < orders.size(); ) {
+      List<PrefetchedOrder> batch = firstCommitBatch(orders.subList(done, orders.size()));
+      done += batch.size();
+      ExpireOrders.Result result =
+          gateway.run(new ExpireOrders(batch, calls.tracking(), period)).orElseThrow();
+      expired += result.expired();
+      failedIds.addAll(result.broken());
+    }
+    return expired;
+  }
+
+  /** Pages through the overdue orders with open payments, to begin or end their grace period. */
+  private int expireWithOpenPayments(int max, PaymentGracePeriod period, Set<Long> failedIds) {
     Instant now = gateway.now();
-    Instant withOpenPayments = Collections.max(List.of(Instant.EPOCH, now.minus(grace)));
-    return queries.expiredOrders(now, withOpenPayments, limit + failedIds.size()).stream()
+    Instant latest =
+        period.hasCloser() ? Collections.max(List.of(Instant.EPOCH, now.minus(grace))) : now;
+    int expired = 0;
+    Position after = null;
+    while (expired < max) {
+      var keyset = new Keyset(false, after, Math.min(max - expired, BATCH_SIZE));
+      List<OrderRows> page =
+          gateway.read(
+              queries -> queries.expiredOrders(latest, latest, keyset), gateway.deadline());
+      expired +=
+          commit(
+              gateway.read(queries -> atStartOrEnd(page, period, queries), gateway.deadline()),
+              period,
+              failedIds);
+      if (page.size() < keyset.limit()) {
+        break;
+      }
+      after = CommandGateway.position(page.get(page.size() - 1).order());
+    }
+    return expired;
+  }
+
+  private List<PrefetchedOrder> atStartOrEnd(
+      List<OrderRows> page, PaymentGracePeriod period, StoreQueries queries) {
+    Instant now = gateway.now();
+    List<OrderRows> waiting =
+        page.stream().filter(rows -> rows.order().openPayments() != null).toList();
+    List<OpenPaymentRow> payments =
+        waiting.isEmpty()
+            ? List.of()
+            : queries.openPayments(RowIds.of(waiting, rows -> rows.order().id()));
+    List<PrefetchedOrder> found = new ArrayList<>();
+    for (OrderRows rows : waiting) {
+      Instant deadline = Objects.requireNonNull(rows.order().expiresAt());
+      List<OpenPaymentRow> open =
+          payments.stream()
+              .filter(row -> row.orderId() == rows.order().id() && row.checkAt() != null)
+              .toList();
+      if (open.stream().anyMatch(row -> period.beginsUnasked(row, deadline, now))
+          || open.stream().allMatch(row -> period.isGivenUp(row, deadline, now))) {
+        found.add(PrefetchedOrder.of(rows, false, queries));
+      }
+    }
+    return found;
+  }
+
+  /** Returns overdue orders without open payments, except those that failed earlier in this run. */
+  private List<PrefetchedOrder> findExpired(int limit, Set<Long> failedIds, StoreQueries queries) {
+    return queries.expiredOrders(gateway.now(), Instant.EPOCH, limit + failedIds.size()).stream()
         .filter(order -> !failedIds.contains(order.order().id()))
         .limit(limit)
         .map(order -> PrefetchedOrder.of(order, false, queries))

@@ -394,7 +394,8 @@ public interface Orders {
    * Cancels placed orders that were not paid in time, oldest first. Call this method every few
    * minutes, from any number of processes. It commits in batches of up to 100 orders, so earlier
    * batches stay cancelled if the call fails. Inside your transaction, it cancels only one batch.
-   * It does not wait for open payments.
+   * Like maintenance, it waits for open payments, and outside a transaction it first calls the
+   * engine's payment closer.
    *
    * @param max the maximum number of orders to cancel, 1 to 1,000
    * @return the number of cancelled orders; call again until it is 0

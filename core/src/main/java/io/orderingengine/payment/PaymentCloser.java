@@ -14,8 +14,8 @@ public interface PaymentCloser {
    * Looks up a payment, and cancels it unless it is paid or must be left to complete.
    *
    * @throws Exception if the payment's state is unknown; the engine asks again, and keeps the order
-   *     for at most the {@linkplain io.orderingengine.OrderingEngineBuilder#openPaymentGracePeriod
-   *     grace period}
+   *     for the {@linkplain io.orderingengine.OrderingEngineBuilder#openPaymentGracePeriod grace
+   *     period}
    */
   CloseResult close(CloseRequest request) throws Exception;
 }

@@ -53,8 +53,8 @@ public interface Reports {
 
   /**
    * Returns a page of the unpaid orders that should have expired at least five minutes ago. They
-   * keep their stock reserved, and show that no process runs {@code engine.maintenance()}. An order
-   * with an open payment is listed only after its grace period.
+   * keep their stock reserved, because no process runs {@code engine.maintenance()}, or because the
+   * checks of their open payments fail or find no closer.
    */
   Page<Order> overdueOrders(PageRequest request);
 

@@ -294,6 +294,17 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns the {@code open_payment} rows of several orders. The default implementation calls
+   * {@link #openPayments(long)} for each order.
+   */
+  default List<OpenPaymentRow> openPayments(RowIds orderIds) {
+    return LongStream.of(orderIds.toArray())
+        .boxed()
+        .flatMap(id -> openPayments(id).stream())
+        .toList();
+  }
+
+  /**
    * Returns the open payments whose {@code check_at} is at or before {@code time}, earliest first.
    * The default implementation loads the whole table.
    */

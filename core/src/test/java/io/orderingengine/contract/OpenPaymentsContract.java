@@ -225,7 +225,9 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
     open("c");
     try (OrderingEngine second =
         anotherEngine().openPaymentGracePeriod(Duration.ofHours(2)).build()) {
-      clock.advance(UNPAID_FOR.plusHours(2).minusSeconds(1));
+      clock.advance(DAY.multipliedBy(2));
+      assertThat(expire(second)).isZero();
+      clock.advance(Duration.ofHours(2).minusSeconds(1));
       assertThat(expire(second)).isZero();
       clock.advance(Duration.ofSeconds(1));
       assertThat(expire(second)).isOne();
@@ -285,5 +287,51 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
     assertRejected(
         () -> engine.orders().changeDeadline(order, later),
         new NotAwaitingPayment(order, OrderState.EXPIRED));
+  }
+
+  private static CloseResult rateLimited(CloseRequest request) throws IOException {
+    throw new IOException("429 for " + request.paymentId());
+  }
+
+  @Test
+  void processWithoutCloserLeavesTheCheckToAnotherProcess() {
+    open("c");
+    clock.advance(DAY.multipliedBy(2));
+    assertThat(expire(engine)).isZero();
+    assertThat(stateAfter(Duration.ZERO, PAID)).isEqualTo(OrderState.AWAITING_SHIPMENT);
+  }
+
+  @Test
+  void gracePeriodBeginsWithFirstFailedCheckAndEndsWithAnotherCheck() {
+    open("c");
+    assertThat(runAfter(DAY.multipliedBy(2), OpenPaymentsContract::rateLimited).expiredOrders())
+        .isZero();
+    assertThat(engine.reports().openWork().overdueOrders()).isOne();
+    assertThat(stateAfter(DAY.multipliedBy(2), PAID)).isEqualTo(OrderState.AWAITING_SHIPMENT);
+  }
+
+  @Test
+  void answerRestartsTheGracePeriod() {
+    open("c");
+    runAfter(UNPAID_FOR, OpenPaymentsContract::rateLimited);
+    stateAfter(Duration.ofHours(1), CloseResult.inProgress(DAY));
+    assertThat(runAfter(DAY, OpenPaymentsContract::rateLimited).expiredOrders()).isZero();
+    assertThat(runAfter(DAY, OpenPaymentsContract::rateLimited).expiredOrders()).isOne();
+  }
+
+  @Test
+  void orderDoesNotExpireDuringCheckEvenAfterGracePeriod() {
+    open("c");
+    runAfter(UNPAID_FOR, OpenPaymentsContract::rateLimited);
+    try (OrderingEngine replica = anotherEngine().paymentCloser(request -> PAID).build();
+        OrderingEngine withoutCloser = anotherEngine().build()) {
+      PaymentCloser slow =
+          request -> {
+            assertThat(expire(replica) + expire(withoutCloser)).isZero();
+            return PAID;
+          };
+      runAfter(DAY.multipliedBy(2), slow).orElseThrow();
+    }
+    assertThat(current().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
   }
 }

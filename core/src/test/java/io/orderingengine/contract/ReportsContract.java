@@ -230,7 +230,7 @@ public abstract class ReportsContract extends StoreContract {
   @Test
   void ordersAreOverdueOnlyIfMaintenanceShouldHaveCancelledThem() {
     OrderId forgotten = place(0);
-    engine.payments().open(place(0), "in progress").orElseThrow();
+    OrderId unanswered = engine.payments().open(place(0), "unknown").orElseThrow().id();
     engine.orders().acceptUnpaid(place(0)).orElseThrow();
     clock.advance(UNPAID_FOR.plusMinutes(4));
     assertThat(engine.reports().openWork()).isEqualTo(NOTHING);
@@ -238,9 +238,10 @@ public abstract class ReportsContract extends StoreContract {
 
     assertThat(engine.reports().overdueOrders(ALL).items())
         .extracting(Order::id)
-        .containsExactly(forgotten);
-    clock.advance(Duration.ofDays(60));
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 2, 0, 0, 0));
+        .containsExactly(forgotten, unanswered);
+    expire(engine);
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 1, 0, 0, 0));
+    engine.payments().close(unanswered, "unknown").orElseThrow();
     expire(engine);
     assertThat(engine.reports().openWork()).isEqualTo(NOTHING);
   }

@@ -22,6 +22,9 @@ final class SimulatedPaymentPages implements PaymentCloser {
   final Map<String, Page> pages = new LinkedHashMap<>();
   boolean isReliable;
 
+  /** The number of requests until the rate limit, which applies while not reliable. */
+  int requestsLeft = Integer.MAX_VALUE;
+
   enum State {
     PAYABLE,
     PROCESSING,
@@ -55,6 +58,9 @@ final class SimulatedPaymentPages implements PaymentCloser {
   @Override
   public CloseResult close(CloseRequest request) throws IOException {
     simulateNetwork();
+    if (!isReliable && requestsLeft-- <= 0) {
+      throw new IOException("429");
+    }
     Page page = pages.get(request.paymentId());
     if (page.state == State.PAYABLE) {
       page.state = State.CANCELLED;

@@ -29,8 +29,9 @@ import java.util.stream.IntStream;
 /**
  * Simulates unpaid orders while several engines run the expiry task. The orders compete for three
  * coupons, change their deadlines and have several open payments. Half of the webhooks never
- * arrive. Every run is shorter than the grace period for open payments, so a paid order must never
- * expire; see {@link UnpaidOrdersChecker}.
+ * arrive. In half of the runs, maintenance is down for two days, and the provider then limits its
+ * rate. The provider always answers within the grace period, so a paid order must never expire; see
+ * {@link UnpaidOrdersChecker}.
  */
 public final class UnpaidOrdersSimulation implements Function<Map<String, String>, List<String>> {
   static final long POINTS = 20;
@@ -81,6 +82,10 @@ public final class UnpaidOrdersSimulation implements Function<Map<String, String
       for (int i = 0; i < ORDERS; i++) {
         String key = "c" + i;
         startActivity(() -> buy(key));
+      }
+      if (random.nextBoolean()) {
+        DeterministicScheduler.sleep(Duration.ofDays(2).toNanos());
+        provider.requestsLeft = random.nextInt(4);
       }
       startActivity(() -> IntStream.range(0, 5).forEach(i -> maintain()));
       while (activities > 0) {

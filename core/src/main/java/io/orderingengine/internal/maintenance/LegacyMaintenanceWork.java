@@ -3,6 +3,7 @@ package io.orderingengine.internal.maintenance;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.Events;
+import io.orderingengine.internal.EngineOrders;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.Payments;
@@ -13,7 +14,7 @@ import java.util.function.ToIntBiFunction;
 
 /**
  * Implements maintenance for a custom {@code OrderingEngine} that does not override {@code
- * maintenance()}, such as a decorator. Uses only the engine's public methods.
+ * maintenance()}, such as a decorator. Uses the engine's public methods wherever they suffice.
  */
 @SuppressWarnings("deprecation") // a custom engine offers only the deprecated maintenance methods
 public record LegacyMaintenanceWork(
@@ -30,14 +31,15 @@ public record LegacyMaintenanceWork(
   private static final int SMALL_REFUND_BATCH_SIZE = 5;
 
   @Override
-  public boolean expireOrders(TaskRun run) {
+  public boolean expireOrders(boolean hasCloser, TaskRun run) {
     return run.count(orders.get().expireUnpaid(ORDER_BATCH_SIZE)) == ORDER_BATCH_SIZE;
   }
 
-  /** Does nothing, because the deprecated {@code expireUnpaid} does not wait for open payments. */
+  /** Does nothing if the orders are wrapped too, because no public method leases a payment. */
   @Override
   public boolean closePayments(PaymentCloser closer, TaskRun run) {
-    return false;
+    return orders.get() instanceof EngineOrders own
+        && own.expiry().closePayments(closer, run::isStopped, run::recordFailure);
   }
 
   @Override

@@ -17,15 +17,8 @@ public interface MaintenanceWork {
   int EVENT_BATCH_SIZE = 10_000;
   int KEY_BATCH_SIZE = 10_000;
 
-  boolean expireOrders(TaskRun run);
-
-  /**
-   * Expires overdue orders, except those with a payment in progress. Such orders are skipped even
-   * after their grace period.
-   */
-  default boolean expireOrdersWithoutOpenPayments(TaskRun run) {
-    return expireOrders(run);
-  }
+  /** Expires orders. {@code hasCloser} is true if the task also calls {@link #closePayments}. */
+  boolean expireOrders(boolean hasCloser, TaskRun run);
 
   boolean closePayments(PaymentCloser closer, TaskRun run);
 

@@ -8,7 +8,6 @@ import io.orderingengine.internal.CommandGateway;
 import io.orderingengine.internal.EngineEvents;
 import io.orderingengine.internal.EnginePayments;
 import io.orderingengine.internal.IdempotencyKeyPurger;
-import io.orderingengine.internal.OpenPaymentCloser;
 import io.orderingengine.internal.OrderExpiry;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
@@ -39,18 +38,9 @@ public record ShopMaintenanceWork(
     @Nullable BestSellerService bestSellers)
     implements MaintenanceWork {
   @Override
-  public boolean expireOrders(TaskRun run) {
-    return expire(expiry, run);
-  }
-
-  @Override
-  public boolean expireOrdersWithoutOpenPayments(TaskRun run) {
-    return expire(expiry.withEndlessGrace(), run);
-  }
-
-  private boolean expire(OrderExpiry orders, TaskRun run) {
+  public boolean expireOrders(boolean hasCloser, TaskRun run) {
     Set<Long> broken = new LinkedHashSet<>();
-    int expired = run.count(orders.expire(ORDER_BATCH_SIZE, broken));
+    int expired = run.count(expiry.expire(ORDER_BATCH_SIZE, hasCloser, broken));
     if (!broken.isEmpty()) {
       run.recordFailure(
           new IllegalStateException(
@@ -62,7 +52,7 @@ public record ShopMaintenanceWork(
 
   @Override
   public boolean closePayments(PaymentCloser closer, TaskRun run) {
-    return new OpenPaymentCloser(payments, closer, run::isStopped, run::recordFailure).run();
+    return expiry.closePayments(closer, run::isStopped, run::recordFailure);
   }
 
   @Override

@@ -28,6 +28,11 @@ final class OpenPaymentRules {
      * or has no amount due.
      */
     Instant checkAt = Instant.MIN;
+
+    Instant openedAt;
+
+    /** When a check first failed or found no closer. A later deadline outdates this time. */
+    Instant unansweredSince = Instant.MIN;
   }
 
   OpenPaymentRules(ReferenceModel model, OrderRules orders, PaymentRules payments) {
@@ -51,6 +56,7 @@ final class OpenPaymentRules {
     if (known == null) {
       var payment = new OpenedPayment();
       payment.order = order;
+      payment.openedAt = model.now;
       payment.reference = c.reference();
       opened.put(c.reference(), payment);
       syncWithOrders();
@@ -95,20 +101,21 @@ final class OpenPaymentRules {
     return !order.is("CANCELLED") && payments.due(order) > 0;
   }
 
-  /**
-   * Expires overdue orders. If {@code max} is null, simulates the maintenance task, which postpones
-   * the expiry of orders with open payments. Otherwise, expires up to {@code max} orders and
-   * ignores open payments.
-   */
+  /** Expires overdue orders. {@code max} is null for the maintenance task. */
   String expire(Integer max) {
-    if (max != null) {
-      return max < 1
-          ? ResultFormat.INVALID_ARGUMENT
-          : ResultFormat.line("expired", orders.expire(max, any -> true), List.of());
+    if (max != null && max < 1) {
+      return ResultFormat.INVALID_ARGUMENT;
     }
     List<String> requests = closer == null ? List.of() : askProvider();
     syncWithOrders();
-    int expired = orders.expire(Integer.MAX_VALUE, this::mayExpire);
+    int limit = max == null ? Integer.MAX_VALUE : max;
+    int expired = orders.expire(limit, order -> open(order).isEmpty());
+    for (Order order : model.rows.orders.values()) {
+      if (expired < limit && order.awaitsPayment() && model.isOver(order.expires)) {
+        open(order).forEach(this::markUnanswered);
+        expired += orders.expire(1, each -> each == order && mayExpire(order));
+      }
+    }
     if (closer != null && ScriptedCloser.canFail(closer)) {
       model.now = model.now.plus(ScriptedCloser.LONGEST_BACKOFF);
     }
@@ -116,7 +123,17 @@ final class OpenPaymentRules {
   }
 
   private boolean mayExpire(Order order) {
-    return open(order).isEmpty() || model.isOver(order.expires.plus(model.gracePeriod()));
+    return open(order).stream()
+        .allMatch(payment -> model.isOver(payment.unansweredSince.plus(model.gracePeriod())));
+  }
+
+  private void markUnanswered(OpenedPayment payment) {
+    if (payment.isOpen
+        && payment.order.awaitsPayment()
+        && payment.unansweredSince.isBefore(payment.order.expires)) {
+      payment.unansweredSince =
+          model.now.isAfter(payment.openedAt) ? model.now : payment.openedAt.plusNanos(1_000);
+    }
   }
 
   private List<String> askProvider() {
@@ -142,9 +159,12 @@ final class OpenPaymentRules {
   private void respond(OpenedPayment payment, CloseResponse response) {
     switch (response) {
       case CANCELLED -> payment.isOpen = false;
-      case PAID -> payment.isOpen = !record(payment);
+      case PAID -> {
+        payment.isOpen = !record(payment);
+        markUnanswered(payment);
+      }
       case IN_PROGRESS -> postpone(payment);
-      case FAILS -> {}
+      case FAILS -> markUnanswered(payment);
     }
   }
 

@@ -67,26 +67,25 @@ final class UnpaidOrderDriver {
   }
 
   String expire(Call.Expire c) {
-    if (c.max() != null) {
-      return ResultFormat.line("expired", engine.orders().expireUnpaid(c.max()), List.of());
-    }
-    return script == null
-        ? ResultFormat.line("expired", runExpiry(), List.of())
-        : expireWithCloser();
+    return script == null || (c.max() != null && c.max() < 1)
+        ? ResultFormat.line("expired", runExpiry(c), List.of())
+        : expireWithCloser(c);
   }
 
-  private int runExpiry() {
-    return engine.maintenance().runOnce(MaintenanceTask.EXPIRY).expiredOrders();
+  private int runExpiry(Call.Expire c) {
+    return c.max() == null
+        ? engine.maintenance().runOnce(MaintenanceTask.EXPIRY).expiredOrders()
+        : engine.orders().expireUnpaid(c.max());
   }
 
-  private String expireWithCloser() {
+  private String expireWithCloser(Call.Expire c) {
     Map<OrderId, Integer> openPayments = new HashMap<>();
     for (long order = 1; numbers.isKnown(Kind.ORDER, order); order++) {
       openPayments.put(id(order), engine.payments().openPayments(id(order)).size());
     }
     var closer = new ScriptedCloser(script, openPayments);
     MaintenanceSettings.of(engine.maintenance()).paymentCloser(closer);
-    int expired = runExpiry();
+    int expired = runExpiry(c);
     if (ScriptedCloser.canFail(script)) {
       clock.advance(ScriptedCloser.LONGEST_BACKOFF);
     }

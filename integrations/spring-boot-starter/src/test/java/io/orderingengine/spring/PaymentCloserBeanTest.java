@@ -85,6 +85,7 @@ final class PaymentCloserBeanTest {
           Instant anHourAgo = Instant.now().minus(Duration.ofHours(1));
           engine.orders().changeDeadline(order, anHourAgo).orElseThrow();
           context.getBeansOfType(PaymentCloser.class); // creates the lazy beans
+          engine.maintenance().runOnce().orElseThrow(); // without a closer, begins the grace period
           engine.maintenance().runOnce().orElseThrow();
           assertThat(engine.orders().find(order).orElseThrow().state()).isEqualTo(state);
         });
@@ -135,7 +136,7 @@ final class PaymentCloserBeanTest {
     assertOverdueOrderIs(OrderState.AWAITING_PAYMENT, application);
     assertOverdueOrderIs(
         OrderState.EXPIRED,
-        application.withPropertyValues("ordering-engine.open-payment-grace-period=30m"));
+        application.withPropertyValues("ordering-engine.open-payment-grace-period=1ns"));
   }
 
   static class PaymentPage {

@@ -1,10 +1,13 @@
 package io.orderingengine.stripe;
 
+import static io.orderingengine.stripe.PaymentSnapshot.send;
+
 import com.stripe.StripeClient;
 import com.stripe.exception.ApiException;
 import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
+import com.stripe.model.checkout.Session;
 import com.stripe.net.RequestOptions;
 import com.stripe.param.PaymentIntentConfirmParams;
 import com.stripe.param.PaymentIntentCreateParams;
@@ -18,6 +21,7 @@ import io.orderingengine.payment.CloseRequest;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.stripe.PaymentSnapshot.State;
 import io.orderingengine.value.Outcome;
@@ -25,11 +29,14 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -47,9 +54,15 @@ import java.util.function.Function;
  *     are not recorded as open, because an open payment would delay its order's expiry
  */
 record OrderPaymentCoordinator(
-    OrderingEngine engine, StripeEventReader events, String shop, boolean isClosedByEngine) {
+    OrderingEngine engine,
+    StripeEventReader events,
+    String shop,
+    boolean isClosedByEngine,
+    boolean isLive) {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.stripe");
   private static final Duration CHECK_AGAIN_AFTER = Duration.ofHours(1);
+  private static final Duration MAX_BACKOFF = Duration.ofDays(1);
+  private static final Duration BANK_TRANSFER_LIMIT = Duration.ofDays(14);
   private static final int MAX_ROUNDS = 10;
 
   /**
@@ -59,11 +72,15 @@ record OrderPaymentCoordinator(
   Optional<PaymentSnapshot> start(OrderId id, Function<Order, PaymentParams> paramsOf)
       throws StripeException {
     Set<String> open = new LinkedHashSet<>();
+    Set<String> ofOtherAccount = new HashSet<>();
+    PaymentSnapshot created = null;
     String replaced = "";
     for (int round = 0; round < MAX_ROUNDS; round++) {
       // The open payments are read first and the order second, so that a payment that closes
       // between the two reads is not missed.
-      open.addAll(openPayments(id));
+      List<String> recorded = openPayments(id);
+      open.addAll(recorded);
+      open.removeAll(ofOtherAccount);
       Order order = find(id);
       if (!order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED) {
         return Optional.empty();
@@ -71,15 +88,25 @@ record OrderPaymentCoordinator(
       PaymentParams params = paramsOf.apply(order);
       if (open.isEmpty()) {
         String key = shop + "/" + id + "/" + order.createdAt() + "/" + order.version();
-        String created = create(params, key + "/" + params.fingerprint() + "/" + replaced);
-        track(payments -> payments.open(id, created));
-        open.add(created);
+        String newId = create(params, key + "/" + params.fingerprint() + "/" + replaced);
+        created = PaymentSnapshot.retrieve(events.client(), newId); // the response may be a replay
+        if (isOfEarlierTestRun(created, id)) {
+          replaced = UUID.randomUUID().toString();
+        } else {
+          track(payments -> payments.open(id, newId));
+          open.add(newId);
+        }
         continue;
       }
-      List<PaymentSnapshot> payments = cancelAllButMatching(open, params.fingerprint());
+      List<PaymentSnapshot> current =
+          created != null && open.size() == 1 && recorded.contains(created.id())
+              ? List.of(created)
+              : retrieve(open, ofOtherAccount);
+      created = null;
+      List<PaymentSnapshot> payments = cancelAllButMatching(current, params.fingerprint());
       List<PaymentSnapshot> finished =
           payments.stream().filter(OrderPaymentCoordinator::isFinished).toList();
-      if (finished.isEmpty()) {
+      if (finished.isEmpty() && !payments.isEmpty()) {
         return Optional.of(finish(payments.get(0), params));
       }
       for (PaymentSnapshot payment : finished) {
@@ -90,6 +117,35 @@ record OrderPaymentCoordinator(
       }
     }
     throw new IllegalStateException("concurrent calls keep replacing the payment of order " + id);
+  }
+
+  /**
+   * Returns whether a sandbox has replayed the payment of another store. Tests with a fixed clock
+   * repeat their idempotency keys. This store's own payments are open before anyone can use them.
+   */
+  private boolean isOfEarlierTestRun(PaymentSnapshot created, OrderId id) {
+    return !isLive
+        && isClosedByEngine
+        && created.state() != State.PAYABLE
+        && !openPayments(id).contains(created.id());
+  }
+
+  /** Fetches payments. One that this account lacks stays open, because the key may be wrong. */
+  private List<PaymentSnapshot> retrieve(Set<String> ids, Set<String> missing)
+      throws StripeException {
+    List<PaymentSnapshot> payments = new ArrayList<>();
+    for (String id : ids) {
+      try {
+        payments.add(PaymentSnapshot.retrieve(events.client(), id));
+      } catch (InvalidRequestException e) {
+        if (!"resource_missing".equals(e.getCode())) {
+          throw e;
+        }
+        LOGGER.log(Level.WARNING, "open payment " + id + " does not exist in this Stripe account");
+        missing.add(id);
+      }
+    }
+    return payments;
   }
 
   private Order find(OrderId id) {
@@ -104,12 +160,11 @@ record OrderPaymentCoordinator(
    * fingerprint. That payment is cancelled too if another payment is in progress. Returns the
    * resulting state of all payments.
    */
-  private List<PaymentSnapshot> cancelAllButMatching(Set<String> ids, String fingerprint)
+  private List<PaymentSnapshot> cancelAllButMatching(List<PaymentSnapshot> all, String fingerprint)
       throws StripeException {
     List<PaymentSnapshot> payments = new ArrayList<>();
     PaymentSnapshot matching = null;
-    for (String id : ids) {
-      PaymentSnapshot payment = PaymentSnapshot.retrieve(events.client(), id);
+    for (PaymentSnapshot payment : all) {
       if (payment.state() != State.PAYABLE) {
         payments.add(payment);
       } else if (matching == null && payment.hasFingerprint(fingerprint)) {
@@ -145,10 +200,13 @@ record OrderPaymentCoordinator(
     var options = RequestOptions.builder().setIdempotencyKey(key).build();
     if (params.isSession()) {
       var session = SessionCreateParams.builder().putAllExtraParam(params.create());
-      return client.v1().checkout().sessions().create(session.build(), options).getId();
+      Session created =
+          send(() -> client.v1().checkout().sessions().create(session.build(), options));
+      SessionTotal.requireFreeShipping(created);
+      return created.getId();
     }
     var intent = PaymentIntentCreateParams.builder().putAllExtraParam(params.create());
-    return client.v1().paymentIntents().create(intent.build(), options).getId();
+    return send(() -> client.v1().paymentIntents().create(intent.build(), options)).getId();
   }
 
   private PaymentSnapshot finish(PaymentSnapshot payment, PaymentParams params)
@@ -163,7 +221,7 @@ record OrderPaymentCoordinator(
     }
     var expanded = PaymentIntentRetrieveParams.builder().putExtraParam("expand", expand).build();
     return PaymentSnapshot.of(
-        events.client().v1().paymentIntents().retrieve(payment.id(), expanded));
+        send(() -> events.client().v1().paymentIntents().retrieve(payment.id(), expanded)));
   }
 
   /**
@@ -174,7 +232,8 @@ record OrderPaymentCoordinator(
       throws StripeException {
     try {
       var attempt = PaymentIntentConfirmParams.builder().putAllExtraParam(confirm).build();
-      PaymentIntent intent = events.client().v1().paymentIntents().confirm(payment.id(), attempt);
+      PaymentIntent intent =
+          send(() -> events.client().v1().paymentIntents().confirm(payment.id(), attempt));
       return PaymentSnapshot.of(intent);
     } catch (InvalidRequestException refusal) {
       PaymentSnapshot current = PaymentSnapshot.retrieve(events.client(), payment.id());
@@ -189,7 +248,18 @@ record OrderPaymentCoordinator(
     if (!PaymentSnapshot.isStripeId(request.paymentId())) {
       throw new UnknownPaymentException(request.paymentId());
     }
-    PaymentSnapshot payment = PaymentSnapshot.retrieve(events.client(), request.paymentId());
+    PaymentSnapshot payment;
+    if (request.paymentId().startsWith("cs_")) {
+      Session session = PaymentSnapshot.retrieveSession(events.client(), request.paymentId());
+      List<PaymentEvent> receipt =
+          request.isWanted() ? List.of() : receipt(request.orderId(), session);
+      if (!receipt.isEmpty()) {
+        return CloseResult.paid(receipt);
+      }
+      payment = PaymentSnapshot.of(events.client(), session);
+    } else {
+      payment = PaymentSnapshot.retrieve(events.client(), request.paymentId());
+    }
     if (payment.state() == State.PAYABLE
         || (payment.state() == State.IN_PROGRESS && !request.isWanted())) {
       payment = payment.cancel(events.client());
@@ -197,8 +267,36 @@ record OrderPaymentCoordinator(
     return switch (payment.state()) {
       case PAID -> CloseResult.paid(eventsOf(payment));
       case ENDED -> CloseResult.cancelled();
-      case PAYABLE, IN_PROGRESS -> CloseResult.inProgress(CHECK_AGAIN_AFTER);
+      case PAYABLE, IN_PROGRESS ->
+          payment.awaitsBankTransfer()
+              ? awaitBankTransfer(request)
+              : CloseResult.inProgress(CHECK_AGAIN_AFTER);
     };
+  }
+
+  /** Returns the receipt of a session's payment, if a webhook has already recorded it. */
+  private List<PaymentEvent> receipt(OrderId id, Session session) {
+    return engine.payments().history(id).stream()
+        .map(RecordedPaymentEvent::event)
+        .filter(event -> event.type() == PaymentEvent.Type.RECEIVED)
+        .filter(event -> event.paymentId().equals(session.getPaymentIntent()))
+        .toList();
+  }
+
+  /**
+   * Waits for a transfer with growing pauses, and then gives up. A later transfer is still recorded
+   * by its webhook, and refunded. Each pause moves the deadline, which therefore shows the age.
+   */
+  private CloseResult awaitBankTransfer(CloseRequest request) {
+    Order order = find(request.orderId());
+    if (!request.isWanted() || order.expiresAt() == null) {
+      return CloseResult.inProgress(BANK_TRANSFER_LIMIT);
+    }
+    Duration age = Duration.between(order.createdAt(), order.expiresAt());
+    Duration pause = Collections.max(List.of(CHECK_AGAIN_AFTER, age.dividedBy(4)));
+    return age.compareTo(BANK_TRANSFER_LIMIT) >= 0
+        ? CloseResult.cancelled()
+        : CloseResult.inProgress(Collections.min(List.of(pause, MAX_BACKOFF)));
   }
 
   private List<PaymentEvent> eventsOf(PaymentSnapshot payment) throws StripeException {

@@ -63,6 +63,7 @@ record PaymentParams(
   static PaymentParams of(
       SessionCreateParams params, Map<String, Object> price, Map<String, String> metadata) {
     Map<String, Object> create = new HashMap<>(params.toMap());
+    SessionTotal.fix(create);
     create.put("mode", "payment");
     create.put("line_items", List.of(Map.of("quantity", 1, "price_data", price)));
     Map<String, Object> intent = copy(create.get("payment_intent_data"));

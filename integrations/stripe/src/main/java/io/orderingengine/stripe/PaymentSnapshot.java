@@ -6,8 +6,6 @@ import com.stripe.exception.RateLimitException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.checkout.Session;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record PaymentSnapshot(
     String id, State state, @Nullable PaymentIntent intent, @Nullable Session session) {
-  private static final Logger LOGGER = System.getLogger("io.orderingengine.stripe");
+
   private static final int MAX_RETRIES = 4;
 
   enum State {
@@ -32,7 +30,7 @@ record PaymentSnapshot(
     ENDED
   }
 
-  private interface Request<T> {
+  interface Request<T> {
     T send() throws StripeException;
   }
 
@@ -41,17 +39,13 @@ record PaymentSnapshot(
   }
 
   static PaymentSnapshot retrieve(StripeClient client, String id) throws StripeException {
-    try {
-      return id.startsWith("cs_")
-          ? of(client, send(() -> client.v1().checkout().sessions().retrieve(id)))
-          : of(send(() -> client.v1().paymentIntents().retrieve(id)));
-    } catch (InvalidRequestException e) {
-      if (!"resource_missing".equals(e.getCode())) {
-        throw e;
-      }
-      LOGGER.log(Level.WARNING, "open payment " + id + " does not exist in this Stripe account");
-      return new PaymentSnapshot(id, State.ENDED, null, null);
-    }
+    return id.startsWith("cs_")
+        ? of(client, retrieveSession(client, id))
+        : of(send(() -> client.v1().paymentIntents().retrieve(id)));
+  }
+
+  static Session retrieveSession(StripeClient client, String id) throws StripeException {
+    return send(() -> client.v1().checkout().sessions().retrieve(id));
   }
 
   static PaymentSnapshot of(PaymentIntent intent) {
@@ -69,7 +63,7 @@ record PaymentSnapshot(
    * Returns the snapshot of a Checkout Session. A completed session whose delayed payment failed
    * counts as ended, because it cannot be paid again.
    */
-  private static PaymentSnapshot of(StripeClient client, Session session) throws StripeException {
+  static PaymentSnapshot of(StripeClient client, Session session) throws StripeException {
     if (!session.getStatus().equals("complete") || session.getPaymentIntent() == null) {
       State state = session.getStatus().equals("open") ? State.PAYABLE : State.ENDED;
       return new PaymentSnapshot(session.getId(), state, null, session);
@@ -100,11 +94,23 @@ record PaymentSnapshot(
       return new PaymentSnapshot(id, result.state, result.intent, session);
     } catch (InvalidRequestException refusal) {
       PaymentSnapshot current = retrieve(client, id);
+      if (current.intent != null && current.intent.getStatus().equals("requires_action")) {
+        // Stripe cannot cancel a voucher, such as OXXO or Boleto, until it is paid or expires.
+        return new PaymentSnapshot(id, State.IN_PROGRESS, current.intent, current.session);
+      }
       if (current.state == State.PAYABLE) {
         throw refusal;
       }
       return current;
     }
+  }
+
+  /** Returns whether Stripe waits for a bank transfer, which it does without any time limit. */
+  boolean awaitsBankTransfer() {
+    return intent != null
+        && intent.getStatus().equals("requires_action")
+        && intent.getNextAction() != null
+        && "display_bank_transfer_instructions".equals(intent.getNextAction().getType());
   }
 
   /** Returns whether the payment was created with parameters that have this fingerprint. */
@@ -118,7 +124,7 @@ record PaymentSnapshot(
    * Sends a request, and retries rate-limit errors for up to three seconds, because the SDK does
    * not retry them.
    */
-  private static <T> T send(Request<T> request) throws StripeException {
+  static <T> T send(Request<T> request) throws StripeException {
     for (int retry = 0; ; retry++) {
       try {
         return request.send();

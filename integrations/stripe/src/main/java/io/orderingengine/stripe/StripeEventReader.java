@@ -49,18 +49,26 @@ record StripeEventReader(StripeClient client, StripeCurrency currency) {
     }
   }
 
-  Result read(PaymentIntent intent) throws StripeException {
+  /** Returns only the receipt, which needs no request. */
+  Result receipt(PaymentIntent intent) {
     if (!currency.code().equals(intent.getCurrency())) {
       throw new IllegalStateException(
           "payment " + intent.getId() + " is in " + intent.getCurrency());
     }
-    if (intent.getAmountReceived() == 0) {
+    Money received = currency.fromStripe(intent.getAmountReceived());
+    return new Result(
+        received.isPositive()
+            ? List.of(PaymentEvent.received(intent.getId(), received))
+            : List.of(),
+        null);
+  }
+
+  Result read(PaymentIntent intent) throws StripeException {
+    List<PaymentEvent> events = new ArrayList<>(receipt(intent).events());
+    if (events.isEmpty()) {
       // No money has moved, although Stripe may list a released authorization as a refund.
-      return new Result(List.of(), null);
+      return new Result(events, null);
     }
-    List<PaymentEvent> events = new ArrayList<>();
-    events.add(
-        PaymentEvent.received(intent.getId(), currency.fromStripe(intent.getAmountReceived())));
     var refunds = RefundListParams.builder().setPaymentIntent(intent.getId()).setLimit(PAGE);
     if (intent.getAmountReceived() < intent.getAmount()) {
       refunds.addExpand("data.balance_transaction");

@@ -64,9 +64,10 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
             .build();
     currency = StripeCurrency.of(shopCurrency);
     events = new StripeEventReader(client, currency);
-    payments = new OrderPaymentCoordinator(engine, events, settings.shop, isCloser);
-    errors = new RefundErrorTranslator(engine);
     boolean isLive = settings.apiKey.startsWith("live_", "sk_".length());
+    payments = new OrderPaymentCoordinator(engine, events, settings.shop, isCloser, isLive);
+    errors = new RefundErrorTranslator(engine);
+
     webhook = new StripeWebhook(engine, events, settings.webhookSecret, settings.shop, isLive);
   }
 
@@ -96,6 +97,8 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
    *
    * @param options sets additional parameters, such as the cancel URL. The mode and the line items
    *     cannot be overridden
+   * @throws IllegalArgumentException if the options would change the total, as automatic tax, a
+   *     paid shipping rate and promotion codes do
    */
   public Optional<String> checkoutUrl(
       OrderId orderId, String successUrl, Consumer<SessionCreateParams.Builder> options)
@@ -305,7 +308,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
     public StripePayments build(OrderingEngine engine) {
       requireV1Services(StripeClient.class);
       require(
-          apiKey.matches("[sr]k_(live|test)_\\S+"),
+          apiKey.matches("([sr]k_(live|test)|rkcs_test)_\\S+"),
           "the API key to a secret key (sk_...) or a restricted key (rk_...)");
       require(
           webhookSecret.matches("whsec_\\S+"),

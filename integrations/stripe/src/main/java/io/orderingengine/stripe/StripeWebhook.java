@@ -46,8 +46,10 @@ final class StripeWebhook {
   /**
    * A webhook event's type, and the id of the Stripe object to fetch. That object is the
    * PaymentIntent or, for a Stripe "thin event", the event's related object.
+   *
+   * @param session the id of the Checkout Session that the customer has completed, or null
    */
-  private record EventReference(String type, String id) {}
+  private record EventReference(String type, String id, @Nullable String session) {}
 
   private final OrderingEngine engine;
   private final StripeEventReader events;
@@ -103,28 +105,32 @@ final class StripeWebhook {
       LOGGER.log(Level.INFO, "ignored Stripe event " + event.get("id") + " of the other mode");
       return Optional.empty();
     }
+    boolean isThin = event.has("related_object");
+    JsonObject object =
+        isThin
+            ? event.getAsJsonObject("related_object")
+            : event.getAsJsonObject("data").getAsJsonObject("object");
     JsonElement id =
-        event.has("related_object")
-            ? event.getAsJsonObject("related_object").get("id")
-            : event
-                .getAsJsonObject("data")
-                .getAsJsonObject("object")
-                .get(type.startsWith("payment_intent.") ? "id" : "payment_intent");
+        object.get(isThin || type.startsWith("payment_intent.") ? "id" : "payment_intent");
+    String session =
+        type.equals("checkout.session.completed") && object.has("id")
+            ? object.get("id").getAsString()
+            : null;
     return Optional.ofNullable(id)
         .filter(JsonElement::isJsonPrimitive)
-        .map(it -> new EventReference(type, it.getAsString()));
+        .map(it -> new EventReference(type, it.getAsString(), session));
   }
 
   private int update(EventReference subject) {
     try {
       String paymentId = paymentId(subject);
-      if (paymentId == null) {
+      if (paymentId == null || (subject.session() != null && hasPaidOrder(paymentId))) {
         return 200;
       }
       PaymentIntent intent = events.client().v1().paymentIntents().retrieve(paymentId);
       Optional<Order> order = orderOf(intent);
       if (order.isPresent()) {
-        record(order.get().id(), intent, subject.type());
+        record(order.get().id(), intent, subject);
       } else {
         LOGGER.log(Level.INFO, "ignored payment " + paymentId + ": it has no order in this shop");
       }
@@ -137,6 +143,14 @@ final class StripeWebhook {
       LOGGER.log(Level.WARNING, subject.id() + " is not fully recorded; Stripe will retry", e);
       return 503;
     }
+  }
+
+  private boolean hasPaidOrder(String paymentId) {
+    return engine
+        .orders()
+        .findByPaymentReference(paymentId)
+        .map(order -> paymentId.equals(order.payment().reference()))
+        .orElse(false);
   }
 
   private @Nullable String paymentId(EventReference subject) throws StripeException {
@@ -189,21 +203,29 @@ final class StripeWebhook {
 
   /**
    * Records the payment's events. Events that the ledger can never accept are logged and skipped,
-   * because a retry would not help.
+   * because a retry would not help. For a completed session, only the receipt is recorded, because
+   * the customer waits for the redirect, and refunds and disputes have their own webhooks.
    */
-  private void record(OrderId order, PaymentIntent intent, String type) throws StripeException {
+  private void record(OrderId order, PaymentIntent intent, EventReference subject)
+      throws StripeException {
     String problem = "payment " + intent.getId() + " of order " + order + " needs an operator: ";
     if (!events.currency().code().equals(intent.getCurrency())) {
       LOGGER.log(Level.ERROR, problem + "its currency is " + intent.getCurrency());
       return;
     }
-    StripeEventReader.Result result = events.read(intent);
+    StripeEventReader.Result result =
+        subject.session() == null ? events.read(intent) : events.receipt(intent);
     for (PaymentEvent event : result.events()) {
       var rejection = engine.payments().record(order, event).rejection();
       rejection.ifPresent(reason -> LOGGER.log(Level.ERROR, problem + reason));
     }
+    if (subject.session() != null
+        && "succeeded".equals(intent.getStatus())
+        && engine.payments().openPayments(order).contains(subject.session())) {
+      var unused = engine.payments().close(order, subject.session());
+    }
     result.throwIfRetryable();
-    if (result.disputeFailure() != null && type.startsWith("charge.dispute.")) {
+    if (result.disputeFailure() != null && subject.type().startsWith("charge.dispute.")) {
       throw new IllegalStateException("the API key may not read disputes", result.disputeFailure());
     }
   }

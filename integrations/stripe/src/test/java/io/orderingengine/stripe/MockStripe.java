@@ -57,6 +57,11 @@ public final class MockStripe implements AutoCloseable {
   private Response refusal;
   private int requests;
 
+  // The settings of the account.
+  volatile String apiKey = API_KEY;
+  volatile boolean addsTaxByDefault;
+  volatile boolean hasManagedPaymentsByDefault;
+
   public MockStripe() {
     System.setProperty("sun.net.httpserver.nodelay", "true");
     try {
@@ -202,6 +207,7 @@ public final class MockStripe implements AutoCloseable {
   /** Sets a PaymentIntent's status, to simulate an action of the customer or the bank. */
   synchronized void advance(String intent, String status) {
     set(intent, "status", status);
+    set(intent, "next_action", null);
     if (status.equals("succeeded")) {
       set(intent, "amount_received", get(intent, "amount"));
     }
@@ -215,7 +221,7 @@ public final class MockStripe implements AutoCloseable {
         add(
             "pi",
             Map.of(
-                "amount", Long.valueOf((String) session.get(price + "[unit_amount]")),
+                "amount", session.get("amount_total"),
                 "currency", session.get(price + "[currency]"),
                 "metadata", nested(session, "payment_intent_data[metadata]["),
                 "amount_received", 0,
@@ -262,7 +268,7 @@ public final class MockStripe implements AutoCloseable {
       return error(429, "rate_limit");
     }
     lastSecond.add(now);
-    if (!("Bearer " + API_KEY).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+    if (!("Bearer " + apiKey).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       return error(401, "api_key_expired");
     }
     String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
@@ -273,14 +279,22 @@ public final class MockStripe implements AutoCloseable {
             .map(faults::remove)
             .orElse(null);
     String path = exchange.getRequestURI().getPath();
+    Map<String, String> params =
+        form(
+            Objects.requireNonNullElse(
+                exchange.getRequestURI().getRawQuery(),
+                new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+    var unknown = MockStripeSchema.firstUnknown(exchange.getRequestMethod(), path, params);
+    if (unknown.isPresent()) {
+      return error(400, "invalid_request_error", "parameter_unknown: " + unknown.get());
+    }
     if (request.startsWith("GET")) {
-      String query = Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
-      return fault == null ? get(path, form(query)) : error(fault, "fault");
+      return fault == null ? get(path, params) : error(fault, "fault");
     }
     if (fault != null && fault != 500) {
       return error(fault, "fault");
     }
-    Map<String, String> params = form(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+
     Saved first =
         saved.computeIfAbsent(
             exchange.getRequestHeaders().getFirst("Idempotency-Key"),
@@ -307,7 +321,8 @@ public final class MockStripe implements AutoCloseable {
     String status = (String) get(id, "status");
     boolean isPayable =
         status.matches("open|requires_(payment_method|confirmation|action)")
-            && get(id, "of_session") == null;
+            && get(id, "of_session") == null
+            && !String.valueOf(get(id, "next_action")).matches(".*(oxxo|boleto).*");
     if (!isPayable && !(action.equals("cancel") && status.equals("requires_capture"))) {
       return error(400, "invalid_request_error", "payment_intent_unexpected_state");
     }
@@ -327,6 +342,15 @@ public final class MockStripe implements AutoCloseable {
     Map<String, Object> fields = new HashMap<>(params);
     fields.put("metadata", nested(params, "metadata["));
     if (path.equals("/v1/checkout/sessions")) {
+      if (hasManagedPaymentsByDefault && !"false".equals(params.get("managed_payments[enabled]"))) {
+        return error(400, "invalid_request_error", "the product tax code is missing");
+      }
+      long price = Long.parseLong(params.get("line_items[0][price_data][unit_amount]"));
+      boolean addsTax =
+          params.getOrDefault("automatic_tax[enabled]", "" + addsTaxByDefault).equals("true");
+      fields.put("amount_total", addsTax ? price * 108 / 100 : price);
+      long shipping = params.containsValue("shr_paid") ? 500 : 0;
+      fields.put("shipping_options", List.of(Map.of("shipping_amount", shipping)));
       fields.put("status", "open");
       String id = add("cs", fields);
       set(id, "url", url() + "/pay/" + id);

@@ -190,10 +190,10 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
   }
 
   @Test
-  void intentOfAnotherAccountIsReplaced() throws Exception {
+  void intentOfAnotherAccountStaysOpenBesideNewIntent() throws Exception {
     engine.payments().open(order, "pi_of_sandbox").orElseThrow();
     String payment = charge(0);
-    assertThat(engine.payments().openPayments(order)).containsExactly(payment);
+    assertThat(engine.payments().openPayments(order)).containsExactly("pi_of_sandbox", payment);
   }
 
   @Test

@@ -73,8 +73,9 @@ final class StripePaymentsTest extends StripeFixture {
 
   @Test
   void createPaymentIntentThrowsWhenRateLimited() throws Exception {
-    account.failNext("POST", 429);
+    account.slowDown(0, 0);
     assertThatThrownBy(() -> charge(0)).isInstanceOf(RateLimitException.class);
+    account.slowDown(0, Integer.MAX_VALUE);
     assertThat(stripe.createPaymentIntent(order)).isPresent();
   }
 

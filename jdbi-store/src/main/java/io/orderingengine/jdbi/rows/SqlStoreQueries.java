@@ -396,6 +396,11 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   @Override
+  public List<OpenPaymentRow> openPayments(RowIds orderIds) {
+    return batches.byOrder(mapping(Table.OPEN_PAYMENTS), orderIds);
+  }
+
+  @Override
   public List<OpenPaymentRow> dueOpenPayments(Instant time, int limit) {
     return rows(Table.OPEN_PAYMENTS, RowSelection.due("check_at", time, limit));
   }

@@ -5,7 +5,6 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +14,7 @@ import java.util.List;
  * @param grace how long open payments may delay an order's expiry
  */
 public record ExpireOrders(
-    List<PrefetchedOrder> orders, RefundTrackingMode tracking, Duration grace)
+    List<PrefetchedOrder> orders, RefundTrackingMode tracking, PaymentGracePeriod grace)
     implements Command<ExpireOrders.Result> {
   /**
    * The result of expiring a batch of orders.
@@ -55,9 +54,14 @@ public record ExpireOrders(
     for (PrefetchedOrder prefetched : orders) {
       var update = new OrderUpdate(prefetched, tracking, OrderChangeOptions.NONE, context);
       OrderAggregate order = update.order();
-      if (order.mayExpire(grace) && isBroken(order.facts(), context)) {
+      if (!order.isOverdue()) {
+        continue;
+      }
+      if (!update.openPayments().areGivenUp(grace)) {
+        update.openPayments().beginUnasked(grace);
+      } else if (isBroken(order.facts(), context)) {
         broken.add(order.facts().id());
-      } else if (order.mayExpire(grace)) {
+      } else {
         order.expire();
         update.saveOrThrow();
         expired++;

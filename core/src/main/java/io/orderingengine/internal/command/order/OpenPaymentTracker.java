@@ -35,19 +35,13 @@ public final class OpenPaymentTracker {
   private static final int MAX_OPEN = 100;
 
   /**
-   * The duration of the lease on a request to close a payment. It is longer than any provider call.
-   * If the process crashes, another process retries after the lease expires.
-   */
-  private static final Duration LEASE = Duration.ofMinutes(5);
-
-  /**
    * The age after which an open payment stops delaying its order's expiry. No authorization or bank
    * debit lasts this long.
    */
   private static final Duration MAX_AGE = Duration.ofDays(180);
 
-  private static final Duration MIN_BACKOFF = Duration.ofSeconds(10);
-  private static final Duration MAX_BACKOFF = Duration.ofHours(1);
+  /** A request to the provider, which no other process repeats until the lease ends. */
+  public record Check(CloseRequest request, Instant leasedUntil) {}
 
   private final OrderAggregate aggregate;
   private final OrderFacts order;
@@ -90,7 +84,7 @@ public final class OpenPaymentTracker {
   public void close(String paymentId) {
     OpenPaymentRow row = open.remove(paymentId);
     if (row != null) {
-      schedule(row, null);
+      update(row, null, context.now());
       order.openPayments--;
     }
   }
@@ -98,7 +92,7 @@ public final class OpenPaymentTracker {
   /**
    * Leases a payment whose check time has passed, and returns the close request for the provider.
    */
-  public Optional<CloseRequest> claim(String paymentId) {
+  public Optional<Check> claim(String paymentId) {
     OpenPaymentRow row = open.get(paymentId);
     Instant now = context.now();
     if (row == null || !RowConverter.isReached(row.checkAt(), now)) {
@@ -109,8 +103,10 @@ public final class OpenPaymentTracker {
       schedule(row, checkAt(order));
       return Optional.empty();
     }
-    schedule(row, now.plus(LEASE));
-    return Optional.of(new CloseRequest(aggregate.id(), paymentId, isWanted(row)));
+    Instant until = now.plus(PaymentGracePeriod.LEASE);
+    schedule(row, until);
+    return Optional.of(
+        new Check(new CloseRequest(aggregate.id(), paymentId, isWanted(row)), until));
   }
 
   private boolean isWanted(OpenPaymentRow row) {
@@ -123,27 +119,56 @@ public final class OpenPaymentTracker {
 
   /**
    * Schedules the next check of an authorized or processing payment, and postpones the order's
-   * deadline until then.
+   * deadline until then. If the payment is too old to keep its order, the check counts as failed.
    */
-  public void keepFor(String paymentId, Duration time) {
+  public void keepFor(Check check, Duration time, PaymentGracePeriod grace) {
+    String paymentId = check.request().paymentId();
     OpenPaymentRow row = open.get(paymentId);
+    if (row != null && order.awaitsPayment() && isTooOld(row)) {
+      backOff(check, grace);
+      return;
+    }
     if (row != null && isWanted(row)) {
       aggregate.postpone(context.now().plus(time).truncatedTo(ChronoUnit.MICROS));
     }
     scheduleCheck(paymentId, time);
   }
 
+  /** Schedules a retry after a failed check, unless the payment was rescheduled meanwhile. */
+  public void backOff(Check check, PaymentGracePeriod grace) {
+    OpenPaymentRow row = open.get(check.request().paymentId());
+    Instant now = context.now();
+    if (row == null || !check.leasedUntil().equals(row.checkAt())) {
+      return;
+    }
+    if (order.awaitsPayment()) {
+      Instant start = PaymentGracePeriod.start(row, deadline(), now);
+      update(row, now.plus(grace.retryAfter(start, now)).truncatedTo(ChronoUnit.MICROS), start);
+    } else {
+      scheduleCheck(
+          row.reference(), PaymentGracePeriod.backoff(order.rows.order().modifiedAt(), now));
+    }
+  }
+
   /**
-   * Schedules a retry after the provider failed to close a payment. The delay is half the time that
-   * has passed since the payment should have been closed, clamped to the minimum and maximum
-   * backoff.
+   * Begins the grace period of an overdue order's payments if this process has no closer. The
+   * checks stay due, for a process that has one.
    */
-  public void backOff(String paymentId) {
-    Instant since = order.awaitsPayment() ? checkAt(order) : order.rows.order().modifiedAt();
-    Duration half = Duration.between(since, context.now()).dividedBy(2);
-    scheduleCheck(
-        paymentId,
-        Collections.min(List.of(MAX_BACKOFF, Collections.max(List.of(MIN_BACKOFF, half)))));
+  void beginUnasked(PaymentGracePeriod grace) {
+    for (OpenPaymentRow row : open.values()) {
+      if (grace.beginsUnasked(row, deadline(), context.now())) {
+        update(row, row.checkAt(), PaymentGracePeriod.start(row, deadline(), context.now()));
+      }
+    }
+  }
+
+  /** Returns whether no open payment keeps an overdue order. */
+  boolean areGivenUp(PaymentGracePeriod grace) {
+    return open.values().stream().allMatch(row -> grace.isGivenUp(row, deadline(), context.now()));
+  }
+
+  private Instant deadline() {
+    return Objects.requireNonNull(order.deadline);
   }
 
   private void scheduleCheck(String paymentId, Duration time) {
@@ -185,9 +210,13 @@ public final class OpenPaymentTracker {
     return facts.awaitsPayment() ? Objects.requireNonNull(facts.expiresAt()) : Require.LAST;
   }
 
-  private void schedule(OpenPaymentRow known, @Nullable Instant checkAt) {
+  private void schedule(OpenPaymentRow row, Instant checkAt) {
+    update(row, checkAt, row.modifiedAt());
+  }
+
+  private void update(OpenPaymentRow known, @Nullable Instant checkAt, Instant time) {
     OpenPaymentRow row = context.get(Table.OPEN_PAYMENTS, known.id());
-    Instant modifiedAt = Collections.max(List.of(row.modifiedAt(), context.now()));
+    Instant modifiedAt = Collections.max(List.of(row.modifiedAt(), time));
     context.update(
         Table.OPEN_PAYMENTS,
         row,

@@ -30,7 +30,6 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.spi.WriteOffRow;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -316,23 +315,12 @@ public final class OrderAggregate {
     return null;
   }
 
-  private boolean isOverdue() {
+  boolean isOverdue() {
     return order.status == OrderStatus.PLACED
         && RowConverter.isReached(order.expiresAt(), context.now());
   }
 
-  /**
-   * Returns whether the order is due to expire.
-   *
-   * @param grace how long the expiry is delayed while a provider payment is still in progress
-   */
-  boolean mayExpire(Duration grace) {
-    return isOverdue()
-        && (order.openPayments == 0
-            || RowConverter.isReached(order.deadline, context.now().minus(grace)));
-  }
-
-  /** Cancels an order that {@linkplain #mayExpire may expire}. */
+  /** Cancels an overdue order. */
   void expire() {
     order.isExpired = true;
     close(OrderChangeType.EXPIRED);

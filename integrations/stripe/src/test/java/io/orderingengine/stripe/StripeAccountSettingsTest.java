@@ -1,0 +1,161 @@
+package io.orderingengine.stripe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.stripe.param.checkout.SessionCreateParams;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.testing.TestShop;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the settings, limits and payment methods that real Stripe accounts have. */
+final class StripeAccountSettingsTest extends StripeFixture {
+  private static final String THANKS = "https://shop.example/thanks";
+
+  private String url(Consumer<SessionCreateParams.Builder> options) throws Exception {
+    return stripe.checkoutUrl(order, THANKS, options).orElseThrow();
+  }
+
+  private String complete(String status) throws Exception {
+    return account.complete(url(options -> {}), status);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void accountDefaultsDoNotChangeTheTotal(boolean managedPayments) throws Exception {
+    account.addsTaxByDefault = !managedPayments;
+    account.hasManagedPaymentsByDefault = managedPayments;
+    deliver(SUCCEEDED, complete("succeeded"));
+    assertPaidWithoutRefund();
+  }
+
+  static Stream<Arguments> optionsThatChangeTheTotal() {
+    var rate =
+        Map.of("display_name", "Post", "fixed_amount", Map.of("amount", 500, "currency", "usd"));
+    return Stream.of(
+        Arguments.of("automatic_tax", Map.of("enabled", true), "addCharge"),
+        Arguments.of("allow_promotion_codes", true, "addDiscount"),
+        Arguments.of("discounts", List.of(Map.of("coupon", "ten")), "addDiscount"),
+        Arguments.of("shipping_options", List.of(Map.of("shipping_rate_data", rate)), "addFee"),
+        Arguments.of("shipping_options", List.of(Map.of("shipping_rate", "shr_paid")), "addFee"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("optionsThatChangeTheTotal")
+  void optionThatChangesTheTotalIsRefused(String name, Object value, String remedy) {
+    assertThatThrownBy(() -> url(options -> options.putExtraParam(name, value)))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(remedy);
+    assertThat(engine.payments().openPayments(order)).isEmpty();
+  }
+
+  @Test
+  void freeShippingRateIsAccepted() throws Exception {
+    var free = SessionCreateParams.ShippingOption.builder().setShippingRate("shr_free").build();
+    assertThat(url(options -> options.addShippingOption(free).setAllowPromotionCodes(false)))
+        .contains("cs_");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"colour, red", "submit_type, gamble", "custom_text[footer], hi"})
+  void mockRejectsWhatTheSdkDoesNotHave(String name, String value) {
+    assertThatThrownBy(() -> url(options -> options.putExtraParam(name, value)))
+        .hasMessageContaining("parameter_unknown: " + name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"POST /v1/checkout", "POST /v1/payment_intents", "/confirm"})
+  void rateLimitIsRetriedWhilePaymentIsCreated(String request) throws Exception {
+    account.failNext(request, 429);
+    url(options -> {});
+    assertThat(stripe.createPaymentIntent(order, options -> options.setConfirm(true))).isPresent();
+    assertThat(intents()).containsExactly("succeeded");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"oxxo, succeeded, AWAITING_SHIPMENT", "boleto, requires_payment_method, EXPIRED"})
+  void voucherKeepsOrderUntilItIsPaidOrExpires(String method, String end, OrderState state)
+      throws Exception {
+    String payment = charge(0);
+    account.advance(payment, "requires_action");
+    account.set(payment, "next_action", Map.of("type", method + "_display_details"));
+    for (int day = 0; day < 3; day++) {
+      runMaintenanceAfter(Duration.ofDays(1));
+    }
+    account.advance(payment, end);
+    passDeadline();
+    assertThat(current().state()).isEqualTo(state);
+  }
+
+  @Test
+  void keyOfAnotherAccountDoesNotExpireProcessingDebit() throws Exception {
+    String payment = complete("processing");
+    try (var other = new MockStripe()) {
+      var unused = settings().apiBase(other.url()).build(engine);
+      shop.clock().advance(Duration.ofHours(1));
+      assertThat(engine.maintenance().runOnce().expiredOrders()).isZero();
+    }
+    stripe = settings().build(engine);
+    account.advance(payment, "succeeded");
+    passDeadline();
+    assertPaidWithoutRefund();
+  }
+
+  @Test
+  void bankTransferIsAwaitedForTwoWeeksAndRefundedIfLater() throws Exception {
+    String payment = complete("requires_action");
+    account.set(payment, "next_action", Map.of("type", "display_bank_transfer_instructions"));
+    int hours = 0;
+    for (; current().state() != OrderState.EXPIRED && hours < 16 * 24; hours++) {
+      runMaintenanceAfter(Duration.ofHours(1));
+    }
+    assertThat(hours).isBetween(14 * 24, 15 * 24);
+    assertThat(account.requests()).isLessThan(70);
+    account.advance(payment, "succeeded");
+    deliver(SUCCEEDED, payment);
+    assertThat(shop.runMaintenance().sentRefunds()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sk_test_mock", "rkcs_test_mock"})
+  void eachTestRunGetsItsOwnSessionFromOneSandbox(String key) throws Exception {
+    account.apiKey = key;
+    for (int run = 0; run < 12; run++) {
+      try (TestShop again = TestShop.open()) {
+        var sandbox = settings().apiKey(key).build(again.engine());
+        account.complete(
+            sandbox.checkoutUrl(place(again, 1_000), THANKS).orElseThrow(), "succeeded");
+      }
+    }
+    assertThat(account.all("checkout.session", "status")).hasSize(12);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        SUCCEEDED,
+        SUCCEEDED + " checkout.session.completed",
+        "checkout.session.completed " + SUCCEEDED
+      })
+  void saleTakesAtMostSixRequests(String webhooks) throws Exception {
+    String payment = complete("succeeded");
+    String session = engine.payments().openPayments(order).get(0);
+    for (String type : webhooks.split(" ", -1)) {
+      assertThat(send(MockStripe.event(type, payment).replace("x_1", session))).isEqualTo(200);
+      assertPaidWithoutRefund();
+      passDeadline();
+    }
+    assertThat(engine.payments().openPayments(order)).isEmpty();
+    assertThat(account.requests()).isLessThanOrEqualTo(6);
+  }
+}
