@@ -23,6 +23,7 @@ import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -111,6 +112,26 @@ public abstract class FeatureInteractionsContract extends AbstractLedgerContract
     assertThat(current().heldFromProviders()).isEqualTo(Money.of(500));
     record(PaymentEvent.refundFailed("c", "other", Money.of(500)));
     assertThat(pendingRefunds()).containsExactly("c 500");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RK", "FK", "RFK", "RKF", "FRK"})
+  void refundWhoseSecondIdFirstArrivesWithoutKeyCountsOnce(String arrivals) {
+    received("c", 1_000);
+    refund(500);
+    sendRefunds();
+    var refunded = PaymentEvent.refunded("c", "other", Money.of(500));
+    var events =
+        Map.of(
+            'R', refunded,
+            'K', refunded.withRefundKey(provider.requests().get(0).key()),
+            'F', PaymentEvent.refundFailed("c", "other", Money.of(500)));
+    boolean hasFailed = arrivals.contains("F");
+    for (int delivery = 0; delivery < 2; delivery++) {
+      arrivals.chars().forEach(letter -> record(events.get((char) letter)));
+      assertThat(pendingRefunds()).isEqualTo(hasFailed ? List.of("c 500") : List.of());
+    }
+    assertThat(current().heldFromProviders()).isEqualTo(Money.of(500));
   }
 
   @Test

@@ -136,7 +136,7 @@ final class PaymentCloserBeanTest {
     assertOverdueOrderIs(OrderState.AWAITING_PAYMENT, application);
     assertOverdueOrderIs(
         OrderState.EXPIRED,
-        application.withPropertyValues("ordering-engine.open-payment-grace-period=1ns"));
+        application.withPropertyValues("ordering-engine.open-payment-grace-period=1us"));
   }
 
   static class PaymentPage {

@@ -78,6 +78,7 @@ public final class ConnectionGuard {
     return isVerified;
   }
 
+  /** Records whether the responses are known to belong to the requests. */
   public void setVerified(boolean verified) {
     isVerified = verified;
   }

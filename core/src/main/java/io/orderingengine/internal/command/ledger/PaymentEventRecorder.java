@@ -38,6 +38,9 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
     if (known != null && conflict(known, event) != null) {
       return conflict(known, event);
     }
+    if (known != null) {
+      known = mergeWithRequested(payment, event, known);
+    }
     ProviderRefund request = request(payment, event, known);
     Instant requestedAt = request == null ? null : request.attempts().unresolvedSince();
     ProviderRefund refund = known == null ? markSent(payment, event, request) : known;
@@ -53,6 +56,26 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
       ledger.fail(refund);
     }
     return null;
+  }
+
+  /**
+   * Merges {@code known}, which was reported without a key, into the refund that the event's key
+   * shows to be the same. Returns the refund that remains.
+   */
+  private ProviderRefund mergeWithRequested(
+      ProviderPayment payment, PaymentEvent event, ProviderRefund known) {
+    ProviderRefund requested = resultOfSameRequest(payment, event).orElse(known);
+    if (requested.equals(known)
+        || known.isResultOfRequest()
+        || requested.amount() != known.amount()) {
+      return known;
+    }
+    if (known.is(State.FAILED)) {
+      ledger.fail(requested);
+    }
+    known.endAsDuplicate(ledger.now());
+    new UnidentifiedRefundMatcher(ledger, payment).restore(known);
+    return requested;
   }
 
   /**

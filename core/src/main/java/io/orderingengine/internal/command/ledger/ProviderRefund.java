@@ -28,8 +28,8 @@ public final class ProviderRefund implements LedgerEntry {
     /** The refund was cancelled while pending, for example because the amount is no longer owed. */
     WITHDRAWN,
     /**
-     * The refund had no provider id and was replaced by reported refunds; see {@link
-     * UnidentifiedRefundMatcher}.
+     * The refund had no provider id and was replaced by reported refunds; see {@link *
+     * UnidentifiedRefundMatcher}. Also the state of a duplicate.
      */
     REPLACED,
     /**
@@ -194,5 +194,11 @@ public final class ProviderRefund implements LedgerEntry {
             providerId(),
             Objects.requireNonNullElse(progress.closedAt, now),
             Objects.requireNonNullElse(progress.voidedAt, now));
+  }
+
+  /** Removes the provider id and ends the refund, because another entry records the same refund. */
+  void endAsDuplicate(Instant now) {
+    progress = new Progress(progress.state, null, progress.closedAt, progress.voidedAt);
+    end(State.REPLACED, now);
   }
 }
