@@ -28,8 +28,8 @@ public final class ProviderRefund implements LedgerEntry {
     /** The refund was cancelled while pending, for example because the amount is no longer owed. */
     WITHDRAWN,
     /**
-     * The refund had no provider id and was replaced by reported refunds; see {@link *
-     * UnidentifiedRefundMatcher}. Also the state of a duplicate.
+     * The refund was a duplicate, or had no provider id and was replaced by reported refunds; see
+     * {@link UnidentifiedRefundMatcher}.
      */
     REPLACED,
     /**
