@@ -128,7 +128,7 @@ public final class ConnectionGuard {
         case "equals" -> proxy == arguments[0];
         case "hashCode", "toString", "unwrap", "isWrapperFor" -> forward(target, method, arguments);
         case "isClosed" ->
-            guard.isResponsePending ? Boolean.TRUE : forward(target, method, arguments);
+            guard.isResponsePending || Boolean.TRUE.equals(forward(target, method, arguments));
         case "close" -> guard.close(target, method, arguments);
         default -> guard.call(target, method, arguments);
       };

@@ -43,7 +43,10 @@ final class VerifiedShop implements AutoCloseable {
   final FaultySockets sockets = new FaultySockets();
   private final TestDatabase database;
   private final HikariDataSource pool;
+
+  @SuppressWarnings("ThreadLocalUsage") // the value belongs to one shop
   private final ThreadLocal<Connection> transaction = new ThreadLocal<>();
+
   private final OrderingEngine engine;
   private final UserId rich;
   private final UserId poor;
