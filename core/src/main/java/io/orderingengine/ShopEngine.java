@@ -113,7 +113,7 @@ final class ShopEngine implements OrderingEngine {
         new EngineOrders(
             calls, LegacyConfirmations::new, settings.unpaidFor, expiry, settings.sharesRefunds);
     payments = new EnginePayments(calls);
-    reports = new EngineReports(calls);
+    reports = new EngineReports(calls, settings.openPaymentGracePeriod);
     repayments = new LegacyRepayments(calls);
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
     hasEvents = settings.events;

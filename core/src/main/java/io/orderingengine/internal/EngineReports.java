@@ -24,8 +24,12 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
-/** The {@link Reports} implementation. Thread-safe. */
-public record EngineReports(OrderGateway calls) implements Reports {
+/**
+ * The {@link Reports} implementation. Thread-safe.
+ *
+ * @param grace how long open payments keep an overdue order from expiring
+ */
+public record EngineReports(OrderGateway calls, Duration grace) implements Reports {
   private static final Duration MAX_REFUND_AGE = Duration.ofHours(1);
 
   /**
@@ -98,8 +102,9 @@ public record EngineReports(OrderGateway calls) implements Reports {
   @Override
   public Page<Order> overdueOrders(PageRequest request) {
     Instant time = storable(gateway().now().minus(MAX_EXPIRY_DELAY));
-
-    return calls.page(request, (queries, keyset) -> queries.expiredOrders(time, time, keyset));
+    Instant withOpenPayments = storable(time.minus(grace));
+    return calls.pageOfFacts(
+        request, (queries, keyset) -> OrderSearch.overdue(time, withOpenPayments, queries, keyset));
   }
 
   private static Instant storable(Instant time) {

@@ -5,12 +5,14 @@ import static io.orderingengine.order.OrderStatus.PAID;
 import static io.orderingengine.order.OrderStatus.PLACED;
 
 import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.PaymentGracePeriod;
 import io.orderingengine.internal.command.order.WriteOffs;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderFilter.Condition;
 import io.orderingengine.spi.OrderRows;
@@ -19,8 +21,10 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +71,46 @@ record OrderSearch(OrderQuery query) {
         wanted,
         queries::refundedUnshippedOrders,
         rows -> OrderFacts.read(rows, queries).stream().filter(OrderFacts::isRefundedButUnshipped));
+  }
+
+  /**
+   * Finds the unpaid orders that were due by {@code time}. An order with open payments must have
+   * been due by {@code withOpenPayments}, or its checks must have failed since {@code time}.
+   */
+  static List<OrderFacts> overdue(
+      Instant time, Instant withOpenPayments, StoreQueries queries, Keyset wanted) {
+    return fillPage(
+        wanted,
+        next -> queries.expiredOrders(time, time, next),
+        rows -> {
+          Map<Long, Instant> waiting = new HashMap<>();
+          for (OrderRows each : rows) {
+            Instant deadline = Objects.requireNonNull(each.order().expiresAt());
+            if (each.order().openPayments() != null && deadline.isAfter(withOpenPayments)) {
+              waiting.put(each.order().id(), deadline);
+            }
+          }
+          removeFailingSince(time, waiting, queries);
+          return OrderFacts.read(rows, queries).stream()
+              .filter(order -> !waiting.containsKey(order.id()));
+        });
+  }
+
+  private static void removeFailingSince(
+      Instant time, Map<Long, Instant> deadlines, StoreQueries queries) {
+    if (deadlines.isEmpty()) {
+      return;
+    }
+    RowIds orders = RowIds.of(List.copyOf(deadlines.keySet()), Long::longValue);
+    for (OpenPaymentRow row : queries.openPayments(orders)) {
+      Instant deadline = deadlines.get(row.orderId());
+      if (deadline != null
+          && row.checkAt() != null
+          && PaymentGracePeriod.hasBegun(row, deadline)
+          && !row.modifiedAt().isAfter(time)) {
+        deadlines.remove(row.orderId());
+      }
+    }
   }
 
   private static List<OrderFacts> fillPage(

@@ -54,7 +54,8 @@ public interface Reports {
   /**
    * Returns a page of the unpaid orders that should have expired at least five minutes ago. They
    * keep their stock reserved, because no process runs {@code engine.maintenance()}, or because the
-   * checks of their open payments fail or find no closer.
+   * checks of their open payments have failed, or found no closer, for five minutes. Other orders
+   * with open payments are listed once they are overdue by the length of the grace period.
    */
   Page<Order> overdueOrders(PageRequest request);
 

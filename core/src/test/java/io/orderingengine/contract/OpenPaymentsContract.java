@@ -302,6 +302,15 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
+  void orderIsOpenWorkOnceItsChecksHaveFailedForFiveMinutes() {
+    open("c");
+    runAfter(Duration.ofHours(1), OpenPaymentsContract::rateLimited);
+    assertThat(engine.reports().openWork().overdueOrders()).isZero();
+    runAfter(Duration.ofMinutes(5), OpenPaymentsContract::rateLimited);
+    assertThat(engine.reports().openWork().overdueOrders()).isOne();
+  }
+
+  @Test
   void gracePeriodBeginsWithFirstFailedCheckAndEndsWithAnotherCheck() {
     open("c");
     assertThat(runAfter(DAY.multipliedBy(2), OpenPaymentsContract::rateLimited).expiredOrders())

@@ -230,7 +230,7 @@ public abstract class ReportsContract extends StoreContract {
   @Test
   void ordersAreOverdueOnlyIfMaintenanceShouldHaveCancelledThem() {
     OrderId forgotten = place(0);
-    OrderId unanswered = engine.payments().open(place(0), "unknown").orElseThrow().id();
+    engine.payments().open(place(0), "in progress").orElseThrow();
     engine.orders().acceptUnpaid(place(0)).orElseThrow();
     clock.advance(UNPAID_FOR.plusMinutes(4));
     assertThat(engine.reports().openWork()).isEqualTo(NOTHING);
@@ -238,10 +238,11 @@ public abstract class ReportsContract extends StoreContract {
 
     assertThat(engine.reports().overdueOrders(ALL).items())
         .extracting(Order::id)
-        .containsExactly(forgotten, unanswered);
-    expire(engine);
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 1, 0, 0, 0));
-    engine.payments().close(unanswered, "unknown").orElseThrow();
+        .containsExactly(forgotten);
+    clock.advance(Duration.ofDays(60));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 2, 0, 0, 0));
+    expire(engine); // begins the grace period
+    clock.advance(Duration.ofDays(60));
     expire(engine);
     assertThat(engine.reports().openWork()).isEqualTo(NOTHING);
   }

@@ -9,6 +9,7 @@ import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -79,7 +80,13 @@ abstract class UnknownCommitSuite {
       shop.assertSold(verificationStore, 1);
       assertThat(commits.get() - before)
           .as("commits")
-          .isEqualTo(fault == Fault.NOT_COMMITTED ? 3 : 2);
+          .isIn(
+              switch (fault) {
+                case NOT_COMMITTED -> List.of(3);
+                case COMMITTED -> List.of(2);
+                // On a newly borrowed connection, the store reads the marker without a commit.
+                case COMMITTED_AND_CANCELLED -> List.of(1, 2);
+              });
     }
   }
 

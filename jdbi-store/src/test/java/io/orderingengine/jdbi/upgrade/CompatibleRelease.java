@@ -23,4 +23,9 @@ enum CompatibleRelease {
     this.schemaVersion = schemaVersion;
     this.program = program;
   }
+
+  /** Returns whether the release shows a refund from the provider's dashboard as an amount due. */
+  boolean showsDashboardRefundAsDue() {
+    return schemaVersion < 7;
+  }
 }

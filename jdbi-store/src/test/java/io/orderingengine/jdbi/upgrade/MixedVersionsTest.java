@@ -36,7 +36,7 @@ class MixedVersionsTest {
         CardShopDriver older = classes.start(release.program, database, clock, true);
         CardShopDriver newer = new PaymentsApiShopDriver(database, clock, true)) {
       for (int seed = 0; seed < Integer.getInteger("mixed.orders", 30); seed++) {
-        new History(older, newer, seed).run();
+        new History(older, newer, seed).run(release);
       }
       assertThat(older.drifts()).as("audit of %s", release).isEmpty();
       assertThat(newer.drifts()).as("audit of this version").isEmpty();
@@ -71,7 +71,7 @@ class MixedVersionsTest {
       randomShop(webhook.type() + " " + webhook.id() + " " + webhook.amount()).report(webhook);
     }
 
-    void run() {
+    void run(CompatibleRelease release) {
       report(provider.charge(order, PRICE));
       for (int i = 0; i < STEPS; i++) {
         step();
@@ -87,9 +87,10 @@ class MixedVersionsTest {
         provider.list(FakeCardProvider.paymentOf(order)).forEach(shop::report);
       }
       long shortfall = entitled - provider.held(order);
+      long due = Math.min(shortfall, provider.reversed(order));
       assertThat(List.of(older.toPay(order), newer.toPay(order)))
           .as("due after %s", calls)
-          .containsExactly(shortfall, Math.min(shortfall, provider.reversed(order)));
+          .containsExactly(release.showsDashboardRefundAsDue() ? shortfall : due, due);
       assertThat(newer.pendingRefundAmount(order)).as("owed after %s", calls).isZero();
     }
 

@@ -63,6 +63,7 @@ class RollingUpgradeTest {
   private final HikariDataSource database = new HikariDataSource();
 
   private ReleasedJarsClassLoader previous;
+  private CompatibleRelease olderRelease;
   private CardShopDriver older;
   private CardShopDriver newer;
 
@@ -78,6 +79,7 @@ class RollingUpgradeTest {
   private void startOlder(CompatibleRelease release, DatabaseKind kind) throws Exception {
     database.setDataSource(kind.newDatabase());
     database.setMinimumIdle(1);
+    olderRelease = release;
     previous = new ReleasedJarsClassLoader(release.commit);
     older = started(previous.start(release.program, database, clock, true));
     assertThat(SchemaTestSupport.versions(database))
@@ -370,7 +372,9 @@ class RollingUpgradeTest {
     Webhook refund = provider.refundManually(order, 250);
     first.report(refund);
     second.report(refund);
-    assertThat(older.toPay(order)).as("due in the older process").isEqualTo(250);
+    assertThat(older.toPay(order))
+        .as("due in the older process")
+        .isEqualTo(olderRelease.showsDashboardRefundAsDue() ? 250 : 0);
     assertThat(newer.toPay(order)).as("due in the newer process").isZero();
     second.cancel(order);
     assertSettled(order, 0, 750);

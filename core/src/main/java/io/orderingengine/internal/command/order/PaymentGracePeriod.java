@@ -31,7 +31,8 @@ public record PaymentGracePeriod(Duration length, boolean hasCloser) {
   private static final Duration MIN_BACKOFF = Duration.ofSeconds(10);
   private static final Duration MAX_BACKOFF = Duration.ofHours(1);
 
-  static boolean hasBegun(OpenPaymentRow row, Instant deadline) {
+  /** Returns whether a check has failed, or found no closer, since the order's deadline. */
+  public static boolean hasBegun(OpenPaymentRow row, Instant deadline) {
     return row.modifiedAt().isAfter(row.createdAt()) && !row.modifiedAt().isBefore(deadline);
   }
 
