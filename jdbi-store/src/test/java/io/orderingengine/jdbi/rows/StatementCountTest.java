@@ -144,7 +144,7 @@ class StatementCountTest {
       Checkout cart = Checkout.by(ada).item(options.get(0), 1);
       IntStream.range(0, orders).forEach(i -> engine.orders().place(cart).orElseThrow());
       clock.advance(Duration.ofHours(1));
-      return () -> assertThat(engine.orders().expireUnpaid(MANY)).isEqualTo(orders);
+      return () -> assertThat(engine.orders().expireUnpaid(MANY + 1)).isEqualTo(orders);
     }
 
     Runnable topUp() {
@@ -319,6 +319,7 @@ class StatementCountTest {
     return switch (command.replaceFirst("[, ].*", "")) {
       case "checkout", "place" -> 1;
       case "issue" -> 2;
+      case "expireUnpaid" -> 6; // also searches for orders with open payments
       default -> 4;
     };
   }
