@@ -51,16 +51,21 @@ class InterleavedJmhRunnerTest {
   @Test
   @Tag("everything")
   void simulatedNetworkDelayIncreasesMeasuredLatency() throws Exception {
+    // A shorter run can use less than one tick of the database's CPU time.
     JmhResultTable table =
-        run("shownCheckout", "-p", "arm=ours", "-f", "1", "-jvmArgsAppend", "-Dnetwork=20");
+        runFor(
+            "3s", "shownCheckout", "-p", "arm=ours", "-f", "1", "-jvmArgsAppend", "-Dnetwork=20");
     assertThat(table.toString())
         .contains("p0.50, ms/op", "database CPU")
         .doesNotContainPattern("p0.50, ms/op\\R +ours +1?\\d\\.");
   }
 
   private static JmhResultTable run(String... arguments) throws Exception {
-    Stream<String> brief =
-        Stream.of("-t", "2", "-wi", "1", "-w", "100ms", "-i", "1", "-r", "100ms");
+    return runFor("100ms", arguments);
+  }
+
+  private static JmhResultTable runFor(String time, String... arguments) throws Exception {
+    Stream<String> brief = Stream.of("-t", "2", "-wi", "1", "-w", "100ms", "-i", "1", "-r", time);
     String[] all = Stream.concat(Arrays.stream(arguments), brief).toArray(String[]::new);
     return new InterleavedJmhRunner(new CommandLineOptions(all)).run();
   }
