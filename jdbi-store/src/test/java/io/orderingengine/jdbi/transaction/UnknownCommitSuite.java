@@ -9,7 +9,6 @@ import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -80,12 +79,11 @@ abstract class UnknownCommitSuite {
       shop.assertSold(verificationStore, 1);
       assertThat(commits.get() - before)
           .as("commits")
-          .isIn(
+          .isEqualTo(
               switch (fault) {
-                case NOT_COMMITTED -> List.of(3);
-                case COMMITTED -> List.of(2);
-                // On a newly borrowed connection, the store reads the marker without a commit.
-                case COMMITTED_AND_CANCELLED -> List.of(1, 2);
+                case NOT_COMMITTED -> 3;
+                case COMMITTED -> 2;
+                case COMMITTED_AND_CANCELLED -> commitsAfterCancellation();
               });
     }
   }
@@ -94,5 +92,10 @@ abstract class UnknownCommitSuite {
   @EnumSource(Fault.class)
   void orderIsStoredOnceDespiteCommitError(Fault fault) {
     assertSoldOne(JdbcProxy.statements(database, this::execute), fault);
+  }
+
+  /** Returns 1, because the store reads the marker on a guarded connection without a commit. */
+  int commitsAfterCancellation() {
+    return 1;
   }
 }
