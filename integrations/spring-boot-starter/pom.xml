@@ -16,7 +16,7 @@
   <description>The ordering engine as a bean of a Spring Boot application.</description>
 
   <properties>
-    <!-- Javadoc is optional, because only RepaymentHandler and the Jackson modules are public. -->
+    <!-- Javadoc is optional, because few types are public. -->
     <javadoc.optional>**/spring/**</javadoc.optional>
     <!-- Compile against the older of the two supported Spring versions. -->
     <spring.version>${spring-6.version}</spring.version>
@@ -86,6 +86,18 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <version>${micrometer.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- JPA support, active only if the application uses Hibernate -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <version>${spring.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
       <scope>provided</scope>
     </dependency>
     <!-- OpenAPI support, active only if the application uses springdoc -->

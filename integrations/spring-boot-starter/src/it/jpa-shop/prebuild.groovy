@@ -1,17 +1,24 @@
-/* Adds the starter dependency from docs/spring-boot.md, and the sources shared by all Spring Boot versions. */
+/* Adds the dependencies from the documentation, and the sources shared by all Spring Boot versions. */
 def root = new File(basedir, '../../../../..')
-def starter = (new File(root, 'docs/spring-boot.md').text =~ /(?ms)^```xml\n(.*?)^```$/)[0][1]
+def dependencies = ['spring-boot.md', 'testing.md'].sum { page ->
+  (new File(root, "docs/$page").text =~ /(?ms)^```xml\n(.*?)^```$/)[0][1]
+}
 def system = System.getProperty('os.name').startsWith('Mac') ? 'darwin' : 'linux'
 def machine = System.getProperty('os.arch') == 'aarch64' ? 'arm64v8' : 'amd64'
 def pom = new File(basedir, 'pom.xml')
 pom.text = pom.text
-    .replaceFirst('(?=  </dependencies>)', java.util.regex.Matcher.quoteReplacement(starter))
+    .replaceFirst('(?=  </dependencies>)', java.util.regex.Matcher.quoteReplacement(dependencies))
     .replace('PLATFORM', "$system-$machine")
 
 def copy = { String folder, String path ->
   def file = new File(basedir, path)
   file.parentFile.mkdirs()
   file.text = new File(root, "integrations/spring-boot-starter/src/it/$folder/$path").text
+  if (basedir.name == 'jpa-shop-4') { // Spring Boot 4 has its test slices in other packages
+    file.text = file.text
+        .replace('boot.test.autoconfigure.orm.jpa.', 'boot.data.jpa.test.autoconfigure.')
+        .replace('boot.test.autoconfigure.jdbc.', 'boot.jdbc.test.autoconfigure.')
+  }
 }
 copy('common', 'src/test/java/com/example/shop/ShopHttpClient.java')
 def shared = new File(root, 'integrations/spring-boot-starter/src/it/jpa-shop').toPath()

@@ -142,7 +142,8 @@ public interface OrderingStore extends AutoCloseable {
    * Prevents the application from committing the transaction of a {@linkplain #joined joined}
    * store. The engine calls this method before it throws {@code lost}, because the database may
    * have seen no error, for example if the engine has detected a stale snapshot. It may be called
-   * more than once for a transaction. The default implementation does nothing.
+   * more than once for a transaction. It may throw a copy of {@code lost} with another cause. The
+   * default implementation does nothing.
    *
    * @param lost receives any failure of this method as a suppressed exception
    */

@@ -69,7 +69,11 @@ final class DocumentsTest {
   @Test
   void everySnippetIsTested() {
     List<List<String>> tested =
-        Stream.of("examples/src", "in-memory-store/src/test", "integrations/stripe/src")
+        Stream.of(
+                "examples/src",
+                "in-memory-store/src/test",
+                "integrations/stripe/src",
+                "integrations/spring-boot-starter/src/it")
             .flatMap(folder -> files(folder, ".java"))
             .flatMap(file -> found(TAGGED, file))
             .map(DocumentsTest::unindented)

@@ -6,7 +6,6 @@ import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.jdbi.HostConnection;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.monitoring.EngineListener;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
@@ -65,8 +64,7 @@ class OrderingEngineAutoConfiguration {
       OrderingEngineProperties properties,
       SpringTransactionTracker transactions) {
     DataSource primary = PrimaryDataSource.of(dataSource, properties.primaryDataSource());
-    Schema schema = Schema.in(primary).tablePrefix(properties.tablePrefix());
-    properties.schema().run(properties.foreignKeys() ? schema : schema.withoutForeignKeys());
+    properties.runSchemaAction(primary);
     H2FileCheck.logIfFileDatabase(primary);
     JdbiStoreBuilder builder =
         JdbiStore.of(primary)

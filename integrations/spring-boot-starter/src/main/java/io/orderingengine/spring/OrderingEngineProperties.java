@@ -2,7 +2,9 @@ package io.orderingengine.spring;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import io.orderingengine.jdbi.Schema;
 import java.time.Duration;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -69,5 +71,10 @@ record OrderingEngineProperties(
       throw new IllegalArgumentException(
           "ordering-engine.forget-keys-after must be positive, but was " + forgetKeysAfter);
     }
+  }
+
+  void runSchemaAction(DataSource database) {
+    Schema tables = Schema.in(database).tablePrefix(tablePrefix);
+    schema.run(foreignKeys ? tables : tables.withoutForeignKeys());
   }
 }

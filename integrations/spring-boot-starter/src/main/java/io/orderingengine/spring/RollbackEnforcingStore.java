@@ -23,6 +23,8 @@ final class RollbackEnforcingStore extends ForwardingStore {
     if (TransactionSynchronizationManager.isSynchronizationActive()) {
       TransactionSynchronizationManager.registerSynchronization(new CommitVeto(lost));
     }
+    // The engine detects a stale snapshot itself, so that exception has not been translated yet.
+    throw ConflictTranslatingStore.retryable(lost);
   }
 
   private record CommitVeto(HostTransactionLostException lost)

@@ -20,4 +20,8 @@ enum SchemaAction {
       case NONE -> {}
     }
   }
+
+  boolean createsTables() {
+    return this == MIGRATE || this == CREATE;
+  }
 }

@@ -1,13 +1,18 @@
 package com.example.shop;
 
+import io.orderingengine.exception.StoreException;
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.http.HttpStatus;
+import org.springframework.orm.jpa.JpaSystemException;
 import org.springframework.retry.annotation.Backoff;
 import org.springframework.retry.annotation.EnableRetry;
+import org.springframework.retry.annotation.Recover;
 import org.springframework.retry.annotation.Retryable;
 import org.springframework.retry.support.RetryTemplate;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.server.ResponseStatusException;
 
 /**
  * Uses Spring Retry to retry a transaction after a conflict, either by annotation or by template.
@@ -21,14 +26,27 @@ public class TransactionRetryService {
     this.transaction = transaction;
   }
 
+  // tag::retryOnBoot3[]
   @Retryable(
-      retryFor = ConcurrencyFailureException.class,
-      maxAttempts = 5,
+      retryFor = {ConcurrencyFailureException.class, org.hibernate.TransactionException.class},
+      maxAttempts = 10,
       backoff = @Backoff(delay = 10, maxDelay = 500))
   @Transactional
+  // end::retryOnBoot3[]
   public void byAnnotation(Runnable work) {
     work.run();
   }
+
+  // tag::recover[]
+  @Recover
+  public void giveUp(RuntimeException failure) {
+    if (failure instanceof StoreException || failure instanceof JpaSystemException) {
+      throw new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, "Try again", failure);
+    }
+    throw failure; // for example, a rejection
+  }
+
+  // end::recover[]
 
   public void byTemplate(Runnable work) {
     RetryTemplate.builder()

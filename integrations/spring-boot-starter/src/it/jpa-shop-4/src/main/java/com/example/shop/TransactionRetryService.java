@@ -24,12 +24,14 @@ public class TransactionRetryService {
     this.transaction = transaction;
   }
 
+  // tag::retryOnBoot4[]
   @Retryable(
-      includes = ConcurrencyFailureException.class,
-      maxRetries = 5,
-      delay = 250,
-      jitter = 240)
+      includes = {ConcurrencyFailureException.class, org.hibernate.TransactionException.class},
+      maxRetries = 9,
+      delay = 100,
+      jitter = 400)
   @Transactional
+  // end::retryOnBoot4[]
   public void byAnnotation(Runnable work) {
     work.run();
   }

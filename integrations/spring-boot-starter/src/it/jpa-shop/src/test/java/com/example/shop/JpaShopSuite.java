@@ -8,12 +8,21 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
+import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,6 +37,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -38,7 +48,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests a JPA application with Spring Boot's default settings under concurrent load. */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
@@ -54,6 +67,8 @@ abstract class JpaShopSuite {
   @Autowired private GreetingService gifts;
   @Autowired private MemberService service;
   @Autowired private TransactionRetryService retries;
+  @Autowired private WarehouseService warehouse;
+  @Autowired private TransactionTemplate transaction;
   @Autowired private HikariDataSource pool;
   @Autowired private JdbcTemplate database;
 
@@ -247,6 +262,119 @@ abstract class JpaShopSuite {
       assertThatThrownBy(() -> service.order(cart))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("@Transactional");
+    }
+  }
+
+  @Test
+  void applicationMapsRejectionToItsOwnError() {
+    String cart = "[{\"optionId\": %s, \"quantity\": 1001}]".formatted(mug);
+
+    var sent = http.post("/members/" + registerMember(1).getId() + "/orders", "", cart);
+
+    assertThat(sent.response().body()).contains("SOLD_OUT", "1000 left");
+  }
+
+  @Test
+  void couponThatCoversTheOrderNeedsNoPayment() {
+    ShopFixtures shop = ShopFixtures.over(engine);
+    User ada = shop.user("Ada", 100);
+    IssuedCouponId coupon = shop.coupon(ada, 10).id();
+    OrderId id = engine.orders().place(Checkout.by(ada.id()).item(mug, 1)).orElseThrow().id();
+
+    transaction.executeWithoutResult(
+        status -> {
+          if (engine.orders().applyCoupon(id, coupon).orElseThrow().state()
+              == OrderState.AWAITING_PAYMENT) {
+            engine.orders().pay(id).orElseThrow();
+          }
+        });
+
+    assertThat(engine.orders().find(id).map(Order::state)).contains(OrderState.AWAITING_SHIPMENT);
+    assertThat(shop.balance(ada)).isEqualTo(100);
+  }
+
+  private OrderId paidOrder(int units) {
+    Checkout cart = Checkout.by(UserId.of(registerMember(1).getAccount())).item(mug, units);
+    return engine.orders().checkout(cart).orElseThrow().id();
+  }
+
+  private void shipOne(OrderId order, String key) {
+    engine.orders().ship(order, NewShipment.of(mug, 1), key).orElseThrow();
+  }
+
+  @Test
+  void concurrentShipmentsAllSucceedAtReadCommitted() throws Exception {
+    assertAllShip((order, key) -> warehouse.ship(order, NewShipment.of(mug, 1), key));
+  }
+
+  @Test
+  void concurrentShipmentsAllSucceedWithRetries() throws Exception {
+    assertAllShip((order, key) -> retries.byAnnotation(() -> shipOne(order, key)));
+  }
+
+  private void assertAllShip(BiConsumer<OrderId, String> ship) throws Exception {
+    OrderId order = paidOrder(20);
+    CompletableFuture<?>[] all =
+        IntStream.range(0, 20)
+            .mapToObj(
+                i ->
+                    CompletableFuture.runAsync(
+                        () -> ship.accept(order, order + "-" + i),
+                        task -> new Thread(task).start()))
+            .toArray(CompletableFuture<?>[]::new);
+    CompletableFuture.allOf(all).get(1, TimeUnit.MINUTES);
+
+    assertThat(engine.orders().shipments(order)).hasSize(20);
+  }
+
+  @Test
+  void staleSnapshotIsRetryableAndNamesTheIsolationLevel() {
+    OrderId order = paidOrder(3);
+    var snapshot = new TransactionTemplate(transaction.getTransactionManager());
+    snapshot.setIsolationLevel(Connection.TRANSACTION_REPEATABLE_READ);
+
+    assertThatThrownBy(
+            () ->
+                snapshot.executeWithoutResult(
+                    status -> {
+                      engine.orders().find(order).orElseThrow();
+                      CompletableFuture.runAsync(() -> shipOne(order, "first")).join();
+                      shipOne(order, "second");
+                    }))
+        .isInstanceOf(HostTransactionLostException.class)
+        .hasCauseInstanceOf(ConcurrencyFailureException.class)
+        .hasMessageContaining("Isolation.READ_COMMITTED");
+  }
+
+  @Test
+  void brokenConnectionIsRetried() {
+    OrderId order = paidOrder(3);
+    var attempts = new AtomicInteger();
+
+    retries.byAnnotation(
+        () -> {
+          if (attempts.incrementAndGet() == 1) {
+            breakConnection(database);
+          }
+          shipOne(order, "parcel");
+        });
+
+    assertThat(attempts).hasValueGreaterThan(1);
+    assertThat(engine.orders().shipments(order)).hasSize(1);
+  }
+
+  /** Closes the physical connection of the current transaction. */
+  static void breakConnection(JdbcTemplate database) {
+    try {
+      DataSourceUtils.getConnection(database.getDataSource()).unwrap(Connection.class).close();
+      // HikariCP does not recognize a closed H2 connection.
+      database
+          .getDataSource()
+          .unwrap(HikariDataSource.class)
+          .getHikariPoolMXBean()
+          .softEvictConnections();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
     }
   }
 

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -21,12 +22,18 @@ import org.springframework.test.context.DynamicPropertySource;
 class MySqlTests extends JpaShopSuite {
   @DynamicPropertySource
   static void create(DynamicPropertyRegistry properties) throws SQLException {
+    String url = createDatabase();
+    properties.add("spring.datasource.url", () -> url);
+  }
+
+  /** Creates an empty database, and returns its URL. */
+  static String createDatabase() throws SQLException {
     String server = System.getProperty("mysql.url");
-    String name = "shop_" + System.currentTimeMillis();
+    String name = "shop_" + UUID.randomUUID().toString().replace("-", "");
     try (Connection connection = DriverManager.getConnection(server);
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE DATABASE " + name);
     }
-    properties.add("spring.datasource.url", () -> server.replaceFirst("/(?=\\?|$)", "/" + name));
+    return server.replaceFirst("/(?=\\?|$)", "/" + name);
   }
 }

@@ -17,6 +17,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** Tests the controller in a {@code @WebMvcTest} slice, with an in-memory engine. */
+// tag::webMvcTest[]
 @WebMvcTest(OrderController.class)
 class OrderControllerTests {
   @TestConfiguration
@@ -49,3 +50,4 @@ class OrderControllerTests {
         .andExpect(jsonPath("$.field").value("userId"));
   }
 }
+// end::webMvcTest[]

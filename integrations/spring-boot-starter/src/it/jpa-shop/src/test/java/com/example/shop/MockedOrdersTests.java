@@ -1,0 +1,36 @@
+package com.example.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.Orders;
+import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Outcome;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(OrderingEngineExtension.class)
+class MockedOrdersTests {
+  @Test
+  void equalCartsMatchStubsAndVerifications(TestShop shop) {
+    // tag::mockedOrders[]
+    UserId ada = shop.user("Ada", 50_000).id();
+    ProductOptionId mug = shop.product("Mug", 4_000, 5).id();
+    Outcome<Order> paid = shop.engine().orders().checkout(Checkout.by(ada).item(mug, 1));
+
+    Orders orders = mock(Orders.class);
+    when(orders.checkout(Checkout.by(ada).item(mug, 1), "k")).thenReturn(paid);
+    // end::mockedOrders[]
+
+    assertThat(orders.checkout(Checkout.by(ada).item(mug, 1), "k")).isSameAs(paid);
+    assertThat(orders.checkout(Checkout.by(ada).item(mug, 2), "k")).isNull();
+    verify(orders).checkout(Checkout.by(ada).item(mug, 1), "k");
+  }
+}

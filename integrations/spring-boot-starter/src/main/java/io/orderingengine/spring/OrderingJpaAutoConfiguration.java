@@ -1,0 +1,21 @@
+package io.orderingengine.spring;
+
+import org.hibernate.tool.schema.spi.SchemaFilterProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
+
+/** Coordinates the engine's tables with Hibernate's schema management. */
+@AutoConfiguration(after = OrderingEngineAutoConfiguration.class)
+@ConditionalOnClass({AbstractEntityManagerFactoryBean.class, SchemaFilterProvider.class})
+@ConditionalOnBean(OrderingEngineAutoConfiguration.class)
+class OrderingJpaAutoConfiguration {
+  @Bean
+  static HibernateSchemaCoordinator orderingEngineHibernateSchema(
+      ConfigurableListableBeanFactory beans) {
+    return new HibernateSchemaCoordinator(beans);
+  }
+}
