@@ -4,6 +4,7 @@ import io.orderingengine.check.CopyOnWriteFields;
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.value.Money;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -122,5 +123,19 @@ public final class NewProduct {
   public String toString() {
     return "NewProduct[brand=%s, name=%s, externalId=%s, options=%s, id=%s]"
         .formatted(brand(), name(), externalId(), options(), id());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NewProduct that && components().equals(that.components());
+  }
+
+  @Override
+  public int hashCode() {
+    return components().hashCode();
+  }
+
+  private List<?> components() {
+    return Arrays.asList(fields.brand, fields.name, fields.externalId, fields.options, fields.id);
   }
 }

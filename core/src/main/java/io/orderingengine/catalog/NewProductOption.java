@@ -3,6 +3,8 @@ package io.orderingengine.catalog;
 import io.orderingengine.check.CopyOnWriteFields;
 import io.orderingengine.check.Require;
 import io.orderingengine.value.Money;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Describes an option to add to a product. A new option is for sale immediately. Immutable. */
@@ -126,5 +128,20 @@ public final class NewProductOption {
   public String toString() {
     return "NewProductOption[value=%s, price=%s, stock=%s, externalId=%s, perCustomer=%s, id=%s]"
         .formatted(value(), price(), stock(), externalId(), perCustomer(), id());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NewProductOption that && components().equals(that.components());
+  }
+
+  @Override
+  public int hashCode() {
+    return components().hashCode();
+  }
+
+  private List<?> components() {
+    return Arrays.asList(
+        fields.value, fields.price, fields.stock, fields.externalId, fields.perCustomer, fields.id);
   }
 }

@@ -6,6 +6,8 @@ import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -250,5 +252,31 @@ public final class NewCoupon {
             name(),
             externalId(),
             id());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NewCoupon that && components().equals(that.components());
+  }
+
+  @Override
+  public int hashCode() {
+    return components().hashCode();
+  }
+
+  private List<?> components() {
+    return Arrays.asList(
+        fields.discount,
+        fields.percent,
+        fields.quantity,
+        fields.atMost,
+        fields.minimumOrder,
+        fields.validity,
+        fields.issueFrom,
+        fields.issueUntil,
+        fields.usableUntil,
+        fields.name,
+        fields.externalId,
+        fields.id);
   }
 }

@@ -2,6 +2,9 @@ package io.orderingengine.event;
 
 import io.orderingengine.check.Require;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings for event delivery: the handler, threads, timeout and retries. Immutable: each
@@ -75,5 +78,25 @@ public final class Delivery {
   /** Returns the number of attempts before an event becomes a dead letter. */
   public int attempts() {
     return attempts;
+  }
+
+  @Override
+  public String toString() {
+    return "Delivery[handler=%s, threads=%s, timeout=%s, attempts=%s]"
+        .formatted(handler, threads, timeout, attempts);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Delivery that && components().equals(that.components());
+  }
+
+  @Override
+  public int hashCode() {
+    return components().hashCode();
+  }
+
+  private List<?> components() {
+    return Arrays.asList(handler, threads, timeout, attempts);
   }
 }

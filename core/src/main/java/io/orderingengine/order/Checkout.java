@@ -8,6 +8,7 @@ import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -406,5 +407,32 @@ public final class Checkout {
             fee(),
             fromBalance(),
             expectedPayment());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Checkout that && components().equals(that.components());
+  }
+
+  @Override
+  public int hashCode() {
+    return components().hashCode();
+  }
+
+  private List<?> components() {
+    return Arrays.asList(
+        fields.userId,
+        fields.items,
+        fields.issuedCouponId,
+        fields.discount,
+        fields.expectedTotal,
+        fields.externalId,
+        fields.payWithin,
+        fields.discounts,
+        fields.charges,
+        fields.fee,
+        fields.fromBalance,
+        fields.expectedPayment,
+        fields.droppedCharge);
   }
 }

@@ -137,6 +137,15 @@ public interface Orders {
    * amount is refunded, and the order becomes paid if nothing is due. Repeating the call changes
    * nothing.
    *
+   * <p>Check the state before you take a payment, because {@code pay} rejects a paid order:
+   *
+   * <pre>{@code
+   * Order order = orders.applyCoupon(id, coupon).orElseThrow();
+   * if (order.state() == OrderState.AWAITING_PAYMENT) {
+   *   order = orders.pay(id).orElseThrow();
+   * }
+   * }</pre>
+   *
    * <p>If a card payment started before this call, the provider may still charge the old amount.
    * That is an ordinary overpayment or underpayment.
    *

@@ -1,6 +1,9 @@
 package io.orderingengine.spi;
 
 import io.orderingengine.check.Require;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings for group commit, in which concurrent commands share one read and one commit. A
@@ -90,5 +93,19 @@ public final class Grouping {
             + ", rows="
             + rows
             + "]";
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Grouping that && components().equals(that.components());
+  }
+
+  @Override
+  public int hashCode() {
+    return components().hashCode();
+  }
+
+  private List<?> components() {
+    return Arrays.asList(leastLanes, lanes, rows);
   }
 }

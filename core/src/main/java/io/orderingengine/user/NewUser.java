@@ -3,6 +3,8 @@ package io.orderingengine.user;
 import io.orderingengine.check.CopyOnWriteFields;
 import io.orderingengine.check.Require;
 import io.orderingengine.value.Money;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a user to register. Immutable: each configuration method returns a modified copy. */
@@ -96,5 +98,20 @@ public final class NewUser {
   public String toString() {
     return "NewUser[name=%s, email=%s, externalId=%s, openingBalance=%s, id=%s]"
         .formatted(name(), email(), externalId(), openingBalance(), id());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NewUser that && components().equals(that.components());
+  }
+
+  @Override
+  public int hashCode() {
+    return components().hashCode();
+  }
+
+  private List<?> components() {
+    return Arrays.asList(
+        fields.name, fields.email, fields.externalId, fields.openingBalance, fields.id);
   }
 }

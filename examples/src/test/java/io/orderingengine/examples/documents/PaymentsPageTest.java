@@ -23,6 +23,7 @@ import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
@@ -34,6 +35,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the snippets of docs/payments.md that are not part of {@code DeliveryAndTaxMain}. */
 final class PaymentsPageTest {
@@ -202,15 +205,22 @@ final class PaymentsPageTest {
     assertEquals(Status.CANCELLED, gateway.status);
   }
 
-  @Test
-  void couponCanBeAppliedAfterOrderIsPlaced() {
-    Order order = placeOrder();
-    UserId user = order.userId();
-    IssuedCouponId coupon = shop.coupon(engine.users().find(user).orElseThrow(), 500).id();
+  @ParameterizedTest
+  @ValueSource(longs = {500, 8_000})
+  void orderIsPaidAfterCouponIsApplied(long discount) {
+    User buyer = shop.user("Bob", 8_000);
+    UserId user = buyer.id();
+    Checkout cart = Checkout.by(user).item(shop.product("Pot", 8_000, 1).id(), 1);
+    Order order = engine.orders().place(cart).orElseThrow();
+    IssuedCouponId coupon = shop.coupon(buyer, discount).id();
     // tag::coupon[]
-    Order cheaper = engine.orders().forUser(user).applyCoupon(order.id(), coupon).orElseThrow();
+    order = engine.orders().forUser(user).applyCoupon(order.id(), coupon).orElseThrow();
+    if (order.state() == OrderState.AWAITING_PAYMENT) { // the coupon may have paid the order
+      order = engine.orders().forUser(user).pay(order.id()).orElseThrow();
+    }
     // end::coupon[]
-    assertEquals(Money.of(6_500), cheaper.toPay());
+    assertEquals(OrderState.AWAITING_SHIPMENT, order.state());
+    assertEquals(discount, shop.balance(buyer));
   }
 
   @Test

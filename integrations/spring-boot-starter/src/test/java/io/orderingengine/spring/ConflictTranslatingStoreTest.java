@@ -113,7 +113,14 @@ final class ConflictTranslatingStoreTest {
     var database = new DriverManagerDataSource("jdbc:h2:mem:");
     var transactions = new TransactionTemplate(new DataSourceTransactionManager(database));
     OrderingStore joined = failing(lost).joined();
-    assertThat(catchThrowable(() -> transactions.executeWithoutResult(open -> joined.abort(lost))))
+    assertThat(
+            catchThrowable(
+                () ->
+                    transactions.executeWithoutResult(
+                        open ->
+                            assertThat(catchThrowable(() -> joined.abort(lost)))
+                                .isInstanceOf(HostTransactionLostException.class)
+                                .hasCauseInstanceOf(ConcurrencyFailureException.class))))
         .isInstanceOf(UnexpectedRollbackException.class)
         .hasCause(lost);
   }
