@@ -33,14 +33,17 @@ public class TransactionRetryService {
       backoff = @Backoff(delay = 10, maxDelay = 500))
   @Transactional
   // end::retryOnBoot3[]
-  public void byAnnotation(Runnable work) {
+  public Runnable byAnnotation(Runnable work) {
     work.run();
+    return work;
   }
 
   // tag::recover[]
   @Recover
-  public void giveUp(RuntimeException failure) {
-    if (failure instanceof StoreException || failure instanceof JpaSystemException) {
+  public <T> T giveUp(RuntimeException failure) {
+    if (failure instanceof StoreException
+        || failure instanceof ConcurrencyFailureException
+        || failure instanceof JpaSystemException) {
       throw new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, "Try again", failure);
     }
     throw failure; // for example, a rejection

@@ -8,7 +8,7 @@ import io.orderingengine.jdbi.Schema;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.testing.ShopFixtures;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -18,7 +18,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 class FlashSaleTests {
   @Autowired OrderingEngine engine;
 
-  @BeforeEach
+  @AfterEach
   void cleanUp(@Autowired DataSource database) {
     Schema.in(database).deleteAllRows();
   }

@@ -14,11 +14,13 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** Tests the controller in a {@code @WebMvcTest} slice, with an in-memory engine. */
 // tag::webMvcTest[]
 @WebMvcTest(OrderController.class)
+@Import(OrderControllerTests.InMemory.class) // also for @Nested tests
 class OrderControllerTests {
   @TestConfiguration
   static class InMemory {
