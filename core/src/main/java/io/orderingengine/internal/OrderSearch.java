@@ -4,6 +4,7 @@ import static io.orderingengine.order.OrderStatus.CANCELLED;
 import static io.orderingengine.order.OrderStatus.PAID;
 import static io.orderingengine.order.OrderStatus.PLACED;
 
+import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.internal.command.order.PaymentGracePeriod;
 import io.orderingengine.internal.command.order.WriteOffs;
@@ -57,7 +58,7 @@ record OrderSearch(OrderQuery query) {
   static List<OrderFacts> reversed(StoreQueries queries, Keyset wanted) {
     return fillPage(
         wanted,
-        next -> REVERSED.candidates(List.of(), queries, next),
+        queries::openReversedOrders,
         rows -> {
           List<OrderFacts> due =
               REVERSED.matching(rows, queries).filter(order -> order.amountDue() > 0).toList();
@@ -138,7 +139,11 @@ record OrderSearch(OrderQuery query) {
       List<OrderFilter> filters, StoreQueries queries, Keyset keyset) {
     Map<Long, OrderRows> byId = new LinkedHashMap<>();
     for (OrderFilter filter : filters) {
-      queries.orders(filter, keyset).forEach(rows -> byId.put(rows.order().id(), rows));
+      queries
+          .orders(
+              upToEndOf(keyset.page(byId.values().stream(), OrderRows::order), filter, keyset),
+              keyset)
+          .forEach(rows -> byId.put(rows.order().id(), rows));
     }
     if (query.states().contains(OrderState.PAYMENT_REVERSED) && !isInAnyState()) {
       queries
@@ -146,6 +151,29 @@ record OrderSearch(OrderQuery query) {
           .forEach(rows -> byId.put(rows.order().id(), rows));
     }
     return keyset.page(byId.values().stream(), OrderRows::order);
+  }
+
+  /**
+   * Limits a filter to the period of a full page, so that a rare condition does not scan the past.
+   */
+  private static OrderFilter upToEndOf(List<OrderRows> page, OrderFilter filter, Keyset keyset) {
+    if (page.size() < keyset.limit()) {
+      return filter;
+    }
+    Instant end = page.get(page.size() - 1).order().createdAt();
+    boolean isInPeriod =
+        (filter.since() == null || end.isAfter(filter.since()))
+            && end.isBefore(Objects.requireNonNullElse(filter.before(), Require.LAST));
+    return !isInPeriod
+        ? filter
+        : new OrderFilter(
+            filter.status(),
+            filter.conditions(),
+            filter.userId(),
+            filter.optionId(),
+            filter.couponId(),
+            keyset.newestFirst() ? end : filter.since(),
+            keyset.newestFirst() ? filter.before() : end.plusNanos(1_000));
   }
 
   private Stream<OrderFacts> matching(List<OrderRows> candidates, StoreQueries queries) {

@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  *     items' own discounts. Null if the order was paid at checkout, imported, or placed before
  *     schema version 7
  * @param openPayments the number of the order's {@link OpenPaymentRow}s that are not closed, or
- *     null if there are none. It can change without a new version
+ *     null if there are none. It can change without a new version. The value 0 marks an order that
+ *     also has nothing to ship or to collect, so that searches for open work can skip it
  */
 public record OrderRow(
     long id,

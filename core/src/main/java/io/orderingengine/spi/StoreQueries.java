@@ -170,9 +170,10 @@ public interface StoreQueries {
 
   /**
    * Returns a page of orders with their items and payments. The page must not skip an order that
-   * matches the filter. It may include other orders, which the engine filters out. The default
-   * implementation applies only the filter's user or status; if neither is set, it runs one query
-   * per status.
+   * matches the filter, except that a filter with both {@code NOT_SHIPPED} and {@code NOT_REFUNDED}
+   * may skip orders whose {@code open_payments} is 0. It may include other orders, which the engine
+   * filters out. The default implementation applies only the filter's user or status; if neither is
+   * set, it runs one query per status.
    */
   default List<OrderRows> orders(OrderFilter filter, Keyset keyset) {
     if (filter.userId() != null) {
@@ -442,8 +443,13 @@ public interface StoreQueries {
 
   /**
    * Returns the ids of the orders whose payment is {@code PARTLY_REFUNDED} or {@code REFUNDED}, or
-   * that have {@code repayment} rows. Orders that did not change from {@code from}, inclusive, to
-   * {@code before} may be omitted. The default implementation scans both tables.
+   * that have {@code repayment} rows. The default implementation scans both tables.
+   *
+   * <p>An order may be omitted unless one of these times is from {@code from}, inclusive, to {@code
+   * before}: its payment's {@code paid_at}, a refunded payment's {@code modified_at}, or a refund's
+   * {@code created_at}. If the order has {@code repayment} rows, their {@code done_at} and {@code
+   * failed_at} count too, as do the times of its {@code outside_payment}, {@code order_change} and
+   * {@code balance_history} rows.
    */
   default RowIds refundedOrders(Instant from, Instant before) {
     return new TableScans(this).refundedOrders();
@@ -457,6 +463,14 @@ public interface StoreQueries {
    */
   default List<OrderRows> reversedOrders(OrderFilter filter, Keyset keyset) {
     return new TableScans(this).reversedOrders(keyset);
+  }
+
+  /**
+   * Returns a page of all {@link #reversedOrders}, but may omit orders whose {@code open_payments}
+   * is 0.
+   */
+  default List<OrderRows> openReversedOrders(Keyset keyset) {
+    return reversedOrders(new OrderFilter(null, Set.of(), null, null, null, null, null), keyset);
   }
 
   /**

@@ -84,6 +84,20 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
+  void chargebackBeforeItsPaymentCountsOnTheDayOfThePayment() {
+    OrderId order = place(0);
+    engine.orders().cancel(order).orElseThrow();
+    chargeBack(order, "card");
+    clock.advance(Duration.ofDays(1));
+    receive(engine, order, "card", 100);
+
+    assertThat(days(2, 2)).extracting(Totals::chargebacks).containsExactly(Money.of(100));
+    assertThat(days(1, 2))
+        .extracting(Totals::chargebacks)
+        .containsExactly(Money.ZERO, Money.of(100));
+  }
+
+  @Test
   void salesAreAttributedToPaymentDayInShopTimeZone() {
     Instant midnight = FIRST.plusDays(1).atStartOfDay(SEOUL).toInstant();
     clock.set(midnight.minusNanos(1_000));

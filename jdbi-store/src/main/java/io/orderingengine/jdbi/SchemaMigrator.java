@@ -135,6 +135,9 @@ final class SchemaMigrator {
     for (int i = 0; i < parts.size(); i++) {
       String part = parts.get(i);
       log.part(script.version(), i + 1, parts.size());
+      if (isOnline) {
+        withRetries(attempt -> buildIndexOnline(part));
+      }
       withRetries(
           attempt ->
               withMigrationLock(
@@ -142,6 +145,19 @@ final class SchemaMigrator {
                   (handle, undo) -> runPart(handle, undo, script.version(), part)));
       LockSupport.parkNanos(isOnline ? PAUSE_NANOS : 0); // lets blocked transactions proceed
     }
+  }
+
+  private int buildIndexOnline(String part) {
+    return sessions
+        .apply(Schema.LOCK_TIMEOUT)
+        .inAutoCommit(
+            handle -> {
+              try (var undo = new UndoStack()) {
+                extendNetworkTimeout(handle.getConnection(), undo);
+                migrations.buildIndexOnline(handle, part, undo);
+                return 0;
+              }
+            });
   }
 
   /** Runs one part of a script, unless another process has already upgraded to {@code version}. */

@@ -8,13 +8,16 @@ import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.ProviderPayment;
 import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.internal.command.ledger.StoredLedger;
+import io.orderingengine.internal.command.order.ClosedOrderMark;
 import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.WriteOffs;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -29,6 +32,7 @@ final class LedgerAuditRules {
   private final SumComparison uncovered;
   private final SumComparison reversals;
   private final SumComparison invalid;
+  private final SumComparison hidden;
 
   LedgerAuditRules(SumComparisons comparisons, StoreQueries queries) {
     this.queries = queries;
@@ -37,6 +41,7 @@ final class LedgerAuditRules {
     uncovered = comparisons.of("pending refunds beyond their payment of order");
     reversals = comparisons.of("reversed money of order");
     invalid = comparisons.of("number of invalid ledger entries of order");
+    hidden = comparisons.of("open work hidden by open_payments = 0 of order");
   }
 
   void payment(OutsidePaymentRow row) {
@@ -74,15 +79,29 @@ final class LedgerAuditRules {
     Map<Long, List<RepaymentRow>> entries =
         queries.repayments(RowIds.of(payments.keySet(), id -> id)).stream()
             .collect(groupingBy(RepaymentRow::orderId));
+    List<OrderRows> marked = new ArrayList<>();
     for (OrderRows order : chunk) {
       var facts = new OrderFacts(order);
       long id = facts.id();
       outside.expected(id, facts.held());
       List<RepaymentRow> own = entries.getOrDefault(id, List.of());
-      if (payments.containsKey(id) && own.stream().allMatch(LedgerEntryEncoding::isValid)) {
+      boolean isValid = own.stream().allMatch(LedgerEntryEncoding::isValid);
+      if (payments.containsKey(id) && isValid) {
         recompute(facts, StoredLedger.of(order, payments.get(id), own, queries));
       }
+      if (ClosedOrderMark.isOn(order.order()) && isValid) {
+        marked.add(order);
+      }
     }
+    checkMarks(OrderFacts.read(marked, queries));
+  }
+
+  private void checkMarks(List<OrderFacts> marked) {
+    List<OrderFacts> due = marked.stream().filter(order -> order.amountDue() > 0).toList();
+    WriteOffs writeOffs = WriteOffs.read(RowIds.of(due, OrderFacts::id), queries);
+    marked.forEach(
+        order ->
+            hidden.actual(order.id(), ClosedOrderMark.fits(order, writeOffs.cover(order)) ? 0 : 1));
   }
 
   private void recompute(OrderFacts order, StoredLedger source) {

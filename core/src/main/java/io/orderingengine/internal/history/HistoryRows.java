@@ -2,22 +2,31 @@ package io.orderingengine.internal.history;
 
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
+import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.PrefetchedOrder;
+import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,12 +98,17 @@ record HistoryRows(
   }
 
   /**
-   * Returns whether the customer might have covered a chargeback with the balance. If not, the
-   * balance changes of a paid order can be derived from its refunds.
+   * Returns whether the customer might have covered a chargeback with the balance, or a dashboard
+   * refund, which schema version 6 showed as due. If not, the balance changes of a paid order can
+   * be derived from its refunds.
    */
   private static boolean mayHaveSettled(PrefetchedOrder known) {
     return known.rows().order().settledAmount() != null
-        || known.ledger().entries().stream().anyMatch(LedgerEntryEncoding::mayBeReversal);
+        || known.ledger().entries().stream()
+            .anyMatch(
+                row ->
+                    LedgerEntryEncoding.mayBeReversal(row)
+                        || row.reason().equals(RepaymentReason.RETURNED_ELSEWHERE.name()));
   }
 
   private static List<BalanceHistoryRow> balanceEntries(OrderRow order, StoreQueries queries) {
@@ -104,6 +118,29 @@ record HistoryRows(
 
   private static List<OrderChangeRow> changes(RowIds ids, StoreQueries queries) {
     return OptionalTables.read(Table.ORDER_CHANGES, queries, () -> queries.orderChanges(ids));
+  }
+
+  /** Returns the times by which {@link StoreQueries#refundedOrders} finds the order. */
+  NavigableSet<Instant> searchableTimes() {
+    List<@Nullable Instant> times = new ArrayList<>();
+    PaymentRow payment = rows().payment();
+    times.add(payment.paidAt());
+    if (payment.status() == PaymentStatus.PARTLY_REFUNDED
+        || payment.status() == PaymentStatus.REFUNDED) {
+      times.add(payment.modifiedAt());
+    }
+    refunds.forEach(row -> times.add(row.createdAt()));
+    StoredLedger ledger = prefetched.ledger();
+    for (RepaymentRow row : ledger.entries()) {
+      times.add(row.doneAt());
+      times.add(row.failedAt());
+    }
+    if (!ledger.entries().isEmpty()) {
+      ledger.payments().forEach(row -> times.addAll(List.of(row.createdAt(), row.modifiedAt())));
+      changes.forEach(row -> times.add(row.createdAt()));
+      balanceEntries.forEach(row -> times.add(row.createdAt()));
+    }
+    return times.stream().filter(Objects::nonNull).collect(Collectors.toCollection(TreeSet::new));
   }
 
   OrderRows rows() {

@@ -2,7 +2,6 @@ package io.orderingengine.internal.history;
 
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
-import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import java.util.List;
@@ -25,15 +24,15 @@ public final class OrderHistories {
    * it might have changed concurrently.
    */
   static void forEach(
-      RowIds ids, StoreQueries queries, BiConsumer<OrderRows, List<OrderHistoryEntry>> each) {
+      RowIds ids, StoreQueries queries, BiConsumer<HistoryRows, List<OrderHistoryEntry>> each) {
     for (HistoryRows rows : HistoryRows.readMoney(ids, queries)) {
       List<OrderHistoryEntry> history = HistoryReplay.of(rows);
       if (history.get(history.size() - 1).type() == OrderHistoryType.UNEXPLAINED) {
         HistoryRows again =
             Objects.requireNonNull(HistoryRows.read(rows.rows().order().id(), queries));
-        each.accept(again.rows(), HistoryReplay.of(again));
+        each.accept(again, HistoryReplay.of(again));
       } else {
-        each.accept(rows.rows(), history);
+        each.accept(rows, history);
       }
     }
   }

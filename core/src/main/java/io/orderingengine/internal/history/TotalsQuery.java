@@ -21,6 +21,8 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -104,16 +106,21 @@ public final class TotalsQuery {
 
   private Map<Integer, Totals> afterSales(RowIds ids, StoreQueries queries) {
     Map<Integer, Totals> days = new HashMap<>();
-    OrderHistories.forEach(
-        ids, queries, (order, history) -> add(new OrderFacts(order), history, days));
+    OrderHistories.forEach(ids, queries, (order, history) -> add(order, history, days));
     return days;
   }
 
   /**
    * Adds an order's refunds and chargebacks to the daily totals. Payments for an unpaid order are
    * not revenue yet, so they count only if their net amount is negative.
+   *
+   * <p>A change counts at the latest time by which the store can find the order, so that days
+   * always add up to their period. That is the entry's own time, unless a skewed clock or an import
+   * has moved the entry behind a step such as a shipment.
    */
-  private void add(OrderFacts order, List<OrderHistoryEntry> history, Map<Integer, Totals> days) {
+  private void add(HistoryRows rows, List<OrderHistoryEntry> history, Map<Integer, Totals> days) {
+    var order = new OrderFacts(rows.rows());
+    NavigableSet<Instant> times = rows.searchableTimes();
     Amounts held = Amounts.ZERO;
     Amounts counted = Amounts.ZERO;
     boolean isPaid = false;
@@ -124,7 +131,11 @@ public final class TotalsQuery {
         counted = counted.plus(amounts(order.balancePart(), order.providerPart()));
       }
       Amounts next = isPaid ? held : amounts(0, Math.min(0, held.provider().amount()));
-      days.merge(dayOf(entry.time()), totals(entry, next.minus(counted)), Totals::plus);
+      Instant time =
+          times.isEmpty()
+              ? entry.time()
+              : Objects.requireNonNullElse(times.floor(entry.time()), times.first());
+      days.merge(dayOf(time), totals(entry, next.minus(counted)), Totals::plus);
       counted = next;
     }
   }

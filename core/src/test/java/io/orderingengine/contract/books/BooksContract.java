@@ -38,6 +38,13 @@ public abstract class BooksContract {
     run(ClockMode.SKEWED, seeds() / 2);
   }
 
+  @Test
+  void daysAddUpToAnyPeriod() {
+    try (StoreFixture fixture = newFixture()) {
+      new DailyActivity(Long.getLong("books.from", 1)).run(fixture.open(), 20);
+    }
+  }
+
   private void run(ClockMode timing, int seeds) {
     long from = Long.getLong("books.from", 1);
     for (long seed = from; seed < from + Long.getLong("books.seeds", seeds); seed++) {

@@ -18,7 +18,9 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -108,21 +110,26 @@ public final class BooksVerifier {
             .map(day -> books.totals(day, activity.zone))
             .reduce(Totals.ZERO, Totals::plus);
     assertThat(total.net()).as("net").isEqualTo(expected.net());
-    assertThat(List.of(total.orders(), total.sales().total(), total.discounts(), total.fees()))
-        .as("orders, sales, discounts and fees")
-        .isEqualTo(
-            List.of(
-                expected.orders(),
-                expected.sales().total(),
-                expected.discounts(),
-                expected.fees()));
-    List<DayTotals> days = engine.reports().totals(first, last, activity.zone).days();
-    int from = random.nextInt(days.size());
-    int to = random.nextInt(from, Math.min(days.size(), from + 3));
-    assertThat(
-            engine.reports().totals(first.plusDays(from), first.plusDays(to), activity.zone).days())
-        .as("part of the period")
-        .isEqualTo(days.subList(from, to + 1));
+    assertThat(sales(total)).as("orders, sales, discounts and fees").isEqualTo(sales(expected));
+    assertDaysAddUp(engine, first, last, activity.zone);
+  }
+
+  private static List<?> sales(Totals totals) {
+    return List.of(totals.orders(), totals.sales().total(), totals.discounts(), totals.fees());
+  }
+
+  /**
+   * Asserts that each day has the same totals alone as within the period, and returns the period.
+   */
+  public static PeriodTotals assertDaysAddUp(
+      OrderingEngine engine, LocalDate first, LocalDate last, ZoneId zone) {
+    PeriodTotals period = engine.reports().totals(first, last, zone);
+    for (DayTotals day : period.days()) {
+      assertThat(engine.reports().totals(day.date(), day.date(), zone).total())
+          .as("%s alone", day.date())
+          .isEqualTo(day.totals());
+    }
+    return period;
   }
 
   private Totals checkPeriod(LocalDate first, LocalDate last) {
@@ -133,15 +140,28 @@ public final class BooksVerifier {
     assertThat(period.days().stream().map(DayTotals::totals).reduce(Totals.ZERO, Totals::plus))
         .as("sum of the days")
         .isEqualTo(period.total());
+    Money misplaced = Money.ZERO;
     for (DayTotals day : period.days()) {
       Totals expected = books.totals(day.date(), activity.zone);
-      if (isExact && books.orders.stream().noneMatch(order -> order.journal.lacksPaymentTimes)) {
+      Instant start = day.date().atStartOfDay(activity.zone).toInstant();
+      Instant end = day.date().plusDays(1).atStartOfDay(activity.zone).toInstant();
+      misplaced = misplaced.plus(day.totals().net().total()).minus(expected.net().total());
+      if (isExact && isUncertain(start, end)) {
+        assertThat(sales(day.totals())).as("sales of %s", day.date()).isEqualTo(sales(expected));
+        assertThat(misplaced.amount() == 0 || isUncertain(end, end))
+            .as("the net up to %s is off by %s", day.date(), misplaced)
+            .isTrue();
+      } else if (isExact) {
         assertThat(day.totals()).as("totals of %s", day.date()).isEqualTo(expected);
       } else if (activity.timing == ClockMode.FROZEN) {
         assertThat(day.totals().net()).as("net of %s", day.date()).isEqualTo(expected.net());
       }
     }
     return period.total();
+  }
+
+  private boolean isUncertain(Instant from, Instant until) {
+    return books.orders.stream().anyMatch(order -> order.journal.isUncertain(from, until));
   }
 
   private void checkReversedOrders() {

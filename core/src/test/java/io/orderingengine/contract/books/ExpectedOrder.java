@@ -101,6 +101,19 @@ final class ExpectedOrder {
       case RETURN_COUPON -> returnCoupon();
     }
     payIfCovered();
+    returnUnowedPayment();
+  }
+
+  /**
+   * Returns the balance payment that version 6 accepted for a dashboard refund, as any later call
+   * does.
+   */
+  private void returnUnowedPayment() {
+    money.release();
+    Money returned = journal.held().balance().minus(money.held().balance());
+    if (returned.isPositive()) {
+      post(RETURNED_TO_BALANCE, returned.amount(), 0);
+    }
   }
 
   /** Records a refund that the engine has sent to the provider. */

@@ -8,8 +8,7 @@ import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The expected history of one order, and each entry's contribution to the shop's totals. */
@@ -24,10 +23,10 @@ final class ExpectedOrderHistory {
   boolean isApproximate;
 
   /**
-   * Whether a payment was received in several parts under schema version 6. That version did not
-   * store the time of each part, so the engine may attribute an amount to a different day.
+   * The times at which payments were received in several parts under schema version 6. That version
+   * did not store these times, so the engine may move an amount between the first and the last.
    */
-  boolean lacksPaymentTimes;
+  List<Instant> unstoredTimes = List.of();
 
   private Amounts held = Amounts.ZERO;
   private Amounts counted = Amounts.ZERO;
@@ -65,19 +64,24 @@ final class ExpectedOrderHistory {
   void dropDetailsMissingInVersion6() {
     entries.removeIf(
         entry -> entry.type() == OrderHistoryType.COUPON_RETURNED && entry.reason() == null);
-    List<String> receipts =
+    Map<String, List<OrderHistoryEntry>> receipts =
         entries.stream()
             .filter(
                 entry ->
                     entry.type() == OrderHistoryType.PAID
                         || entry.type() == OrderHistoryType.PAYMENT_RECEIVED)
-            .map(OrderHistoryEntry::paymentId)
-            .filter(Objects::nonNull)
+            .filter(entry -> entry.paymentId() != null)
+            .collect(Collectors.groupingBy(OrderHistoryEntry::paymentId));
+    unstoredTimes =
+        receipts.values().stream()
+            .filter(parts -> parts.size() > 1)
+            .flatMap(List::stream)
+            .map(OrderHistoryEntry::time)
+            .sorted()
             .toList();
-    lacksPaymentTimes = Set.copyOf(receipts).size() < receipts.size();
     String types =
         entries.stream().map(entry -> entry.type().name()).collect(Collectors.joining(" "));
-    isApproximate |= lacksPaymentTimes || types.matches(".*REFUNDED.*SHIPPED.*REFUNDED.*");
+    isApproximate |= !unstoredTimes.isEmpty() || types.matches(".*REFUNDED.*SHIPPED.*REFUNDED.*");
     if (entries.stream()
             .filter(ExpectedOrderHistory::isRefund)
             .map(OrderHistoryEntry::time)
@@ -103,6 +107,13 @@ final class ExpectedOrderHistory {
         entry.paymentId(),
         entry.reference(),
         entry.reason());
+  }
+
+  /** Returns whether a period overlaps the {@link #unstoredTimes}. */
+  boolean isUncertain(Instant from, Instant until) {
+    return !unstoredTimes.isEmpty()
+        && !until.isBefore(unstoredTimes.get(0))
+        && !from.isAfter(unstoredTimes.get(unstoredTimes.size() - 1));
   }
 
   Amounts held() {

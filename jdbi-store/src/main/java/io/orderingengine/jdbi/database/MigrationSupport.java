@@ -50,6 +50,12 @@ public abstract sealed class MigrationSupport
       throws SQLException {}
 
   /**
+   * Builds the index that a part of a script creates, if the part itself would block writes. The
+   * handle is in autoCommit mode, and does not hold the migration lock.
+   */
+  public void buildIndexOnline(Handle handle, String part, UndoStack undo) throws SQLException {}
+
+  /**
    * Returns the objects in all visible schemas that may depend on a column of the store's tables.
    * Omits indexes and constraints that the database adjusts automatically when a column is dropped.
    */

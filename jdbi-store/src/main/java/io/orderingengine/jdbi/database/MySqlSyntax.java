@@ -28,4 +28,9 @@ final class MySqlSyntax extends InnoDbSyntax {
   public String lockClause() {
     return " FOR UPDATE OF t";
   }
+
+  @Override
+  public String nthRowClause(int row) {
+    return " LIMIT 1 OFFSET " + (row - 1);
+  }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.database;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
@@ -93,6 +94,11 @@ final class PostgreSqlMigrationSupport extends MigrationSupport {
   @Override
   public void prepare(Handle handle, TablePrefix prefix, String part, UndoStack undo) {
     handle.execute(BULK_PLANS);
+  }
+
+  @Override
+  public void buildIndexOnline(Handle handle, String part, UndoStack undo) throws SQLException {
+    PostgreSqlIndexBuild.run(handle, part, undo);
   }
 
   @Override

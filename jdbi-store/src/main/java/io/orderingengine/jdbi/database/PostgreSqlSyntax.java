@@ -115,4 +115,15 @@ final class PostgreSqlSyntax implements SqlSyntax {
     List<SqlColumn<Long>> column = List.of(new SqlColumn<>("token", SqlType.BIGINT, one -> one));
     return new Select<>("SELECT (CAST(? AS BIGINT[]))[1] AS token", column, List.of(token), result);
   }
+
+  /**
+   * Turns {@code jit} off for one query. The planner overestimates lateral joins in a large shop,
+   * and would spend longer on compiling the query than on running it.
+   */
+  @Override
+  public String withoutJit(String select) {
+    return "SELECT set_config('ordering_engine.jit', current_setting('jit'), true), set_config('jit', 'off', true);\n"
+        + select
+        + ";\nSELECT set_config('jit', NULLIF(current_setting('ordering_engine.jit'), ''), true)";
+  }
 }

@@ -88,6 +88,11 @@ public interface SqlSyntax {
     return " FETCH FIRST ? ROWS ONLY";
   }
 
+  /** Returns the clause that keeps only one row of a SELECT, counted from 1. */
+  default String nthRowClause(int row) {
+    return " OFFSET " + (row - 1) + " ROWS FETCH FIRST ROW ONLY";
+  }
+
   /** Returns the clause that makes a SELECT take the same row locks as an UPDATE. */
   default String lockClause() {
     return " FOR UPDATE";
@@ -117,6 +122,14 @@ public interface SqlSyntax {
    */
   default String noCacheCondition() {
     return "";
+  }
+
+  /**
+   * Returns SQL that runs a SELECT without JIT compilation and yields its rows as the second
+   * result, or null if the database compiles no queries.
+   */
+  default @Nullable String withoutJit(String select) {
+    return null;
   }
 
   /** Adapts a SELECT, if necessary, so that it sees the commits of other cluster nodes. */

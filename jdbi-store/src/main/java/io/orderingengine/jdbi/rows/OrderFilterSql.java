@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.rows;
 
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderFilter.Condition;
@@ -7,7 +8,9 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,29 @@ import org.jspecify.annotations.Nullable;
  * @param names returns a table's prefixed name
  */
 record OrderFilterSql(Function<Table<?>, String> names) {
+  /** The orders that were paid as usual, and have neither shipped nor been marked as closed. */
+  static final String PLAIN_UNSHIPPED =
+      "t.open_payments IS NULL AND t.outside_amount IS NULL AND t.status = 'PAID' AND t.shipped_at IS NULL";
+
+  /**
+   * The few orders with open or irregular provider payments that are not marked as closed. Further
+   * conditions belong inside a CASE, so that the planner cannot prefer another index.
+   */
+  private static final String IRREGULAR =
+      "(t.open_payments IS NULL AND t.outside_amount IS NOT NULL OR t.open_payments > 0)";
+
+  /** The paid orders that may have units to ship, apart from {@link #PLAIN_UNSHIPPED}. */
+  static final String IRREGULAR_UNSHIPPED =
+      IRREGULAR + " AND CASE WHEN t.shipped_at IS NULL THEN t.status END = 'PAID'";
+
+  private static final Set<Condition> TO_SHIP =
+      Set.of(Condition.NOT_SHIPPED, Condition.NOT_REFUNDED);
+  private static final String IS_REVERSAL =
+      "r.failed_at IS NULL AND (r.kind IN ('REVERSAL', 'NET_REVERSAL') OR (r.kind IS NULL AND r.movement IS NOT NULL))";
+  private static final String IS_DUE =
+      "t.outside_amount + COALESCE(t.settled_amount, 0) < CASE WHEN t.status = 'PAID'"
+          + " THEN t.payment_amount - COALESCE(t.chosen_balance_amount, t.balance_amount, 0) ELSE 0 END";
+
   /**
    * Returns the queries for one page of matching orders. The caller merges their results. A filter
    * by coupon needs two queries, because orders from before schema version 6 store only the issued
@@ -25,6 +51,22 @@ record OrderFilterSql(Function<Table<?>, String> names) {
    * @param extraCondition an additional condition, or ""
    */
   List<RowSelection> of(OrderFilter filter, String extraCondition, Keyset keyset) {
+    if (filter.status() == OrderStatus.PAID
+        && filter.conditions().equals(TO_SHIP)
+        && extraCondition.isEmpty()) {
+      var rest =
+          new OrderFilter(
+              null,
+              Set.of(Condition.NOT_REFUNDED),
+              filter.userId(),
+              filter.optionId(),
+              filter.couponId(),
+              filter.since(),
+              filter.before());
+      return Stream.of(PLAIN_UNSHIPPED, IRREGULAR_UNSHIPPED)
+          .flatMap(part -> of(rest, part, keyset).stream())
+          .toList();
+    }
     if (filter.couponId() == null) {
       return List.of(of(filter, "", extraCondition, keyset));
     }
@@ -46,38 +88,38 @@ record OrderFilterSql(Function<Table<?>, String> names) {
    * instead of an index on the orders.
    */
   String reversed() {
-    return """
-    t.id IN (SELECT r.order_id FROM %s AS r WHERE r.failed_at IS NULL \
-    AND (r.kind IN ('REVERSAL', 'NET_REVERSAL') OR (r.kind IS NULL AND r.movement IS NOT NULL))) \
-    AND t.outside_amount + COALESCE(t.settled_amount, 0) < CASE WHEN t.status = 'PAID' \
-    THEN t.payment_amount - COALESCE(t.chosen_balance_amount, t.balance_amount, 0) ELSE 0 END\
-    """
-        .formatted(names.apply(Table.REPAYMENTS));
+    return "t.id IN (SELECT r.order_id FROM %s AS r WHERE %s) AND %s"
+        .formatted(names.apply(Table.REPAYMENTS), IS_REVERSAL, IS_DUE);
+  }
+
+  /** Returns the query for {@link StoreQueries#openReversedOrders}. */
+  RowSelection openReversed(Keyset keyset) {
+    String where =
+        "%s AND %s AND (SELECT COUNT(CASE WHEN %s THEN 1 END) FROM %s AS r WHERE r.order_id = t.id) > 0 AND "
+            .formatted(IRREGULAR, IS_DUE, IS_REVERSAL, names.apply(Table.REPAYMENTS));
+    return RowSelection.page(where, List.of(), keyset);
   }
 
   /**
-   * Returns two disjoint queries for {@link StoreQueries#refundedUnshippedOrders}. Each can start
-   * from the refunds, because a shop that records no shipments has only unshipped orders.
+   * Returns two disjoint queries for {@link StoreQueries#refundedUnshippedOrders}.
+   *
+   * @param fromRefunds whether to start from the refunds, because many orders are unshipped
    */
-  List<RowSelection> refundedUnshipped(Keyset keyset) {
+  List<RowSelection> refundedUnshipped(boolean fromRefunds, Keyset keyset) {
+    String refunds = names.apply(Table.REFUNDS);
+    String refunded =
+        "t.payment_amount <= (SELECT SUM(s.amount) FROM %s AS s WHERE s.order_id = t.id)"
+            .formatted(refunds);
     String reserving =
-        """
-        t.status = 'PAID' AND t.shipped_at IS NULL \
-        AND (SELECT SUM(x.quantity - x.refunded) FROM %s AS x WHERE x.order_id = t.id) > 0 AND \
-        """
+        " AND (SELECT SUM(x.quantity - x.refunded) FROM %s AS x WHERE x.order_id = t.id) > 0 AND "
             .formatted(names.apply(Table.ORDER_ITEMS));
-    String inEngine =
-        """
-        (t.outside_amount IS NULL OR t.outside_amount > 0) AND t.id IN (SELECT r.order_id FROM %1$s AS r) \
-        AND t.payment_amount <= (SELECT SUM(s.amount) FROM %1$s AS s WHERE s.order_id = t.id) AND \
-        """
-            .formatted(names.apply(Table.REFUNDS));
-    String atProvider =
-        "t.outside_amount <= 0 AND t.id IN (SELECT r.order_id FROM %s AS r) AND "
-            .formatted(names.apply(Table.REPAYMENTS));
-    return List.of(
-        RowSelection.page(inEngine + reserving, List.of(), keyset),
-        RowSelection.page(atProvider + reserving, List.of(), keyset));
+    String start =
+        fromRefunds ? "t.id IN (SELECT r.order_id FROM %s AS r) AND ".formatted(refunds) : "";
+    return Stream.of(
+            start + PLAIN_UNSHIPPED + " AND " + refunded,
+            IRREGULAR_UNSHIPPED + " AND (t.outside_amount <= 0 OR " + refunded + ")")
+        .map(where -> RowSelection.page(where + reserving, List.of(), keyset))
+        .toList();
   }
 
   private RowSelection of(OrderFilter filter, String coupon, String extraCondition, Keyset keyset) {

@@ -1,5 +1,7 @@
 package io.orderingengine.jdbi.rows;
 
+import static io.orderingengine.jdbi.rows.SelectRunner.first;
+
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
@@ -20,6 +22,7 @@ import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RepaymentRow;
@@ -37,19 +40,10 @@ import io.orderingengine.spi.TableColumn;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.UserRow;
 import io.orderingengine.spi.WriteOffRow;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jdbi.v3.core.argument.Argument;
-import org.jdbi.v3.core.mapper.RowMapper;
-import org.jdbi.v3.core.statement.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,21 +51,12 @@ import org.jspecify.annotations.Nullable;
  * snapshot. Thread-safe.
  */
 public final class SqlStoreQueries implements StoreQueries {
-  private final QueryRunner runner;
+  private final SelectRunner runner;
   private final SqlSyntax syntax;
-  private final List<TableMapping<?>> mappings;
-  private final String products;
-  private final String orders;
   private final OrderBatchReader batches;
-  private final StockMovementSql stock;
-  private final ReportSql reports;
-  private final OrderFilterSql selections;
-
-  /**
-   * The locking clause that is appended to each SELECT, including subqueries; "" for non-locking
-   * queries.
-   */
-  private final String lock;
+  private final OrderQueries orders;
+  private final StockQueries stock;
+  private final ReportQueries reports;
 
   public SqlStoreQueries(QueryRunner runner, StoreTables tables) {
     this(runner, tables, "");
@@ -83,89 +68,16 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   private SqlStoreQueries(QueryRunner runner, StoreTables tables, String lock) {
-    this.lock = lock;
-    this.runner = runner;
-    batches = new OrderBatchReader(runner, tables);
+    this.runner = new SelectRunner(runner, tables, lock);
     syntax = tables.syntax();
-    stock = new StockMovementSql(syntax, table -> mapping(table).name, lock);
-    reports = new ReportSql(syntax, table -> mapping(table).name);
-    selections = new OrderFilterSql(table -> mapping(table).name);
-    mappings =
-        Table.ALL.stream()
-            .<TableMapping<?>>map(table -> new TableMapping<>(table, tables))
-            .toList();
-    products =
-        "SELECT %s, %s FROM (%s"
-            .formatted(
-                mapping(Table.PRODUCTS).select("p"),
-                mapping(Table.PRODUCT_OPTIONS).select("d"),
-                selectRaw(Table.PRODUCTS));
-    orders =
-        "SELECT %s, %s, %s FROM (%s"
-            .formatted(
-                mapping(Table.ORDERS).select("o"),
-                mapping(Table.PAYMENTS).select("p"),
-                mapping(Table.ORDER_ITEMS).select("i"),
-                selectRaw(Table.ORDERS));
-  }
-
-  @SuppressWarnings("unchecked") // the list holds each table's mapping at the table's ordinal
-  private <R> TableMapping<R> mapping(Table<R> table) {
-    return (TableMapping<R>) mappings.get(table.ordinal());
-  }
-
-  /**
-   * Returns a SELECT of the table's raw columns, for use as a subquery. The outer query converts
-   * the columns.
-   */
-  private String selectRaw(Table<?> table) {
-    TableMapping<?> mapping = mapping(table);
-    return "SELECT " + mapping.names("t") + from(mapping);
-  }
-
-  private String select(Table<?> table) {
-    TableMapping<?> mapping = mapping(table);
-    return "SELECT " + mapping.select("t") + from(mapping);
-  }
-
-  private static String from(TableMapping<?> mapping) {
-    return " FROM " + mapping.name + " AS t";
-  }
-
-  private String join(Table<?> table, String alias, String column, String key) {
-    return syntax.joinClause(mapping(table).name, alias, column, key);
-  }
-
-  private <R> List<R> list(String sql, List<?> arguments, RowMapper<R> mapper) {
-    return runner.query(
-        handle -> {
-          Query query =
-              handle.createQuery(
-                  lock.isEmpty()
-                      ? syntax.withClusterSync(sql)
-                      : syntax.withLatestRowLocks(sql + lock));
-          for (int i = 0; i < arguments.size(); i++) {
-            query.bind(i, argument(arguments.get(i)));
-          }
-          return query.map(mapper).list();
-        });
-  }
-
-  private Argument argument(Object value) {
-    Object sent = value instanceof Instant time ? syntax.toParameter(time) : value;
-    return (position, statement, context) -> statement.setObject(position, sent);
+    batches = new OrderBatchReader(runner, tables);
+    orders = new OrderQueries(this.runner);
+    stock = new StockQueries(this.runner);
+    reports = new ReportQueries(this.runner);
   }
 
   private <R> List<R> rows(Table<R> table, RowSelection selection) {
-    TableMapping<R> mapping = mapping(table);
-    return list(
-        select(table) + selection.sql(syntax),
-        selection.arguments(),
-        (results, context) -> mapping.read(results, 1));
-  }
-
-  private static <R> @Nullable R first(List<R> rows) {
-    return rows.isEmpty() ? null : rows.get(0);
+    return runner.rows(table, selection.sql(syntax), selection.arguments());
   }
 
   @Override
@@ -179,12 +91,8 @@ public final class SqlStoreQueries implements StoreQueries {
         key.table().keyColumns().stream()
             .map(column -> "t." + column.name() + " = " + parameter(column))
             .collect(Collectors.joining(" AND ", " WHERE ", syntax.noCacheCondition()));
-    TableMapping<R> mapping = mapping(key.table());
     return first(
-        list(
-            select(key.table()) + where,
-            key.values().stream().map(this::keyValue).toList(),
-            (results, context) -> mapping.read(results, 1)));
+        runner.rows(key.table(), where, key.values().stream().map(this::keyValue).toList()));
   }
 
   @Override
@@ -207,7 +115,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public @Nullable OrderRows order(long id) {
-    return first(orders(RowSelection.byId(id)));
+    return first(orders.list(RowSelection.byId(id)));
   }
 
   @Override
@@ -216,7 +124,7 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   private boolean isBatch(RowIds ids) {
-    return ids.size() > 1 && lock.isEmpty();
+    return ids.size() > 1 && runner.lock.isEmpty();
   }
 
   @Override
@@ -268,16 +176,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public StatementRows statement(long userId, Keyset keyset) {
-    TableMapping<BalanceHistoryRow> entries = mapping(Table.BALANCE_HISTORIES);
-    ReportSql.Query start = reports.balanceAt(userId, keyset);
-    RowSelection page = RowSelection.page("balance_id", userId, keyset);
-    List<Map.Entry<Long, BalanceHistoryRow>> rows =
-        list(
-            "SELECT " + start.sql() + ", " + entries.select("t") + from(entries) + page.sql(syntax),
-            Stream.concat(start.arguments().stream(), page.arguments().stream()).toList(),
-            (results, context) -> Map.entry(results.getLong(1), entries.read(results, 2)));
-    return new StatementRows(
-        rows.stream().map(Map.Entry::getValue).toList(), rows.isEmpty() ? 0 : rows.get(0).getKey());
+    return reports.statement(userId, keyset);
   }
 
   @Override
@@ -292,31 +191,32 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<OrderRows> orders(long userId, Keyset keyset) {
-    return orders(RowSelection.page("user_id", userId, keyset));
+    return orders.list(RowSelection.page("user_id", userId, keyset));
   }
 
   @Override
   public List<OrderRows> orders(OrderStatus status, Keyset keyset) {
-    return orders(RowSelection.page("status", status.name(), keyset));
+    return orders.list(RowSelection.page("status", status.name(), keyset));
   }
 
   @Override
   public List<OrderRows> orders(OrderFilter filter, Keyset keyset) {
-    return page(selections.of(filter, "", keyset), keyset);
+    return orders.matching(filter, keyset);
   }
 
   @Override
   public List<OrderRows> reversedOrders(OrderFilter filter, Keyset keyset) {
-    return page(selections.of(filter, selections.reversed(), keyset), keyset);
+    return orders.reversed(filter, keyset);
+  }
+
+  @Override
+  public List<OrderRows> openReversedOrders(Keyset keyset) {
+    return orders.openReversed(keyset);
   }
 
   @Override
   public List<OrderRows> refundedUnshippedOrders(Keyset keyset) {
-    return page(selections.refundedUnshipped(keyset), keyset);
-  }
-
-  private List<OrderRows> page(List<RowSelection> parts, Keyset keyset) {
-    return keyset.page(parts.stream().flatMap(part -> orders(part).stream()), OrderRows::order);
+    return orders.refundedUnshipped(keyset);
   }
 
   @Override
@@ -326,38 +226,12 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public @Nullable StockRows stock(long optionId) {
-    return first(
-        list(
-            withOption(stock.reserved()),
-            List.of(optionId, optionId),
-            (results, context) ->
-                new StockRows(
-                    mapping(Table.PRODUCT_OPTIONS).read(results, 2), results.getLong(1))));
+    return stock.stock(optionId);
   }
 
   @Override
   public @Nullable StockMovements stockSince(long optionId, Instant since) {
-    String sums =
-        String.join(", ", stock.reserved(), stock.shipped(), stock.adjusted(), stock.writtenOff());
-    return first(
-        list(
-            withOption(sums),
-            List.of(
-                optionId, optionId, since, optionId, since, optionId, since, since, optionId, since,
-                optionId),
-            (results, context) ->
-                new StockMovements(
-                    new StockRows(
-                        mapping(Table.PRODUCT_OPTIONS).read(results, 5), results.getLong(1)),
-                    results.getLong(2),
-                    results.getLong(3),
-                    results.getLong(4))));
-  }
-
-  private String withOption(String sums) {
-    TableMapping<ProductOptionRow> options = mapping(Table.PRODUCT_OPTIONS);
-    return "SELECT %s, %s%s WHERE t.id = ?%s"
-        .formatted(sums, options.select("t"), from(options), syntax.noCacheCondition());
+    return stock.since(optionId, since);
   }
 
   @Override
@@ -372,7 +246,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<OrderRows> orderChunk(long afterId, int limit) {
-    return orders(RowSelection.chunk(afterId, limit));
+    return orders.list(RowSelection.chunk(afterId, limit));
   }
 
   @Override
@@ -382,12 +256,12 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<OrderRows> expiredOrders(Instant time, Instant withOpenPayments, int limit) {
-    return orders(RowSelection.expired(time, withOpenPayments, limit));
+    return orders.list(RowSelection.expired(time, withOpenPayments, limit));
   }
 
   @Override
   public List<OrderRows> expiredOrders(Instant time, Instant withOpenPayments, Keyset keyset) {
-    return orders(RowSelection.expired(time, withOpenPayments, keyset));
+    return orders.list(RowSelection.expired(time, withOpenPayments, keyset));
   }
 
   @Override
@@ -397,7 +271,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<OpenPaymentRow> openPayments(RowIds orderIds) {
-    return batches.byOrder(mapping(Table.OPEN_PAYMENTS), orderIds);
+    return batches.byOrder(runner.mapping(Table.OPEN_PAYMENTS), orderIds);
   }
 
   @Override
@@ -407,7 +281,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<EventRow> events(long fromBucket, int limit) {
-    String delays = mapping(Table.EVENT_DELAYS).name;
+    String delays = runner.mapping(Table.EVENT_DELAYS).name;
     return rows(Table.EVENTS, RowSelection.undelayed(delays, fromBucket, limit));
   }
 
@@ -439,7 +313,7 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
     return isBatch(orderIds)
-        ? batches.byOrder(mapping(Table.OUTSIDE_PAYMENTS), orderIds)
+        ? batches.byOrder(runner.mapping(Table.OUTSIDE_PAYMENTS), orderIds)
         : StoreQueries.super.outsidePayments(orderIds);
   }
 
@@ -456,7 +330,7 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public List<RepaymentRow> repayments(RowIds orderIds) {
     return isBatch(orderIds)
-        ? batches.byOrder(mapping(Table.REPAYMENTS), orderIds)
+        ? batches.byOrder(runner.mapping(Table.REPAYMENTS), orderIds)
         : StoreQueries.super.repayments(orderIds);
   }
 
@@ -470,39 +344,27 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<RefundRow> refunds(RowIds orderIds) {
-    return batches.byOrder(mapping(Table.REFUNDS), orderIds);
+    return batches.byOrder(runner.mapping(Table.REFUNDS), orderIds);
   }
 
   @Override
   public List<OrderChangeRow> orderChanges(RowIds orderIds) {
-    return batches.byOrder(mapping(Table.ORDER_CHANGES), orderIds);
+    return batches.byOrder(runner.mapping(Table.ORDER_CHANGES), orderIds);
   }
 
   @Override
   public List<WriteOffRow> writeOffs(RowIds orderIds) {
-    return batches.byOrder(mapping(Table.WRITE_OFFS), orderIds);
+    return batches.byOrder(runner.mapping(Table.WRITE_OFFS), orderIds);
   }
 
   @Override
   public List<PaidSums> paidSums(List<Instant> bounds) {
-    ReportSql.Query query = reports.paidSums(bounds);
-    return list(
-        query.sql(),
-        query.arguments(),
-        (row, context) ->
-            new PaidSums(
-                row.getInt(1), row.getLong(2), sum(row, 3), sum(row, 4), sum(row, 5), sum(row, 6)));
-  }
-
-  private static long sum(ResultSet row, int column) throws SQLException {
-    return row.getBigDecimal(column).longValueExact();
+    return reports.paidSums(bounds);
   }
 
   @Override
   public RowIds refundedOrders(Instant from, Instant before) {
-    ReportSql.Query query = reports.refundedOrders(from, before);
-    return RowIds.of(
-        list(query.sql(), query.arguments(), (row, context) -> row.getLong(1)), id -> id);
+    return reports.refundedOrders(from, before);
   }
 
   @Override
@@ -528,59 +390,24 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   private List<ProductRows> products(RowSelection selection) {
-    String options = lock + ") AS p" + join(Table.PRODUCT_OPTIONS, "d", "product_id", "p.id");
+    TableMapping<ProductRow> products = runner.mapping(Table.PRODUCTS);
+    TableMapping<ProductOptionRow> options = runner.mapping(Table.PRODUCT_OPTIONS);
     String sql =
-        products
-            + selection.sql(syntax)
-            + options
-            + " ORDER BY "
-            + selection.orderOf("p")
-            + ", d.id";
-    int second = 1 + Table.PRODUCTS.stored().size();
-    return groupByParent(
-        list(
+        "SELECT %s, %s FROM (SELECT %s FROM %s AS t%s) AS p%s ORDER BY %s, d.id"
+            .formatted(
+                products.select("p"),
+                options.select("d"),
+                products.names("t"),
+                products.name,
+                selection.sql(syntax) + runner.lock,
+                runner.join(Table.PRODUCT_OPTIONS, "d", "product_id", "p.id"),
+                selection.orderOf("p"));
+    int second = 1 + products.columns.size();
+    return SelectRunner.groupByParent(
+        runner.list(
             sql,
             selection.arguments(),
-            (results, context) ->
-                Map.entry(
-                    mapping(Table.PRODUCTS).read(results, 1),
-                    mapping(Table.PRODUCT_OPTIONS).read(results, second))),
+            (row, context) -> Map.entry(products.read(row, 1), options.read(row, second))),
         ProductRows::new);
-  }
-
-  private List<OrderRows> orders(RowSelection selection) {
-    String parts =
-        lock
-            + ") AS o"
-            + join(Table.PAYMENTS, "p", "order_id", "o.id")
-            + join(Table.ORDER_ITEMS, "i", "order_id", "o.id");
-    String sql =
-        orders + selection.sql(syntax) + parts + " ORDER BY " + selection.orderOf("o") + ", i.id";
-    int second = 1 + Table.ORDERS.stored().size();
-    int third = second + Table.PAYMENTS.stored().size();
-    return groupByParent(
-        list(
-            sql,
-            selection.arguments(),
-            (results, context) ->
-                Map.entry(
-                    new OrderRows(
-                        mapping(Table.ORDERS).read(results, 1),
-                        List.of(),
-                        mapping(Table.PAYMENTS).read(results, second)),
-                    mapping(Table.ORDER_ITEMS).read(results, third))),
-        (order, items) -> new OrderRows(order.order(), items, order.payment()));
-  }
-
-  /** Groups the (parent, child) rows of a join into one result per parent. */
-  private static <P, C, R> List<R> groupByParent(
-      List<Map.Entry<P, C>> joined, BiFunction<P, List<C>, R> result) {
-    Map<P, List<C>> children = new LinkedHashMap<>();
-    joined.forEach(
-        row ->
-            children.computeIfAbsent(row.getKey(), none -> new ArrayList<>()).add(row.getValue()));
-    return children.entrySet().stream()
-        .map(entry -> result.apply(entry.getKey(), List.copyOf(entry.getValue())))
-        .toList();
   }
 }

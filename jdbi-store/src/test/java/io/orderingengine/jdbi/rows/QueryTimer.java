@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Measures queries, and prints their median and maximum time in milliseconds. */
-record QueryTimer(int warmUp, int runs) {
+public record QueryTimer(int warmUp, int runs) {
   private static final int PAGE = 50;
 
   void pages(String name, Function<PageRequest, Page<?>> list) {
@@ -15,7 +15,7 @@ record QueryTimer(int warmUp, int runs) {
     time(name + ", oldest", () -> list.apply(PageRequest.oldestFirst(PAGE)).items().size());
   }
 
-  void time(String name, Supplier<?> query) {
+  public void time(String name, Supplier<?> query) {
     double[] millis = new double[runs];
     Object result = "";
     for (int run = -warmUp; run < runs; run++) {

@@ -62,7 +62,7 @@ class ShopImportOnDatabasesTest {
       CREATE TABLE payment (id BIGINT PRIMARY KEY, order_id BIGINT, status VARCHAR(20), amount BIGINT, paid_at TIMESTAMP NULL, created_at TIMESTAMP NOT NULL, modified_at TIMESTAMP NOT NULL);
       """;
 
-  private static final String ROWS =
+  static final String ROWS =
       """
       INSERT INTO users VALUES (1, 'Ada', 'ada@example.com', :t, :t), (2, 'Bob', NULL, :t, :t);
       INSERT INTO balance VALUES (11, 1, 5000, :t, :t), (12, 2, 0, :t, :t);

@@ -20,11 +20,17 @@ import io.orderingengine.testing.SettableClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs random calls on a shop that starts on version 6 and is then upgraded, and compares its
@@ -40,9 +46,31 @@ class ReportsAfterUpgradeTest {
   void reportsMatchReferenceModelAfterUpgrade(ApiVersion api) throws Exception {
     try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.commit)) {
       long from = Long.getLong("books.from", 1);
-      for (long seed = from; seed < from + Long.getLong("books.seeds", 1); seed++) {
-        run(classes, api, seed);
+      ExecutorService threads = Executors.newFixedThreadPool(16); // an upgrade mostly pauses
+      try {
+        List<Callable<Long>> runs =
+            LongStream.range(from, from + Long.getLong("books.seeds", 1))
+                .<Callable<Long>>mapToObj(
+                    seed ->
+                        () -> {
+                          run(classes, api, seed);
+                          return seed;
+                        })
+                .toList();
+        for (Future<Long> run : threads.invokeAll(runs)) {
+          run.get();
+        }
+      } finally {
+        threads.shutdownNow();
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1012, 1014})
+  void laterCallReturnsBalancePaymentForDashboardRefund(long seed) throws Exception {
+    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.commit)) {
+      run(classes, ApiVersion.LEDGER, seed);
     }
   }
 
@@ -92,7 +120,7 @@ class ReportsAfterUpgradeTest {
     }
   }
 
-  private static AutoCloseable older(
+  static AutoCloseable older(
       ReleasedJarsClassLoader classes,
       ApiVersion api,
       DataSource database,

@@ -98,7 +98,22 @@ final class OrderWriter {
     if (order.held == order.impliedHeld() && isInOnePayment()) {
       row.outsideAmount = null;
     }
+    boolean looksOpen =
+        row.outsideAmount != null || (order.status == OrderStatus.PAID && order.shippedAt == null);
+    if (looksOpen && ClosedOrderMark.fits(order, isWrittenOff())) {
+      row.openPayments = ClosedOrderMark.VALUE;
+    }
     return row.build();
+  }
+
+  /**
+   * Returns whether this change writes the amount due off, or leaves an earlier write-off valid.
+   */
+  private boolean isWrittenOff() {
+    return aggregate.change() == OrderChangeType.WRITTEN_OFF
+        || (ClosedOrderMark.isOn(before.rows.order())
+            && aggregate.ledger().reversals() == order.reversals
+            && order.amountDue() <= before.amountDue());
   }
 
   /**

@@ -93,7 +93,7 @@ public record PrefetchedOrder(
 
   /** Returns an order's open payments, oldest first. */
   public static List<OpenPaymentRow> openPayments(OrderRow order, StoreQueries queries) {
-    return order.openPayments() == null
+    return OrderFacts.zeroIfNull(order.openPayments()) == 0
         ? List.of()
         : queries.openPayments(order.id()).stream()
             .filter(row -> row.checkAt() != null)
@@ -138,7 +138,8 @@ public record PrefetchedOrder(
     OrderRow order = context.get(Table.ORDERS, rows.order().id());
     return (order.issuedCouponId() == null
             || order.issuedCouponId().equals(rows.order().issuedCouponId()))
-        && Objects.equals(order.openPayments(), rows.order().openPayments())
+        && OrderFacts.zeroIfNull(order.openPayments())
+            == OrderFacts.zeroIfNull(rows.order().openPayments())
         && openPayments.stream()
             .allMatch(row -> context.get(Table.OPEN_PAYMENTS, row.id()).checkAt() != null)
         && areShipmentsCurrent(order, context)

@@ -1,0 +1,146 @@
+package io.orderingengine.jdbi.rows;
+
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.PaidSums;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StatementRows;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Position;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Reads the totals report and the running balance. */
+record ReportQueries(SelectRunner runner) {
+
+  /** Returns the {@link PaidSums} of each interval between consecutive bounds. */
+  List<PaidSums> paidSums(List<Instant> bounds) {
+    List<Object> arguments = new ArrayList<>();
+    String interval = interval(bounds, 0, bounds.size() - 1, arguments);
+    arguments.addAll(List.of(bounds.get(0), bounds.get(bounds.size() - 1)));
+    String sql =
+        """
+        SELECT s.n, COUNT(*), SUM(s.paid), SUM(CASE WHEN s.reference IS NULL THEN s.paid ELSE s.chosen END), \
+        SUM(s.discount_amount), SUM(s.fee) FROM (\
+        SELECT %s AS n, t.payment_amount - COALESCE(t.deducted_amount, 0) AS paid, p.reference, \
+        COALESCE(t.chosen_balance_amount, t.balance_amount, 0) AS chosen, t.discount_amount, \
+        COALESCE(t.fee_amount, 0) AS fee FROM %s \
+        WHERE p.paid_at >= ? AND p.paid_at < ?%s) AS s GROUP BY s.n\
+        """
+            .formatted(
+                interval,
+                runner.name(Table.PAYMENTS)
+                    + " AS p"
+                    + runner.join(Table.ORDERS, "t", "id", "p.order_id"),
+                runner.syntax.noCacheCondition());
+    return runner.search(
+        sql,
+        arguments,
+        (row, context) ->
+            new PaidSums(
+                row.getInt(1), row.getLong(2), sum(row, 3), sum(row, 4), sum(row, 5), sum(row, 6)));
+  }
+
+  private static long sum(ResultSet row, int column) throws SQLException {
+    return row.getBigDecimal(column).longValueExact();
+  }
+
+  /**
+   * Returns a nested CASE expression that finds the index of a payment's interval by binary search.
+   * The expression is portable and does not depend on the database's time zone data.
+   */
+  private static String interval(List<Instant> bounds, int from, int to, List<Object> arguments) {
+    if (to - from == 1) {
+      return Integer.toString(from);
+    }
+    int middle = (from + to) / 2;
+    arguments.add(bounds.get(middle));
+    return "CASE WHEN p.paid_at < ? THEN %s ELSE %s END"
+        .formatted(
+            interval(bounds, from, middle, arguments), interval(bounds, middle, to, arguments));
+  }
+
+  /**
+   * Implements {@link StoreQueries#refundedOrders}. Each part of the query reads the period from
+   * one index. Ledger rows are found with a scalar subquery, because a planner would turn EXISTS
+   * into a scan of all ledger rows.
+   */
+  RowIds refundedOrders(Instant from, Instant before) {
+    String refunded = "t.status IN ('PARTLY_REFUNDED', 'REFUNDED')";
+    String hasLedger =
+        "(SELECT COUNT(*) FROM %s AS r WHERE r.order_id = t.order_id) > 0"
+            .formatted(runner.name(Table.REPAYMENTS));
+    SqlQuery query =
+        SqlQuery.unionAll(
+            Stream.of(
+                    inPeriod(Table.PAYMENTS, "paid_at", "(" + refunded + " OR " + hasLedger + ")"),
+                    inPeriod(Table.PAYMENTS, "modified_at", refunded),
+                    inPeriod(Table.REFUNDS, "created_at", "TRUE"),
+                    inPeriod(Table.REPAYMENTS, "done_at", "TRUE"),
+                    inPeriod(Table.REPAYMENTS, "failed_at", "TRUE"),
+                    inPeriod(
+                        Table.OUTSIDE_PAYMENTS,
+                        "created_at",
+                        "t.created_at <> t.modified_at AND " + hasLedger),
+                    inPeriod(Table.OUTSIDE_PAYMENTS, "modified_at", hasLedger),
+                    inPeriod(Table.ORDER_CHANGES, "created_at", hasLedger),
+                    inPeriod(Table.BALANCE_HISTORIES, "created_at", hasLedger))
+                .map(sql -> new SqlQuery(sql, List.of(from, before)))
+                .toList());
+    return RowIds.of(
+        runner.search(query.sql(), query.arguments(), (row, context) -> row.getLong(1)), id -> id);
+  }
+
+  private String inPeriod(Table<?> table, String time, String condition) {
+    return "SELECT t.order_id FROM %s AS t WHERE t.%s >= ? AND t.%2$s < ? AND %s%s"
+        .formatted(runner.name(table), time, condition, runner.syntax.noCacheCondition());
+  }
+
+  StatementRows statement(long userId, Keyset keyset) {
+    SqlQuery start = balanceAt(userId, keyset);
+    RowSelection page = RowSelection.page("balance_id", userId, keyset);
+    List<Map.Entry<Long, BalanceHistoryRow>> rows =
+        runner.list(
+            "SELECT "
+                + start.sql()
+                + ", "
+                + runner.columnsFrom(Table.BALANCE_HISTORIES)
+                + page.sql(runner.syntax),
+            Stream.concat(start.arguments().stream(), page.arguments().stream()).toList(),
+            (row, context) ->
+                Map.entry(row.getLong(1), runner.mapping(Table.BALANCE_HISTORIES).read(row, 2)));
+    return new StatementRows(
+        rows.stream().map(Map.Entry::getValue).toList(), rows.isEmpty() ? 0 : rows.get(0).getKey());
+  }
+
+  /**
+   * Returns an expression for the user's balance at the start of a page ({@link
+   * StatementRows#start}). The expression subtracts all newer balance history entries from the
+   * current balance.
+   */
+  private SqlQuery balanceAt(long userId, Keyset keyset) {
+    String balance =
+        "(SELECT b.balance FROM %s AS b WHERE b.id = ?)".formatted(runner.name(Table.BALANCES));
+    Position after = keyset.after();
+    if (after == null) {
+      return keyset.newestFirst()
+          ? new SqlQuery(balance, List.of(userId))
+          : new SqlQuery("0", List.of());
+    }
+    String newer =
+        """
+        (SELECT COALESCE(SUM(h.amount), 0) FROM %s AS h \
+        WHERE h.balance_id = ? AND h.created_at >= ? AND (h.created_at > ? OR h.id %s ?))\
+        """
+            .formatted(runner.name(Table.BALANCE_HISTORIES), keyset.newestFirst() ? ">=" : ">");
+    return new SqlQuery(
+        balance + " - " + newer,
+        List.of(userId, userId, after.createdAt(), after.createdAt(), after.id()));
+  }
+}
