@@ -10,6 +10,7 @@ import static io.orderingengine.benchmarks.checkout.StoreKind.H2;
 import static io.orderingengine.benchmarks.checkout.StoreKind.MARIADB;
 import static io.orderingengine.benchmarks.checkout.StoreKind.MEMORY;
 import static io.orderingengine.benchmarks.checkout.StoreKind.MYSQL;
+import static io.orderingengine.benchmarks.checkout.StoreKind.MYSQL_PLAIN;
 import static io.orderingengine.benchmarks.checkout.StoreKind.POSTGRESQL;
 import static io.orderingengine.benchmarks.checkout.Workload.HOT;
 import static io.orderingengine.benchmarks.checkout.Workload.UNIFORM;
@@ -79,6 +80,22 @@ record BenchmarkScenario(
               "mysql-joined-hot",
               "MySQL, in your transaction, hot SKU",
               MYSQL,
+              HOT,
+              64,
+              JOINED_TRANSACTION),
+          of("plain-hot", "MySQL, plain URL, hot SKU", MYSQL_PLAIN, HOT, 128, CHECKOUT),
+          of("plain-single", "MySQL, plain URL, spread", MYSQL_PLAIN, UNIFORM, 1, CHECKOUT),
+          of(
+              "plain-joined-spread",
+              "MySQL, plain URL, in your transaction, spread",
+              MYSQL_PLAIN,
+              UNIFORM,
+              64,
+              JOINED_TRANSACTION),
+          of(
+              "plain-joined-hot",
+              "MySQL, plain URL, in your transaction, hot SKU",
+              MYSQL_PLAIN,
               HOT,
               64,
               JOINED_TRANSACTION),

@@ -150,9 +150,7 @@ final class DatabaseBenchmarkStore implements BenchmarkStore {
               || (kind != Implementation.JPA && database == DatabaseVendor.POSTGRESQL));
       database.baselineDriverProperties(kind).forEach(config::addDataSourceProperty);
     }
-    if (database == DatabaseVendor.MYSQL) { // docs/databases.md recommends this setting
-      config.addDataSourceProperty("useLocalSessionState", "true");
-    }
+
     if (kind == Implementation.UPDATE
         && (database == DatabaseVendor.MARIADB || database == DatabaseVendor.MYSQL)) {
       config.addDataSourceProperty("useServerPrepStmts", "true");

@@ -51,7 +51,8 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
           case H2_FILE -> h2InFile(directory.resolve(UUID.randomUUID().toString()));
           case POSTGRESQL -> postgreSql(directory);
           case MARIADB -> mariaDb(directory);
-          case MYSQL -> mySql(directory);
+          case MYSQL -> mySql("allowMultiQueries=true&useLocalSessionState=true&");
+          case MYSQL_PLAIN -> mySql("");
           case URL -> new DatabaseServer(Objects.requireNonNull(settings.url(), "-Durl"), null);
           case MEMORY, WIDE -> throw new IllegalArgumentException(kind + " is not a database");
         };
@@ -118,6 +119,9 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
             user,
             "--basedir=" + files.getBaseDir(),
             "--datadir=" + data,
+            // A starting server empties its tmpdir, which must not hold another installation's
+            // files.
+            "--tmpdir=" + data,
             "--port=" + files.getPort());
     Collections.addAll(command.command(), MARIADB_OPTIONS.split(" "));
     command.environment().put(files.getOSLibraryEnvironmentVarName(), "" + files.getLibDir());
@@ -139,7 +143,8 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
    * Starts MySQL from Debian's packages, with the binary log enabled as it is by default. Each call
    * creates a database on one shared server. The server's buffer pool is sized for three databases.
    */
-  private static DatabaseServer mySql(Path directory) throws IOException {
+  private static DatabaseServer mySql(String driverSettings) throws IOException {
+    Path directory = target().resolve("servers").resolve(StoreKind.MYSQL.toString());
     String script = target().resolve("../../.ci/mysql").normalize().toString();
     int database = MYSQL_DATABASES.incrementAndGet();
     if (database == 1) {
@@ -154,8 +159,7 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
             "--innodb-buffer-pool-size=1536M",
             "--innodb-redo-log-capacity=1G");
     return new DatabaseServer(
-        url.replace(
-            "/?", "/shop" + database + "?createDatabaseIfNotExist=true&allowMultiQueries=true&"),
+        url.replace("/?", "/shop" + database + "?createDatabaseIfNotExist=true&" + driverSettings),
         process(directory.resolve("pid")));
   }
 

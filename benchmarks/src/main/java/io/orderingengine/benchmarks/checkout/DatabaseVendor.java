@@ -56,10 +56,16 @@ enum DatabaseVendor {
       // transaction.
       case MYSQL ->
           Map.of(
-              "useLocalTransactionState", "true",
-              "cachePrepStmts", "true",
-              "allowMultiQueries", "true",
-              "rewriteBatchedStatements", "true");
+              "useLocalSessionState",
+              "true",
+              "useLocalTransactionState",
+              "true",
+              "cachePrepStmts",
+              "true",
+              "allowMultiQueries",
+              "true",
+              "rewriteBatchedStatements",
+              "true");
     };
   }
 }

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, MySqlSyntax {
   private static final String JOIN = " STRAIGHT_JOIN ";
 
+  /** The most rows for which a single-table UPDATE is used. Its CASEs take quadratic time. */
+  private static final int FEW_ROWS = 8;
+
   private final JsonEncoding json;
 
   InnoDbSyntax(String tableCollation) {
@@ -83,6 +86,11 @@ abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, M
   @Override
   public Select<?> selectOverRange(String expression, IdRange range, RowHandler value) {
     return Select.of("SELECT " + expression.formatted(range.first(), range.last()), value);
+  }
+
+  @Override
+  public boolean prefersOneSelect() {
+    return true;
   }
 
   @Override
@@ -149,12 +157,31 @@ abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, M
     if (statement instanceof Insert<?> insert) {
       return insert.sql().replace("?", LiteralEncoding.rows(insert));
     }
-    if (statement instanceof Update<?> update && update.items().size() == 1) {
-      String alone = update.sql().substring(update.sql().indexOf(JOIN) + JOIN.length());
-      return "UPDATE " + LiteralEncoding.inlineSingleItem(alone, update);
+    if (statement instanceof Update<?> update && update.items().size() <= FEW_ROWS) {
+      return singleTableSql(update);
+    }
+    if (statement instanceof Select<?> select
+        && !select.items().isEmpty()
+        && !select.sql().contains("?")) {
+      return LiteralEncoding.inline(select.sql(), select);
     }
     return statement instanceof Batch<?> batch
         ? statement.sql().replace("?", JsonEncoding.literal(batch))
         : statement.sql();
+  }
+
+  /**
+   * Rewrites an {@link #update} without its join, which costs the server two temporary tables. The
+   * forced index locks only the listed rows, in the order of their ids.
+   */
+  private static <T> String singleTableSql(Update<T> update) {
+    SqlColumn<T> id = update.columns().get(0);
+    String ids =
+        update.items().stream()
+            .map(item -> String.valueOf(id.value().apply(item)))
+            .collect(Collectors.joining(", ", " IN (", ") "));
+    String alone = update.sql().substring(update.sql().indexOf(JOIN) + JOIN.length());
+    return "UPDATE "
+        + LiteralEncoding.inline(alone.replace(" = d." + id.name() + " ", ids), update);
   }
 }

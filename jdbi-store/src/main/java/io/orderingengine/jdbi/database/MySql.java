@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -21,10 +22,10 @@ public final class MySql extends InnoDb {
   private static final Version OLDEST = Version.parse("8.0.19");
 
   /**
-   * The error code for a subquery that returns more than one row. The guard statement raises this
-   * error deliberately if an update did not match all its rows.
+   * The error code for a number that is out of range. The guard statement raises this error
+   * deliberately if an update did not match all its rows.
    */
-  private static final int MORE_THAN_ONE_ROW = 1242;
+  private static final int OUT_OF_RANGE = 1690;
 
   private static final int SYNTAX_ERROR = 1064;
 
@@ -39,8 +40,14 @@ public final class MySql extends InnoDb {
           + " max_execution_time = @ordering_read, @ordering_lock = NULL, @ordering_table = NULL,"
           + " @ordering_read = NULL";
 
-  /** A statement that fails if the previous update did not match the expected number of rows. */
-  private static final String GUARD = "SELECT IF(ROW_COUNT() = %s, 1, (SELECT 1 UNION SELECT 2))";
+  /**
+   * A statement that overflows if the previous update did not match the expected number of rows.
+   */
+  private static final String GUARD = "DO ~0 + (ROW_COUNT() <> %s)";
+
+  /** Bounds a SELECT that takes no row locks, without changing the session. */
+  private static final String READ_HINTS =
+      "SELECT /*+ MAX_EXECUTION_TIME(%s) SET_VAR(lock_wait_timeout = %s) */";
 
   private static final SqlSyntax SYNTAX = new MySqlSyntax();
 
@@ -151,8 +158,15 @@ public final class MySql extends InnoDb {
   public void send(
       Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
       throws SQLException {
-    if (areSimple(statements)) {
-      run(connection, statements);
+    if (areSimple(statements) || isPlainRead(statements, timeouts)) {
+      String select = READ_HINTS.formatted(timeouts.answer().toMillis(), seconds(timeouts.lock()));
+      run(
+          connection,
+          statements,
+          each ->
+              each instanceof Select<?> && !ResponseToken.isQuery(each)
+                  ? select + InnoDbSyntax.inlinedSql(each).substring("SELECT".length())
+                  : each.sql());
       return;
     }
     long read = statements.contains(Simple.COMMIT) ? 0 : timeouts.answer().toMillis();
@@ -161,16 +175,27 @@ public final class MySql extends InnoDb {
     all.addAll(statements);
     all.add(new Simple(RESTORE_TIMEOUTS));
     try {
-      run(connection, all);
+      run(connection, all, InnoDbSyntax::inlinedSql);
     } catch (SQLException e) {
       if (!SqlErrorKind.isConnectionLost(e)) {
         restoreTimeouts(connection, e);
       }
-      throw e.getErrorCode() == MORE_THAN_ONE_ROW ? SqlErrorKind.guardFailure(e) : e;
+      throw e.getErrorCode() == OUT_OF_RANGE ? SqlErrorKind.guardFailure(e) : e;
     } catch (RuntimeException | Error e) {
       restoreTimeouts(connection, e);
       throw e;
     }
+  }
+
+  /** Returns whether the statements only read, and take no row locks. */
+  private boolean isPlainRead(List<? extends SqlStatement> statements, Timeouts timeouts) {
+    List<Simple> begin = beginRead(timeouts);
+    return statements.stream()
+        .allMatch(
+            each ->
+                each instanceof Simple simple
+                    ? begin.contains(simple)
+                    : each instanceof Select<?> && !each.sql().contains(" FOR "));
   }
 
   /**
@@ -178,9 +203,12 @@ public final class MySql extends InnoDb {
    * connection might reject a multi-statement query even if the store's pool allows such queries.
    * In that case no statement has run, so they can safely be sent again.
    */
-  private void run(Connection connection, List<? extends SqlStatement> statements)
+  private void run(
+      Connection connection,
+      List<? extends SqlStatement> statements,
+      Function<SqlStatement, String> sql)
       throws SQLException {
-    List<String> texts = statements.stream().map(InnoDbSyntax::inlinedSql).toList();
+    List<String> texts = statements.stream().map(sql).toList();
     if (allowsMultiQueries) {
       try {
         sendTogether(connection, statements, texts);
@@ -209,7 +237,9 @@ public final class MySql extends InnoDb {
   }
 
   private static Statement statement(Connection connection) throws SQLException {
-    return JdbcStatements.fetchingAllRows(connection.createStatement());
+    Statement statement = JdbcStatements.fetchingAllRows(connection.createStatement());
+    statement.setEscapeProcessing(false);
+    return statement;
   }
 
   private static void sendTogether(
@@ -241,7 +271,12 @@ public final class MySql extends InnoDb {
       throws SQLException {
     try (Statement statement = statement(connection)) {
       for (int i = 0; i < texts.size(); i++) {
-        statement.execute(texts.get(i));
+        if (statements.get(i) instanceof Select<?> || statements.get(i) instanceof Simple) {
+          statement.execute(texts.get(i));
+        } else {
+          statement.executeUpdate(
+              texts.get(i)); // execute() would ask the server if it is read-only
+        }
         if (statements.get(i) instanceof Select<?> select) {
           JdbcStatements.read(statement, select);
         }

@@ -64,6 +64,14 @@ public interface SqlSyntax {
     return " JOIN %s AS %s ON %2$s.%s = %s".formatted(table, alias, column, key);
   }
 
+  /**
+   * Returns whether a few rows of several tables are read fastest with one SELECT. That statement
+   * has one batch item, and uses its {@linkplain #itemColumn columns} without a FROM item.
+   */
+  default boolean prefersOneSelect() {
+    return false;
+  }
+
   /** Returns the SQL expression for a column of the current batch item. */
   default String itemColumn(SqlColumn<?> column) {
     return "d." + column.name();

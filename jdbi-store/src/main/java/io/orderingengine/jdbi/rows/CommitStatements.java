@@ -192,12 +192,17 @@ public final class CommitStatements {
       Table<R> table, StoreTables tables) {
     SqlSyntax syntax = tables.syntax();
     var rows = new TableMapping<>(table, tables);
-    var whole = new UpdateSql<>(rows, true, syntax);
-    var counting = new UpdateSql<>(rows, false, syntax);
+    var whole = new UpdateSql<>(rows, true, List.of(), syntax);
+    boolean canCount = new UpdateSql<>(rows, false, List.of(), syntax).isPossible();
+    Map<List<?>, UpdateSql<R>> texts = new ConcurrentHashMap<>();
     return changes -> {
       List<Update<R>> updates = changes.updates(table);
-      boolean counts = counting.isPossible() && updates.stream().allMatch(whole::keepsStates);
-      UpdateSql<R> text = counts ? counting : whole;
+      boolean writesStates = !canCount || !updates.stream().allMatch(whole::keepsStates);
+      List<SqlColumn<R>> unused = canCount ? whole.unusedStates(updates) : List.of();
+      UpdateSql<R> text =
+          texts.computeIfAbsent(
+              List.of(writesStates, unused),
+              shape -> new UpdateSql<>(rows, writesStates, unused, syntax));
       return new SqlStatement.Update<>(text.sql, text.columns, updates);
     };
   }
@@ -229,12 +234,19 @@ public final class CommitStatements {
     private final List<String> guards = new ArrayList<>(List.of("TRUE"));
     private final SqlSyntax syntax;
 
-    UpdateSql(TableMapping<R> rows, boolean writesStates, SqlSyntax syntax) {
+    UpdateSql(
+        TableMapping<R> rows, boolean writesStates, List<SqlColumn<R>> unused, SqlSyntax syntax) {
       this.syntax = syntax;
       this.writesStates = writesStates;
       columns.add(new SqlColumn<>("id", SqlType.BIGINT, update -> update.after().id()));
       for (int i = 0; i < rows.columns.size(); i++) {
-        add(rows.columns.get(i), rows.table.stored().get(i));
+        SqlColumn<R> column = rows.columns.get(i);
+        TableColumn<R> model = rows.table.stored().get(i);
+        if (model.guard() == Column.Kind.STATE && unused.contains(column)) {
+          guards.add("t." + column.name() + " IS NULL");
+        } else {
+          add(column, model);
+        }
       }
       sql = syntax.update(rows.name, columns, String.join(", ", set), String.join(" AND ", guards));
     }
@@ -242,6 +254,19 @@ public final class CommitStatements {
     /** Returns whether the UPDATE assigns at least one column. */
     boolean isPossible() {
       return !set.isEmpty();
+    }
+
+    /**
+     * Returns the state columns that are null before and after every update, and so need no values.
+     */
+    List<SqlColumn<R>> unusedStates(List<Update<R>> updates) {
+      List<R> rows = new ArrayList<>();
+      updates.forEach(
+          update -> {
+            rows.add(update.before());
+            rows.add(update.after());
+          });
+      return states.stream().filter(state -> !hasValue(state, rows)).toList();
     }
 
     boolean keepsStates(Update<R> update) {

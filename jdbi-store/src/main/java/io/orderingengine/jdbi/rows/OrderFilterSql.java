@@ -25,15 +25,26 @@ record OrderFilterSql(Function<Table<?>, String> names) {
       "t.open_payments IS NULL AND t.outside_amount IS NULL AND t.status = 'PAID' AND t.shipped_at IS NULL";
 
   /**
-   * The few orders with open or irregular provider payments that are not marked as closed. Further
-   * conditions belong inside a CASE, so that the planner cannot prefer another index.
+   * The few orders with open or irregular provider payments that are not marked as closed, as two
+   * index ranges. H2 uses no index for OR and for IS NOT NULL.
    */
-  private static final String IRREGULAR =
-      "(t.open_payments IS NULL AND t.outside_amount IS NOT NULL OR t.open_payments > 0)";
+  private static final List<String> IRREGULAR =
+      List.of(
+          "t.open_payments IS NULL AND t.outside_amount >= " + -Long.MAX_VALUE,
+          "t.open_payments > 0");
 
-  /** The paid orders that may have units to ship, apart from {@link #PLAIN_UNSHIPPED}. */
-  static final String IRREGULAR_UNSHIPPED =
-      IRREGULAR + " AND CASE WHEN t.shipped_at IS NULL THEN t.status END = 'PAID'";
+  /**
+   * The disjoint parts of the paid orders that may have units to ship. The CASE keeps the planner
+   * from preferring another index.
+   */
+  static final List<String> UNSHIPPED =
+      Stream.concat(
+              Stream.of(PLAIN_UNSHIPPED),
+              IRREGULAR.stream()
+                  .map(
+                      part ->
+                          part + " AND CASE WHEN t.shipped_at IS NULL THEN t.status END = 'PAID'"))
+          .toList();
 
   private static final Set<Condition> TO_SHIP =
       Set.of(Condition.NOT_SHIPPED, Condition.NOT_REFUNDED);
@@ -63,9 +74,7 @@ record OrderFilterSql(Function<Table<?>, String> names) {
               filter.couponId(),
               filter.since(),
               filter.before());
-      return Stream.of(PLAIN_UNSHIPPED, IRREGULAR_UNSHIPPED)
-          .flatMap(part -> of(rest, part, keyset).stream())
-          .toList();
+      return UNSHIPPED.stream().flatMap(part -> of(rest, part, keyset).stream()).toList();
     }
     if (filter.couponId() == null) {
       return List.of(of(filter, "", extraCondition, keyset));
@@ -92,16 +101,18 @@ record OrderFilterSql(Function<Table<?>, String> names) {
         .formatted(names.apply(Table.REPAYMENTS), IS_REVERSAL, IS_DUE);
   }
 
-  /** Returns the query for {@link StoreQueries#openReversedOrders}. */
-  RowSelection openReversed(Keyset keyset) {
+  /** Returns the queries for {@link StoreQueries#openReversedOrders}. */
+  List<RowSelection> openReversed(Keyset keyset) {
     String where =
-        "%s AND %s AND (SELECT COUNT(CASE WHEN %s THEN 1 END) FROM %s AS r WHERE r.order_id = t.id) > 0 AND "
-            .formatted(IRREGULAR, IS_DUE, IS_REVERSAL, names.apply(Table.REPAYMENTS));
-    return RowSelection.page(where, List.of(), keyset);
+        " AND %s AND (SELECT COUNT(CASE WHEN %s THEN 1 END) FROM %s AS r WHERE r.order_id = t.id) > 0 AND "
+            .formatted(IS_DUE, IS_REVERSAL, names.apply(Table.REPAYMENTS));
+    return IRREGULAR.stream()
+        .map(part -> RowSelection.page(part + where, List.of(), keyset))
+        .toList();
   }
 
   /**
-   * Returns two disjoint queries for {@link StoreQueries#refundedUnshippedOrders}.
+   * Returns disjoint queries for {@link StoreQueries#refundedUnshippedOrders}.
    *
    * @param fromRefunds whether to start from the refunds, because many orders are unshipped
    */
@@ -115,9 +126,12 @@ record OrderFilterSql(Function<Table<?>, String> names) {
             .formatted(names.apply(Table.ORDER_ITEMS));
     String start =
         fromRefunds ? "t.id IN (SELECT r.order_id FROM %s AS r) AND ".formatted(refunds) : "";
-    return Stream.of(
-            start + PLAIN_UNSHIPPED + " AND " + refunded,
-            IRREGULAR_UNSHIPPED + " AND (t.outside_amount <= 0 OR " + refunded + ")")
+    return UNSHIPPED.stream()
+        .map(
+            part ->
+                part.equals(PLAIN_UNSHIPPED)
+                    ? start + part + " AND " + refunded
+                    : part + " AND (t.outside_amount <= 0 OR " + refunded + ")")
         .map(where -> RowSelection.page(where + reserving, List.of(), keyset))
         .toList();
   }

@@ -75,7 +75,7 @@ final class OrderQueries {
   }
 
   List<OrderRows> openReversed(Keyset keyset) {
-    return page(table, List.of(filters.openReversed(keyset)), keyset);
+    return page(table, filters.openReversed(keyset), keyset);
   }
 
   List<OrderRows> refundedUnshipped(Keyset keyset) {

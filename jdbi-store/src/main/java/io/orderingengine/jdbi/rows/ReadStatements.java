@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the statements that read rows by key: one statement per table and key type, regardless of
- * the number of keys. Idempotency keys are read last, as {@link
+ * the number of keys, or one {@link CombinedRead}. Idempotency keys are read last, as {@link
  * io.orderingengine.spi.OrderingStore#read} requires.
  */
 public final class ReadStatements {
@@ -43,6 +43,9 @@ public final class ReadStatements {
   private final Map<Table<?>, SelectByKey<?>> byKey;
   private final Map<Table<?>, String> lockable;
   private final String skipLocked;
+  private final SqlSyntax syntax;
+  private final List<TableMapping<?>> mappings;
+  private final boolean combines;
 
   public ReadStatements(StoreTables tables) {
     this(tables, "");
@@ -57,7 +60,9 @@ public final class ReadStatements {
   }
 
   private ReadStatements(StoreTables tables, String lock) {
-    SqlSyntax syntax = tables.syntax();
+    syntax = tables.syntax();
+    mappings = TableMapping.all(tables);
+    combines = lock.isEmpty() && syntax.prefersOneSelect();
     byId =
         Table.WITH_ID.stream()
             .collect(Collectors.toMap(table -> table, table -> byId(table, tables, lock)));
@@ -165,6 +170,9 @@ public final class ReadStatements {
 
   /** Returns the statements that read the rows for {@code keys} into {@code found}. */
   public List<Select<?>> of(RowKeys keys, FoundRows found) {
+    if (combines && CombinedRead.fits(keys)) {
+      return List.of(new CombinedRead(syntax, mappings, found).of(keys));
+    }
     List<Select<?>> selects = new ArrayList<>();
     for (Table<?> table : keys.tables()) {
       selects.add(Objects.requireNonNull(byId.get(table)).of(keys, found));

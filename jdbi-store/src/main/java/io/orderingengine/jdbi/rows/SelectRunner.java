@@ -31,10 +31,7 @@ final class SelectRunner {
     this.runner = runner;
     this.lock = lock;
     syntax = tables.syntax();
-    mappings =
-        Table.ALL.stream()
-            .<TableMapping<?>>map(table -> new TableMapping<>(table, tables))
-            .toList();
+    mappings = TableMapping.all(tables);
   }
 
   @SuppressWarnings("unchecked") // the list holds each table's mapping at the table's ordinal

@@ -78,10 +78,10 @@ record StockQueries(SelectRunner runner) {
     List<String> parts =
         fromItems
             ? List.of("t.status IN ('PLACED', 'PAID') AND t.shipped_at IS NULL")
-            : List.of(
-                "t.status = 'PLACED' AND t.shipped_at IS NULL",
-                OrderFilterSql.PLAIN_UNSHIPPED,
-                OrderFilterSql.IRREGULAR_UNSHIPPED);
+            : Stream.concat(
+                    Stream.of("t.status = 'PLACED' AND t.shipped_at IS NULL"),
+                    OrderFilterSql.UNSHIPPED.stream())
+                .toList();
     return new SqlQuery(
         parts.stream()
             .map(part -> sum(units, from, "i.product_detail_id = ? AND " + part))

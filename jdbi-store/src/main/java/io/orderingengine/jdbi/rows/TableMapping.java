@@ -38,6 +38,13 @@ final class TableMapping<R> {
     columns = table.stored().stream().map(TableMapping::column).toList();
   }
 
+  /** Returns the mappings of all tables, each at its table's ordinal. */
+  static List<TableMapping<?>> all(StoreTables tables) {
+    return Table.ALL.stream()
+        .<TableMapping<?>>map(table -> new TableMapping<>(table, tables))
+        .toList();
+  }
+
   private static <R> SqlColumn<R> column(TableColumn<R> column) {
     SqlType type = SqlType.of(column.type());
     return new SqlColumn<>(

@@ -2,12 +2,13 @@ package io.orderingengine.jdbi.sql;
 
 import io.orderingengine.jdbi.sql.SqlStatement.Batch;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes values as SQL literals that need no escaping. For inserts and single-row updates, the
+ * Encodes values as SQL literals that need no escaping. For inserts and updates of a few rows, the
  * server parses literals faster than {@linkplain JsonEncoding JSON}.
  */
 public final class LiteralEncoding {
@@ -31,20 +32,36 @@ public final class LiteralEncoding {
   }
 
   /**
-   * Replaces each reference {@code d.column} in {@code text} with the value from the batch's only
-   * item.
+   * Replaces each reference {@code d.column} in {@code text} with the items' value. A value that
+   * differs between the items becomes a CASE on the first column of the row {@code t}.
    */
-  public static <T> String inlineSingleItem(String text, Batch<T> batch) {
+  public static <T> String inline(String text, Batch<T> batch) {
     var sql = new StringBuilder();
-    Matcher names = ITEM.matcher(text);
     int from = 0;
-    while (names.find()) {
-      sql.append(text, from, names.start());
-      SqlColumn<T> column = named(names.group(1), batch.columns());
-      append(sql, column.type(), column.value().apply(batch.items().get(0)), "'");
-      from = names.end();
+    Matcher name = ITEM.matcher(text).useTransparentBounds(true);
+    for (int at = text.indexOf("d."); at >= 0; at = text.indexOf("d.", at + 1)) {
+      if (name.region(at, text.length()).lookingAt()) {
+        appendValues(sql.append(text, from, at), named(name.group(1), batch.columns()), batch);
+        from = name.end();
+      }
     }
     return sql.append(text, from, text.length()).toString();
+  }
+
+  private static <T> void appendValues(StringBuilder sql, SqlColumn<T> column, Batch<T> batch) {
+    Object first = column.value().apply(batch.items().get(0));
+    if (batch.items().stream()
+        .allMatch(item -> Objects.equals(first, column.value().apply(item)))) {
+      append(sql, column.type(), first, "'");
+      return;
+    }
+    SqlColumn<T> id = batch.columns().get(0);
+    sql.append("CASE t.").append(id.name());
+    for (T item : batch.items()) {
+      append(sql.append(" WHEN "), id.type(), id.value().apply(item), "'");
+      append(sql.append(" THEN "), column.type(), column.value().apply(item), "'");
+    }
+    sql.append(" END");
   }
 
   private static <T> SqlColumn<T> named(String name, List<SqlColumn<T>> columns) {

@@ -43,18 +43,21 @@ final class JoinedStep {
   private final StatementPipeline pipeline;
   private final Database database;
   private final Timeouts timeouts;
-  private final JoinedStepSettings settings;
+  final JoinedStepSettings settings;
   private final LockWaitDeadlines.LockWaitDeadline deadline;
 
   /** Whether a part of the step may have run without being completed or rolled back. */
   private boolean mayBePartial;
+
+  private boolean hasSavepoint = true;
 
   JoinedStep(
       Handle handle,
       Database database,
       Timeouts timeouts,
       LockWaitDeadlines.LockWaitDeadline deadline,
-      boolean isLockingQuery) {
+      boolean isLockingQuery,
+      @Nullable JoinedStepSettings known) {
     this.handle = handle;
     guard = ConnectionGuard.of(handle.getConnection(), database);
     this.database = database;
@@ -62,7 +65,7 @@ final class JoinedStep {
     this.deadline = deadline;
     pipeline = new StatementPipeline(handle, database, timeouts);
     try {
-      settings = database.joinedSettings(handle, isLockingQuery);
+      settings = known != null ? known : database.joinedSettings(handle, isLockingQuery);
     } catch (SQLException | JdbiException e) {
       guard.abort(); // reading a setting fails only if the connection is broken or out of step
       throw new HostTransactionLostException(e);
@@ -88,6 +91,15 @@ final class JoinedStep {
    */
   void send(List<? extends SqlStatement> statements) {
     send(statements, List.of(RELEASE));
+  }
+
+  /**
+   * Sends queries that take no locks. InnoDB needs no savepoint for them unless settings must be
+   * restored, because a failed query leaves the transaction usable.
+   */
+  void read(List<SqlStatement.Select<?>> selects) {
+    hasSavepoint = !database.hasLockingReads() || !settings.after().isEmpty();
+    send(selects, hasSavepoint ? List.of(RELEASE) : List.of());
   }
 
   /**
@@ -149,7 +161,7 @@ final class JoinedStep {
   }
 
   private List<Simple> begin(Timeouts slice) {
-    List<Simple> begin = new ArrayList<>(List.of(new Simple(SAVEPOINT)));
+    List<Simple> begin = new ArrayList<>(hasSavepoint ? List.of(new Simple(SAVEPOINT)) : List.of());
     begin.addAll(settings.before().apply(slice));
     return begin;
   }
@@ -264,14 +276,15 @@ final class JoinedStep {
   }
 
   /**
-   * Rolls back to the savepoint. If the rollback fails, aborts the whole transaction.
+   * Rolls back to the savepoint, if any, and verifies the connection. If the rollback fails, aborts
+   * the whole transaction.
    *
    * <p>The rollback is sent twice for H2, which wakes waiting transactions before it releases the
    * row locks. Those transactions go back to sleep, and the second rollback wakes them again.
    */
   private void rollBackAfter(Throwable failure) {
     try {
-      List<Simple> undo = new ArrayList<>(List.of(UNDO, UNDO, RELEASE));
+      List<Simple> undo = new ArrayList<>(hasSavepoint ? List.of(UNDO, UNDO, RELEASE) : List.of());
       undo.addAll(settings.afterRollback());
       pipeline.send(undo);
       mayBePartial = false;

@@ -3,6 +3,7 @@ package io.orderingengine.jdbi.transaction;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.HostConnection;
 import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.JoinedStepSettings;
 import io.orderingengine.jdbi.database.JoinedStepSettings.ReadVisibility;
 import io.orderingengine.jdbi.database.SqlErrorKind;
 import io.orderingengine.jdbi.database.StoreTables;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,8 +47,8 @@ import org.jdbi.v3.core.statement.SqlLogger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands in the application's open transaction on the calling thread. Each read or write has
- * its own savepoint. Thread-safe.
+ * Runs commands in the application's open transaction on the calling thread. Each read or write is
+ * a {@link JoinedStep}. Thread-safe.
  */
 public final class JoinedTransactions implements TransactionStrategy {
   private final HostConnection connectionSource;
@@ -65,6 +67,11 @@ public final class JoinedTransactions implements TransactionStrategy {
    */
   private final Set<Connection> written =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  /** The settings that the current call has read on InnoDB, where each read takes a round trip. */
+  @SuppressWarnings("ThreadLocalUsage") // each store has its own connections
+  private final ThreadLocal<@Nullable AtomicReference<@Nullable JoinedStepSettings>>
+      settingsOfCall = new ThreadLocal<>();
 
   /**
    * Creates an instance for one store.
@@ -211,7 +218,7 @@ public final class JoinedTransactions implements TransactionStrategy {
   @Override
   public Rows read(RowKeys keys) {
     var rows = new FoundRows(keys);
-    join(step -> step.send(reads.of(keys, rows)));
+    join(step -> step.read(reads.of(keys, rows)));
     return rows;
   }
 
@@ -225,7 +232,12 @@ public final class JoinedTransactions implements TransactionStrategy {
 
   @Override
   public <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
-    return waits.atMost(timeout, calls);
+    settingsOfCall.set(database.hasLockingReads() ? new AtomicReference<>() : null);
+    try {
+      return waits.atMost(timeout, calls);
+    } finally {
+      settingsOfCall.remove();
+    }
   }
 
   @Override
@@ -333,7 +345,7 @@ public final class JoinedTransactions implements TransactionStrategy {
     with(
         false,
         step -> {
-          step.send(selects);
+          step.read(selects);
           return selects;
         });
   }
@@ -343,8 +355,19 @@ public final class JoinedTransactions implements TransactionStrategy {
     try (Handle handle = jdbi.open()) {
       Database.SavedSettings networkTimeout = timeouts.applyNetworkTimeout(handle.getConnection());
       try {
-        return work.apply(
-            new JoinedStep(handle, database, timeouts, waits.deadline(), isLockingQuery));
+        var known = isLockingQuery ? null : settingsOfCall.get();
+        var step =
+            new JoinedStep(
+                handle,
+                database,
+                timeouts,
+                waits.deadline(),
+                isLockingQuery,
+                known == null ? null : known.get());
+        if (known != null) {
+          known.set(step.settings);
+        }
+        return work.apply(step);
       } finally {
         restore(networkTimeout);
       }

@@ -48,7 +48,7 @@ class JoinedRoundTripsTest {
 
   @Test
   void checkoutOnMariaDbAlsoQueriesTheIsolationLevel() throws SQLException {
-    assertThat(roundTrips(MariaDbServer.NEWEST.url())).isEqualTo(4);
+    assertThat(roundTrips(MariaDbServer.NEWEST.url())).isEqualTo(3);
   }
 
   /**
@@ -59,8 +59,9 @@ class JoinedRoundTripsTest {
   @RequiresMySql
   void checkoutOnMySqlAlsoQueriesTheIsolationLevel() throws SQLException {
     String url = MySqlServer.newUrl();
-    assertThat(roundTrips(url)).isEqualTo(4);
+    assertThat(roundTrips(url)).isEqualTo(3);
     assertThat(roundTrips(url + "&useLocalSessionState=true")).isEqualTo(2);
+    assertThat(roundTrips(MySqlServer.withoutMultiQueries(url))).isEqualTo(15);
   }
 
   /**
