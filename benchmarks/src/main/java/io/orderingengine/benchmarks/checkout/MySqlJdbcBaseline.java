@@ -61,7 +61,7 @@ final class MySqlJdbcBaseline extends JdbcBaseline {
    * Creates the baseline for MariaDB or MySQL.
    *
    * @param hasBlocks whether the server supports anonymous compound statements, as MariaDB does. On
-   *     MySQL, a failed check raises an error through a scalar subquery that returns two rows
+   *     MySQL, a failed check raises an error through an overflow
    */
   MySqlJdbcBaseline(DataSource pool, boolean hasBlocks) {
     super(pool);
@@ -73,7 +73,7 @@ final class MySqlJdbcBaseline extends JdbcBaseline {
         ? "BEGIN NOT ATOMIC\n"
             + script.replaceAll(GUARD, "IF ROW_COUNT() <> $1 THEN SIGNAL SQLSTATE '40001'; END IF")
             + ";\nEND"
-        : script.replaceAll(GUARD, "SELECT IF(ROW_COUNT() = $1, 1, (SELECT 1 UNION SELECT 2))");
+        : script.replaceAll(GUARD, "DO ~0 + (ROW_COUNT() <> $1)");
   }
 
   private String checkout(int lines, String end) {

@@ -53,8 +53,7 @@ record InnoDbErrorClassifier(
           // Nothing was committed after a deadlock, a lock timeout, a conflict with another node,
           // an out-of-range or overlong value, a constraint violation, a failed guard, or a write
           // to a read-only server or transaction.
-          Set.of(
-              1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1242, 1290, 1792, 1836));
+          Set.of(1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1290, 1792, 1836));
 
   @Override
   public SqlErrorKind classify(SQLException e) {

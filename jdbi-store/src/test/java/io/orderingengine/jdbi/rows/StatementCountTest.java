@@ -211,12 +211,17 @@ class StatementCountTest {
   /**
    * Asserts that a large order takes as many round trips as a small one, and has fewer statements
    * than order lines.
+   *
+   * @param separateReads the round trips that a small order saves by reading all its tables with
+   *     one SELECT
    */
-  private static void assertBounded(Map<String, Cost> costs) {
+  private static void assertBounded(Map<String, Cost> costs, int separateReads) {
     costs.forEach(
         (name, cost) -> {
           Cost many = withMany(costs, name);
-          assertThat(many.roundTrips()).as("%s: round trips", name).isEqualTo(cost.roundTrips());
+          assertThat(many.roundTrips())
+              .as("%s: round trips", name)
+              .isBetween(cost.roundTrips(), cost.roundTrips() + separateReads);
           assertThat(many.statements()).as("%s: statements", name).isLessThan(MANY);
         });
   }
@@ -255,7 +260,7 @@ class StatementCountTest {
       var shop = new Shop(SchemaTestSupport.store(recorder.dataSource(), "statements_"));
       Map<String, Cost> costs = costs(shop, () -> new Cost(recorder.count(), roundTrips.count()));
       print(name, costs);
-      assertBounded(costs);
+      assertBounded(costs, name.endsWith("one by one") ? 6 : 0);
       shop.engine.close();
       return costs;
     }
