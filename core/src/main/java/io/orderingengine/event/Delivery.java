@@ -80,10 +80,11 @@ public final class Delivery {
     return attempts;
   }
 
+  /** Returns the settings, with only the handler's class because its fields may hold secrets. */
   @Override
   public String toString() {
     return "Delivery[handler=%s, threads=%s, timeout=%s, attempts=%s]"
-        .formatted(handler, threads, timeout, attempts);
+        .formatted(handler.getClass().getName(), threads, timeout, attempts);
   }
 
   @Override

@@ -433,6 +433,7 @@ public final class Checkout {
         fields.fee,
         fields.fromBalance,
         fields.expectedPayment,
+        fields.addedCharges,
         fields.droppedCharge);
   }
 }
