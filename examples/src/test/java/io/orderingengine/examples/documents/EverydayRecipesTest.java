@@ -13,10 +13,12 @@ import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.ShipmentItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.Totals;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
@@ -24,6 +26,8 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.RejectedException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -91,6 +95,17 @@ final class EverydayRecipesTest {
     assertThat(shop.balance(ada)).isEqualTo(110);
   }
 
+  @Test
+  void refusedTopUpCanBeRepeatedOnceItFits() {
+    assertThatThrownBy(() -> topUp(ada.id(), Money.of(10), Money.of(100), "t"))
+        .isInstanceOf(IllegalArgumentException.class);
+    buyMugs(1);
+
+    topUp(ada.id(), Money.of(10), Money.of(100), "t");
+
+    assertThat(shop.balance(ada)).isEqualTo(100);
+  }
+
   // tag::guest[]
   /** Places an order for a new user. A retry with the same key returns the same order. */
   Order placeAsGuest(String email, List<CheckoutItem> items, String key) {
@@ -113,6 +128,18 @@ final class EverydayRecipesTest {
     assertThat(engine.payments().pendingRefunds(order.id()))
         .extracting(PendingRefund::amount)
         .containsExactly(Money.of(10));
+    assertTotals(10, 10);
+  }
+
+  @Test
+  void guestOrderResumesAfterCrashThatFollowsRegistration() {
+    NewUser guest = NewUser.named("Guest").email("guest@example.com");
+    User registered = engine.users().register(guest, "a").orElseThrow();
+
+    Order order = placeAsGuest("guest@example.com", List.of(new CheckoutItem(mug.id(), 1)), "a");
+
+    assertThat(order.userId()).isEqualTo(registered.id());
+    assertThat(shop.stock(mug)).isEqualTo(4);
   }
 
   @Test
@@ -123,13 +150,22 @@ final class EverydayRecipesTest {
     // end::untracked[]
     ProductOption pdf = engine.catalog().add(book).orElseThrow().option("PDF");
 
-    engine
-        .orders()
-        .place(Checkout.by(ada.id()).item(pdf.id(), Checkout.MAX_QUANTITY))
-        .orElseThrow();
+    Order largest =
+        engine
+            .orders()
+            .place(Checkout.by(ada.id()).item(pdf.id(), Checkout.MAX_QUANTITY))
+            .orElseThrow();
     Order paid = engine.orders().checkout(Checkout.by(ada.id()).item(pdf.id(), 1)).orElseThrow();
 
     assertThat(engine.orders().ship(paid.id()).orElseThrow().state()).isEqualTo(OrderState.SHIPPED);
+
+    engine.orders().cancel(largest.id()).orElseThrow();
+    engine
+        .orders()
+        .refundItems(paid.id(), List.of(ReturnedItem.toStock(pdf.id(), 1)))
+        .orElseThrow();
+    assertThat(shop.stock(pdf)).isEqualTo(pdf.stock());
+    assertTotals(9, 9);
   }
 
   // tag::resend[]
@@ -139,8 +175,12 @@ final class EverydayRecipesTest {
     jdbi.useTransaction(
         handle -> {
           for (ShipmentItem item : lost.items()) {
-            String key = tracking + "/" + item.optionId();
-            catalog.adjustStock(item.optionId(), -item.quantity(), key).orElseThrow();
+            String key = lost.orderId() + "/" + lost.id() + "/" + tracking + "/" + item.optionId();
+            Outcome<?> taken = catalog.adjustStock(item.optionId(), -item.quantity(), key);
+            taken.orElseThrow();
+            if (taken.wasReplayed()) {
+              return; // a late retry must not overwrite a newer tracking number
+            }
           }
           engine
               .orders()
@@ -171,5 +211,73 @@ final class EverydayRecipesTest {
         .containsExactly("1Z-2");
     assertThat(shop.stock(mug)).isOne();
     assertThat(shop.balance(ada)).isEqualTo(80);
+  }
+
+  @Test
+  void lateDuplicateKeepsTheNewerTrackingNumber() {
+    Shipment lost = shipOneMug(buyMugs(1), "1Z-1");
+    resend(lost, "1Z-2");
+    resend(lost, "1Z-3");
+
+    resend(lost, "1Z-2");
+
+    assertThat(engine.orders().shipments(lost.orderId()))
+        .extracting(Shipment::reference)
+        .containsExactly("1Z-3");
+    assertThat(shop.stock(mug)).isEqualTo(2);
+  }
+
+  @Test
+  void twoShipmentsResentInOneParcelBothTakeStock() {
+    Order order = buyMugs(2);
+
+    resend(shipOneMug(order, "1Z-1"), "1Z-3");
+    resend(shipOneMug(order, "1Z-2"), "1Z-3");
+
+    assertThat(shop.stock(mug)).isOne();
+  }
+
+  @Test
+  void resendingTakesNoStockIfItsLastStepFails() {
+    Shipment lost = shipOneMug(buyMugs(1), "1Z-1");
+    Shipment unknown =
+        new Shipment(lost.id() + 1, lost.orderId(), lost.items(), null, lost.createdAt(), null);
+
+    assertThatThrownBy(() -> resend(unknown, "1Z-2")).isInstanceOf(RejectedException.class);
+
+    assertThat(shop.stock(mug)).isEqualTo(4);
+  }
+
+  @Test
+  void resentUnitIsSoldAndRefundedOnce() {
+    Order order = buyMugs(1);
+    resend(shipOneMug(order, "1Z-1"), "1Z-2");
+    List<ReturnedItem> returned = List.of(ReturnedItem.toStock(mug.id(), 1));
+
+    assertThatThrownBy(engine.orders().cancel(order.id())::orElseThrow)
+        .isInstanceOf(RejectedException.class);
+    engine.orders().refundItems(order.id(), returned).orElseThrow();
+    assertThatThrownBy(engine.orders().refundItems(order.id(), returned)::orElseThrow)
+        .isInstanceOf(RejectedException.class);
+
+    assertThat(shop.stock(mug)).isEqualTo(4);
+    assertThat(shop.balance(ada)).isEqualTo(100);
+    assertTotals(10, 10);
+  }
+
+  private Order buyMugs(int quantity) {
+    return engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), quantity)).orElseThrow();
+  }
+
+  private Shipment shipOneMug(Order order, String tracking) {
+    NewShipment parcel = NewShipment.of(mug.id(), 1).reference(tracking);
+    return engine.orders().ship(order.id(), parcel, tracking).orElseThrow();
+  }
+
+  private void assertTotals(long sales, long refunds) {
+    LocalDate today = LocalDate.ofInstant(application.clock.instant(), ZoneOffset.UTC);
+    Totals totals = engine.reports().totals(today, today, ZoneOffset.UTC).total();
+    assertThat(totals.sales().total()).isEqualTo(Money.of(sales));
+    assertThat(totals.refunds().total()).isEqualTo(Money.of(refunds));
   }
 }
