@@ -15,13 +15,16 @@ import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundNotPending;
 import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -185,5 +188,20 @@ public final class EnginePayments implements Payments {
     tracking.requireOn();
     return calls.runOnOwner(
         OrderGateway.ownerOfRefund(refundId), new RefundNotPending(refundId), operation);
+  }
+
+  @Override
+  public Optional<Order> findByOpenedPayment(String paymentId) {
+    UniqueKey<OpenPaymentRow> key =
+        Table.OPEN_PAYMENTS.key(Require.text("paymentId", paymentId, Require.TEXT));
+    return calls.find(
+        queries ->
+            OptionalTables.read(
+                    Table.OPEN_PAYMENTS,
+                    queries,
+                    () -> Stream.ofNullable(queries.find(key)).toList())
+                .stream()
+                .findAny()
+                .map(OpenPaymentRow::orderId));
   }
 }

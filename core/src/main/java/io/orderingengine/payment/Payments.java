@@ -9,6 +9,7 @@ import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The ledger of each order's provider payments. Record every event that the payment provider
@@ -181,4 +182,14 @@ public interface Payments {
    * @param reason 1 to 255 characters
    */
   Payments withReason(String reason);
+
+  /**
+   * Returns the order for which a payment was {@linkplain #open opened}, also after the payment was
+   * closed. Unlike {@code orders().findByPaymentReference}, this needs no recorded event.
+   *
+   * @param paymentId the provider's id of the payment, 1 to 255 characters
+   */
+  default Optional<Order> findByOpenedPayment(String paymentId) {
+    return Optional.empty();
+  }
 }

@@ -98,6 +98,16 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
+  void openedPaymentIsFoundButNotAsARecordedPayment() {
+    OrderId order = place(0);
+    engine.payments().open(order, "debit").orElseThrow();
+
+    assertThat(engine.payments().findByOpenedPayment("debit").map(Order::id)).contains(order);
+    assertThat(engine.payments().findByOpenedPayment("other")).isEmpty();
+    assertThat(engine.orders().findByPaymentReference("debit")).isEmpty();
+  }
+
+  @Test
   void salesAreAttributedToPaymentDayInShopTimeZone() {
     Instant midnight = FIRST.plusDays(1).atStartOfDay(SEOUL).toInstant();
     clock.set(midnight.minusNanos(1_000));

@@ -85,6 +85,10 @@ final class ShopBrowserFixture implements AutoCloseable {
         .findFirst();
   }
 
+  <T> T bean(Class<T> type) {
+    return shop.getBean(type);
+  }
+
   OrderingEngine engine() {
     return shop.getBean(OrderingEngine.class);
   }

@@ -42,8 +42,10 @@ final class ActionDispatcher implements FormPage {
     var shipments = new ShipmentActions(engine);
     add("ship", Message.SHIP, shipments::ship);
     add("void-shipment", Message.VOID_SHIPMENT, shipments::voidShipment);
+    add("tracking", Message.CHANGE_TRACKING, shipments::changeTracking);
     var payments = new PaymentActions(engine, attempts);
     add("confirm", Message.RECORD_PAYMENT, payments::recordPayment);
+    add("write-off", Message.WRITE_OFF, payments::writeOff);
     add("returned", Message.MARK_REFUNDED, payments::markRefunded);
     add("try-again", Message.RETRY_REFUND, payments::retryRefund);
     var events = new EventActions(engine);

@@ -52,7 +52,11 @@ record ActionResult(
   }
 
   static ActionResult of(Refund refund, boolean tracksRefunds) {
-    return of(ActionResultType.REFUNDED, refund.amount().amount())
+    boolean isCredited = refund.toBalance().equals(refund.amount());
+    return of(
+            isCredited ? ActionResultType.REFUNDED : ActionResultType.REFUND_GRANTED,
+            refund.amount().amount())
+        .withNotice(Message.REFUND_CREDITED, isCredited ? Money.ZERO : refund.toBalance())
         .withNotice(Message.REFUND_DEDUCTED, refund.deducted())
         .withNotice(Message.REFUND_NOT_SENT, refund.alreadyReturned())
         .withNotice(
@@ -77,7 +81,7 @@ record ActionResult(
     return new ActionResult(result, value, text, notices, isRepeat);
   }
 
-  private ActionResult withNotice(Message notice, Money amount) {
+  ActionResult withNotice(Message notice, Money amount) {
     Map<Message, Money> more = new TreeMap<>(notices);
     if (amount.isPositive()) {
       more.put(notice, amount);

@@ -1,6 +1,10 @@
 package io.orderingengine.spring.console;
 
 import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -9,12 +13,19 @@ enum ActionResultType {
   SAVED(Message.SAVED),
   UNCHANGED(Message.UNCHANGED),
   REFUNDED(Message.REFUND_DONE),
+  REFUND_GRANTED(Message.REFUND_GRANTED),
+  SHORTAGE(Message.SHORTAGE_DONE),
   CANCELLED(Message.CANCEL_DONE),
   SHIPPED(Message.SHIP_DONE),
   PAYMENT_RECORDED(Message.PAYMENT_DONE),
   PAYMENT_KNOWN(Message.PAYMENT_KNOWN),
+  PAYMENT_REPEATED(Message.PAYMENT_REPEATED),
   COUPON_STOPPED(Message.STOP_COUPON_DONE),
   RETRY_SCHEDULED(Message.RETRY_DONE);
+
+  /** The notices that need no page of their own, and so follow a redirect. */
+  static final List<Message> BANNER_NOTICES =
+      List.of(Message.REFUND_CREDITED, Message.REFUND_STILL_PENDING);
 
   private static final String KIND = "saved";
   private static final String VALUE = "value";
@@ -32,14 +43,17 @@ enum ActionResultType {
    */
   static String url(String page, ActionResult done) {
     return "%s%s%s=%s&%s=%s%s"
-        .formatted(
-            page,
-            page.contains("?") ? "&" : "?",
-            KIND,
-            done.result(),
-            VALUE,
-            done.value(),
-            done.isRepeat() ? "&" + REPEAT + "=true" : "");
+            .formatted(
+                page,
+                page.contains("?") ? "&" : "?",
+                KIND,
+                done.result(),
+                VALUE,
+                done.value(),
+                done.isRepeat() ? "&" + REPEAT + "=true" : "")
+        + done.notices().keySet().stream()
+            .map(notice -> "&" + notice + "=" + done.amountOf(notice).amount())
+            .collect(Collectors.joining());
   }
 
   /**
@@ -48,28 +62,34 @@ enum ActionResultType {
    */
   static @Nullable Html banner(PageContext context) {
     boolean isRepeat = !context.parameter(REPEAT).isEmpty();
+    Map<Message, Money> notices = new TreeMap<>();
+    BANNER_NOTICES.stream()
+        .filter(notice -> context.number(notice.name()) > 0)
+        .forEach(notice -> notices.put(notice, Money.of(context.number(notice.name()))));
     return Stream.of(values())
         .filter(result -> result.name().equals(context.parameter(KIND)))
         .findAny()
         .map(
             result ->
                 Html.alert(
-                    result.isChange() ? "good" : "notice",
-                    result.text(context, context.number(VALUE), isRepeat)))
+                    result.isChange() && result != SHORTAGE ? "good" : "notice",
+                    new ActionResult(result, context.number(VALUE), "", notices, isRepeat)
+                        .text(context)))
         .orElse(null);
   }
 
   private boolean isChange() {
-    return this != UNCHANGED && this != PAYMENT_KNOWN;
+    return this != UNCHANGED && this != PAYMENT_KNOWN && this != PAYMENT_REPEATED;
   }
 
   /**
-   * Returns the result message. {@code value} is a number of units for a shipment, and otherwise an
-   * amount of money.
+   * Returns the result message. {@code value} is a number of units for a shipment or a shortage,
+   * and otherwise an amount of money.
    */
   String text(PageContext context, long value, boolean isRepeat) {
     String text =
-        context.translate(message, this == SHIPPED ? value : context.format(Money.of(value)));
+        context.translate(
+            message, this == SHIPPED || this == SHORTAGE ? value : context.format(Money.of(value)));
     return isRepeat && isChange() ? text + " " + context.translate(Message.APPLIED_ONCE) : text;
   }
 }

@@ -87,7 +87,7 @@ record BulkAction(
     }
     return html.section(
         command.title,
-        OrdersPage.filterEntity(html),
+        OrdersPage.filterEntity(engine, html),
         html.definitionList(
             Message.ORDERS, shown.size(), Message.TOTAL_REFUND, refund(DisplayedOrder.sum(shown))),
         html.hint(command.hint),
@@ -117,15 +117,23 @@ record BulkAction(
   private Html table(LocalizedHtml html, Stream<Order> orders) {
     return command == BulkCommand.SHIP
         ? html.table(
-            List.of(Message.ORDER, Message.LEFT_TO_SHIP),
-            orders.map(order -> List.of(link(order.id()), ShippingList.items(order))).toList())
-        : html.table(
-            List.of(Message.ORDER, Message.STATUS, Message.ITEMS, Message.REFUND),
+            List.of(Message.ORDER, Message.CUSTOMER, Message.LEFT_TO_SHIP),
             orders
                 .map(
                     order ->
                         List.of(
                             link(order.id()),
+                            OrderDetails.customer(engine, order),
+                            ShippingList.items(order)))
+                .toList())
+        : html.table(
+            List.of(Message.ORDER, Message.CUSTOMER, Message.STATUS, Message.ITEMS, Message.REFUND),
+            orders
+                .map(
+                    order ->
+                        List.of(
+                            link(order.id()),
+                            OrderDetails.customer(engine, order),
                             order.state(),
                             OrdersPage.items(order),
                             command.toDisplayed(order).refund()))
@@ -220,6 +228,7 @@ record BulkAction(
                 run.skipped.size(),
                 Message.REMAINING,
                 remaining),
+            run.refunded.isPositive() ? html.hint(Message.BULK_REFUND_HINT) : null,
             remaining == 0 ? back(html) : form(html, run.fields(), Message.CONTINUE, remaining)),
         run.untracked.isEmpty()
             ? null

@@ -11,6 +11,10 @@ import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 
 /** Prepares the operator actions on product options and coupons. */
@@ -102,10 +106,10 @@ record CatalogActions(OrderingEngine engine) {
     ProductOption option = option(context);
     StockLevel level = context.require(engine.catalog().stockLevel(option.id()));
     var html = new LocalizedHtml(context);
-    // This string detects stock changes since the form was shown. The available stock alone is not
-    // enough, because it can return to an earlier value, and because shipments change only the
-    // units on hand.
-    String seen = option.stock() + "@" + option.modifiedAt() + "@" + level.onHand();
+    String seen =
+        isCountValid(context, level)
+            ? context.parameter(ActionForm.SEEN)
+            : option.stock() + "@" + option.modifiedAt() + "@" + level.onHand();
     ActionTarget subject = target(context, option, seen, EntityDetails.stock(html, level));
     return context.parameters().containsKey("stock")
         ? new PreparedAction(
@@ -121,13 +125,37 @@ record CatalogActions(OrderingEngine engine) {
             () -> setOnHand(context, level));
   }
 
+  /**
+   * Returns whether only orders have changed the stock since a count's form was shown. Equal units
+   * on hand do not prove that, because a shipment can cancel out an earlier submission.
+   */
+  private boolean isCountValid(PageContext context, StockLevel level) {
+    String[] seen = context.parameter(ActionForm.SEEN).split("@", -1);
+    if (context.parameters().containsKey("stock")
+        || seen.length != 3
+        || !seen[2].equals("" + level.onHand())) {
+      return false;
+    }
+    try {
+      Instant shown = Instant.parse(seen[1]);
+      return Page.stream(
+              PageRequest.newestFirst(PageRequest.MAX_SIZE),
+              page -> engine.catalog().stockHistory(level.optionId(), page))
+          .limit(SearchPage.MAX_SCANNED)
+          .takeWhile(entry -> entry.createdAt().isAfter(shown))
+          .allMatch(entry -> entry.orderId() != null);
+    } catch (DateTimeParseException damaged) {
+      return false;
+    }
+  }
+
   private Outcome<ActionResult> setOnHand(PageContext context, StockLevel level) {
     long units = context.quantity("onHand");
     Catalog catalog = engine.catalog().withReason(context.reason());
     return units == level.onHand()
         ? UNCHANGED
         : PreparedAction.runMultiCommit(() -> catalog.setStockOnHand(level.optionId(), units))
-            .map(counted -> stockChange(context, level.onHand(), units));
+            .map(counted -> stockChange(context, level.onHand(), units, counted.shortage()));
   }
 
   private Outcome<ActionResult> setAvailable(PageContext context, ProductOption option) {
@@ -138,11 +166,13 @@ record CatalogActions(OrderingEngine engine) {
             .catalog()
             .withReason(context.reason())
             .compareAndSetStock(option.id(), option.stock(), units)
-            .map(changed -> stockChange(context, option.stock(), changed.stock()));
+            .map(changed -> stockChange(context, option.stock(), changed.stock(), 0));
   }
 
-  private static ActionResult stockChange(PageContext context, long before, long after) {
-    return ActionResult.of(ActionResultType.SAVED)
+  private static ActionResult stockChange(
+      PageContext context, long before, long after, long shortage) {
+    return ActionResult.of(
+            shortage > 0 ? ActionResultType.SHORTAGE : ActionResultType.SAVED, shortage)
         .withDetail(context.translate(Message.FROM_TO, before, after));
   }
 

@@ -70,6 +70,7 @@ final class ConsoleRoutes {
         "",
         new OverviewPage(engine, reads, today, warnings, new RecentOrderAnalyzer(engine, clock)));
     pages.put("/reversed-orders", lists::reversedOrders);
+    pages.put("/refunded-unshipped-orders", lists::refundedUnshippedOrders);
     pages.put("/overdue-orders", lists::overdueOrders);
     pages.put("/shortages", lists::shortages);
     pages.put("/reports", reports);
@@ -79,7 +80,7 @@ final class ConsoleRoutes {
     pages.put("/engine", new EngineActivityPage(recent));
     exports.put("/orders.csv", new OrderExport(engine, clock, zone)::file);
 
-    pages.put("/find", new SearchPage(engine, reads));
+    pages.put("/find", new SearchPage(engine, reads, clock));
     pages.put("/orders", new OrdersPage(engine, reads, clock));
     pages.put("/events", new EventsPage(engine, reads, actionLog));
     pages.put("/repayments", new RefundsPage(engine, reads, attempts, actionLog));

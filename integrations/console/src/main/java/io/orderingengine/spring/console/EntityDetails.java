@@ -11,10 +11,13 @@ import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.order.Order;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +31,10 @@ final class EntityDetails {
 
   private final OrderingEngine engine;
   private final LocalizedHtml html;
+  private final Clock clock;
 
-  EntityDetails(OrderingEngine engine, PageContext context) {
+  EntityDetails(OrderingEngine engine, PageContext context, Clock clock) {
+    this.clock = clock;
     this.engine = engine;
     html = new LocalizedHtml(context);
   }
@@ -189,7 +194,22 @@ final class EntityDetails {
         tag(
             "p",
             Map.of("class", "links"),
-            html.actionLink("stop-coupon", Message.STOP_COUPON, Map.of("id", coupon.id())),
+            isStopped(coupon)
+                ? null
+                : html.actionLink("stop-coupon", Message.STOP_COUPON, Map.of("id", coupon.id())),
             html.link("orders?coupon=" + coupon.id(), Message.ORDERS)));
+  }
+
+  /** Returns whether the coupon has ended. Its newest holders reveal a stop that failed halfway. */
+  private boolean isStopped(Coupon coupon) {
+    Instant end = coupon.usableUntil();
+    return end != null
+        && !end.isAfter(clock.instant())
+        && engine
+            .coupons()
+            .holders(coupon.id(), PageRequest.newestFirst(PageRequest.MAX_SIZE))
+            .items()
+            .stream()
+            .noneMatch(issued -> issued.status() == IssuedCouponStatus.ISSUED);
   }
 }

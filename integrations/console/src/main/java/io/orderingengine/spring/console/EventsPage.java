@@ -52,6 +52,9 @@ record EventsPage(OrderingEngine engine, PageReadLimiter reads, ActionLog action
                 Message.WAITING, waiting.count() + more, Message.OLDEST, waiting.since())),
         html.section(
             Message.FAILED_DELIVERIES,
+            delayed.stream().anyMatch(each -> each.retryAt() == null)
+                ? html.hint(Message.DEAD_LETTERS_HINT)
+                : null,
             causes(html, delayed),
             delayed.isEmpty()
                 ? null

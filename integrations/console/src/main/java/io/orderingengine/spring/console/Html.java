@@ -2,6 +2,7 @@ package io.orderingengine.spring.console;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
@@ -72,5 +73,14 @@ record Html(String markup) {
 
   private static String text(Object value) {
     return HtmlUtils.htmlEscape(value.toString(), "UTF-8");
+  }
+
+  /** Returns the content of the first section heading, if there is one. */
+  Optional<Html> heading() {
+    int start = markup.indexOf("<h2>");
+    return start < 0
+        ? Optional.empty()
+        : Optional.of(
+            new Html(markup.substring(start + "<h2>".length(), markup.indexOf("</h2>", start))));
   }
 }

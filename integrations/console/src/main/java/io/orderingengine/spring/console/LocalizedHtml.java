@@ -5,6 +5,7 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.order.Order;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -38,6 +39,7 @@ record LocalizedHtml(PageContext context) {
           Message.REFUND_ITEMS,
           Message.VOID_SHIPMENT,
           Message.RETURN_UNPAID,
+          Message.WRITE_OFF,
           Message.MARK_REFUNDED,
           Message.STOP_COUPON,
           Message.TAKE_OFF_SALE);
@@ -229,6 +231,17 @@ record LocalizedHtml(PageContext context) {
   }
 
   /**
+   * Renders a link to an action on an order. The link has the order's version, so that a browser
+   * cannot reload a submitted form as a new one.
+   */
+  @Nullable Html actionLink(String code, Message text, Order order, Map<String, ?> others) {
+    Map<String, Object> parameters = new TreeMap<>(others);
+    parameters.put("id", order.id());
+    parameters.put(ActionForm.SEEN, order.version());
+    return actionLink(code, text, parameters);
+  }
+
+  /**
    * Renders an action as an expandable confirmation form within the current page. Returns null if
    * the user is not an operator.
    */
@@ -261,7 +274,9 @@ record LocalizedHtml(PageContext context) {
     Map<String, Object> hidden = new TreeMap<>(fields);
     hidden.putIfAbsent(PageContext.KEY, UUID.randomUUID());
     Object[] parts = {
-      Map.of("method", "post", "action", page), context.csrfField(), Html.hidden(hidden)
+      Map.of("method", "post", "action", page, "autocomplete", "off"),
+      context.csrfField(),
+      Html.hidden(hidden)
     };
     return tag("form", Stream.concat(Stream.of(parts), Stream.of(content)).toArray());
   }

@@ -1,6 +1,7 @@
 package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
 import io.orderingengine.report.Reports;
 import io.orderingengine.value.Page;
@@ -8,13 +9,14 @@ import io.orderingengine.value.PageRequest;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pages that list orders with reversed payments, overdue orders and stock shortages, oldest
- * first. Stuck refunds and dead letters have their own page classes.
+ * The pages that list the orders and stock shortages that need an operator, oldest first. Stuck
+ * refunds and dead letters have their own page classes.
  */
 record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
@@ -35,7 +37,19 @@ record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
             Message.REVERSED_ORDERS_HINT,
             Reports::reversedOrders),
         orderColumns(Message.CREATED),
-        order -> row(order, order.createdAt()),
+        order -> row(context, order, order.createdAt()),
+        context);
+  }
+
+  Html refundedUnshippedOrders(PageContext context) {
+    return show(
+        new Listing<>(
+            "refunded-unshipped-orders",
+            Message.REFUNDED_UNSHIPPED,
+            Message.REFUNDED_UNSHIPPED_HINT,
+            Reports::refundedUnshippedOrders),
+        orderColumns(Message.CREATED),
+        order -> row(context, order, order.createdAt()),
         context);
   }
 
@@ -47,33 +61,51 @@ record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
             Message.OVERDUE_ORDERS_HINT,
             Reports::overdueOrders),
         orderColumns(Message.EXPIRES),
-        order -> row(order, order.expiresAt()),
+        order -> row(context, order, order.expiresAt()),
         context);
   }
 
   Html shortages(PageContext context) {
     return show(
         new Listing<>("shortages", Message.SHORTAGES, Message.SHORTAGES_HINT, Reports::shortages),
-        List.of(Message.OPTION, Message.LAST_COUNT, Message.MISSING_UNITS),
+        List.of(Message.OPTION, Message.LAST_COUNT, Message.MISSING_UNITS, Message.CHANGE),
         shortage ->
             Arrays.asList(
                 LocalizedHtml.link(EntityType.OPTION, shortage.optionId().value(), shortage.name()),
                 shortage.countedAt(),
-                shortage.units()),
+                shortage.units(),
+                actions(new LocalizedHtml(context), shortage.optionId())),
         context);
   }
 
-  private static List<Message> orderColumns(Message time) {
-    return List.of(Message.ORDER, time, Message.STATUS, Message.ITEMS, Message.AMOUNT_DUE);
+  private static Html actions(LocalizedHtml html, ProductOptionId option) {
+    return Html.tag(
+        "span",
+        Map.of("class", "links"),
+        html.actionLink("stock", Message.CHANGE_STOCK, Map.of("id", option)),
+        html.link("orders?option=" + option, Message.ORDERS));
   }
 
-  private static List<@Nullable Object> row(Order order, @Nullable Instant time) {
+  private static List<Message> orderColumns(Message time) {
+    return List.of(
+        Message.ORDER,
+        time,
+        Message.CUSTOMER,
+        Message.STATUS,
+        Message.ITEMS,
+        Message.AMOUNT_DUE,
+        Message.CHANGE);
+  }
+
+  private List<@Nullable Object> row(PageContext context, Order order, @Nullable Instant time) {
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         time,
+        OrderDetails.customer(engine, order),
         order.state(),
         OrdersPage.items(order),
-        order.toPay());
+        order.toPay(),
+        OrderDetails.of(engine, new LocalizedHtml(context), order).actions());
   }
 
   private <T> Html show(

@@ -24,6 +24,11 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
     if (work != null) {
       tiles.add(problem(Message.STUCK_REFUNDS, work.stuckRefunds(), "repayments?stuck=true"));
       tiles.add(problem(Message.REVERSED_ORDERS, work.reversedOrders(), "reversed-orders"));
+      tiles.add(
+          problem(
+              Message.REFUNDED_UNSHIPPED,
+              work.refundedUnshippedOrders(),
+              "refunded-unshipped-orders"));
       tiles.add(problem(Message.OVERDUE_ORDERS, work.overdueOrders(), "overdue-orders"));
       tiles.add(problem(Message.SHORTAGES, work.shortages(), "shortages"));
       tiles.add(problem(Message.DEAD_LETTERS, work.deadLetters(), "events"));

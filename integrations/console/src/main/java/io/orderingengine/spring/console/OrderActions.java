@@ -72,7 +72,14 @@ record OrderActions(OrderingEngine engine) {
         isPossible ? inputs : null,
         () ->
             ActionResult.from(
-                command.get(), order -> ActionResult.of(order, tracksRefunds).withDetail(refund)));
+                command.get(),
+                order ->
+                    form.withPending(
+                            ActionResult.of(order, tracksRefunds), form.order().heldFromProviders())
+                        .withNotice(
+                            Message.REFUND_CREDITED,
+                            form.order().heldFromBalance().minus(order.heldFromBalance()))
+                        .withDetail(refund)));
   }
 
   PreparedAction acceptUnpaid(PageContext context) {

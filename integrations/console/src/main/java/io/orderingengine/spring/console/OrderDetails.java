@@ -19,9 +19,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders an order with its amounts, history and items. */
 record OrderDetails(
-    OrderingEngine engine, LocalizedHtml html, Order order, List<PendingRefund> pending) {
+    OrderingEngine engine,
+    LocalizedHtml html,
+    Order order,
+    List<PendingRefund> pending,
+    List<String> openPayments,
+    ChargebackDebt debt) {
   static OrderDetails of(OrderingEngine engine, LocalizedHtml html, Order order) {
-    return new OrderDetails(engine, html, order, RefundsPage.pending(engine, order));
+    return new OrderDetails(
+        engine,
+        html,
+        order,
+        RefundsPage.pending(engine, order),
+        engine.payments().openPayments(order.id()),
+        ChargebackDebt.of(engine, order));
   }
 
   static @Nullable Money nullIfZero(Money money) {
@@ -38,47 +49,71 @@ record OrderDetails(
   }
 
   Html history() {
-    return new OrderHistoryTable(engine, html, order, pending).section();
+    return new OrderHistoryTable(engine, html, order, pending, openPayments, debt).section();
   }
 
   Html facts() {
     return html.definitionList(
-        Message.ID, "" + order.id(),
-        Message.STATUS, order.state(),
-        Message.CUSTOMER, customer(engine, order),
-        Message.EXTERNAL_ID, order.externalId(),
-        Message.COUPON, order.issuedCouponId() == null ? null : coupon(order.issuedCouponId()),
-        Message.TOTAL, order.paymentAmount(),
-        Message.AMOUNT_DUE, nullIfZero(order.toPay()),
-        Message.REFUNDED, nullIfZero(order.refundedAmount()),
-        Message.PAYMENT, pending.isEmpty() ? order.payment().status() : Message.REFUND_PENDING,
-        Message.HELD_FROM_BALANCE, nullIfZero(order.heldFromBalance()),
-        Message.HELD_FROM_PROVIDERS, nullIfZero(order.heldFromProviders()));
+        Message.ID,
+        "" + order.id(),
+        Message.STATUS,
+        order.state(),
+        Message.CUSTOMER,
+        customer(engine, order),
+        Message.EXTERNAL_ID,
+        order.externalId(),
+        Message.COUPON,
+        order.issuedCouponId() == null ? null : coupon(order.issuedCouponId()),
+        Message.TOTAL,
+        order.paymentAmount(),
+        debt.label(),
+        nullIfZero(order.toPay()),
+        Message.REFUNDED,
+        nullIfZero(order.refundedAmount()),
+        Message.PAYMENT,
+        paymentStatus(),
+        Message.HELD_FROM_BALANCE,
+        nullIfZero(order.heldFromBalance()),
+        Message.HELD_FROM_PROVIDERS,
+        nullIfZero(order.heldFromProviders()));
+  }
+
+  private Enum<?> paymentStatus() {
+    if (!pending.isEmpty()) {
+      return Message.REFUND_PENDING;
+    }
+    return openPayments.isEmpty() || !order.toPay().isPositive()
+        ? order.payment().status()
+        : Message.PAYMENT_OPEN;
   }
 
   /** Renders links to the actions that the order's current state allows. */
-  private Html actions() {
-    Map<String, Object> id = Map.of("id", order.id());
+  Html actions() {
     boolean expectsPayment = order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED;
     return tag(
         "p",
         Map.of("class", "links"),
-        ShipmentActions.canShip(order) ? html.actionLink("ship", Message.SHIP, id) : null,
-        expectsPayment ? html.actionLink("confirm", Message.RECORD_PAYMENT, id) : null,
-        OrderActions.canAccept(order) ? html.actionLink("accept", Message.ACCEPT_UNPAID, id) : null,
-        OrderActions.canCancel(order) ? html.actionLink("cancel", Message.CANCEL_ORDER, id) : null,
-        OrderActions.canReturn(order)
-            ? html.actionLink("take-back", Message.RETURN_UNPAID, id)
-            : null,
-        RefundActions.canRefund(order)
-            ? html.actionLink(
-                "refund",
-                Message.REFUND_ORDER,
-                Map.of("id", order.id(), ActionForm.SEEN, order.version()))
-            : null,
-        RefundActions.canRefundItems(order)
-            ? html.actionLink("refund-items", Message.REFUND_ITEMS, id)
-            : null);
+        linkIf(ShipmentActions.canShip(order), "ship", Message.SHIP),
+        linkIf(expectsPayment, "confirm", Message.RECORD_PAYMENT),
+        linkIf(debt == ChargebackDebt.OPEN, "write-off", Message.WRITE_OFF),
+        linkIf(OrderActions.canAccept(order), "accept", Message.ACCEPT_UNPAID),
+        linkIf(OrderActions.canCancel(order), "cancel", Message.CANCEL_ORDER),
+        linkIf(OrderActions.canReturn(order), "take-back", Message.RETURN_UNPAID),
+        linkIf(RefundActions.canRefund(order), "refund", Message.REFUND_ORDER),
+        linkIf(RefundActions.canRefundItems(order), "refund-items", Message.REFUND_ITEMS));
+  }
+
+  private @Nullable Html linkIf(boolean isPossible, String code, Message text) {
+    return isPossible ? html.actionLink(code, text, order, Map.of()) : null;
+  }
+
+  /** Renders a warning if a payment is in progress. */
+  @Nullable Html openPaymentWarning() {
+    return openPayments.isEmpty()
+        ? null
+        : Html.note(
+            "review",
+            html.context().translate(Message.PAYMENT_OPEN_HINT, String.join(", ", openPayments)));
   }
 
   private Html amounts() {
@@ -154,13 +189,17 @@ record OrderDetails(
   }
 
   private List<@Nullable Object> row(Shipment shipment) {
-    Map<String, Object> ids = Map.of("id", order.id(), "shipment", shipment.id());
+    Map<String, Object> ids = Map.of("shipment", shipment.id());
     return Arrays.asList(
         shipment.createdAt(),
         ShipmentActions.items(order, shipment),
         shipment.voidedAt() == null ? shipment.reference() : Message.VOIDED,
         ShipmentActions.canVoid(order, shipment)
-            ? html.actionLink("void-shipment", Message.VOID_SHIPMENT, ids)
+            ? tag(
+                "span",
+                Map.of("class", "links"),
+                html.actionLink("tracking", Message.CHANGE_TRACKING, order, ids),
+                html.actionLink("void-shipment", Message.VOID_SHIPMENT, order, ids))
             : null);
   }
 }

@@ -35,7 +35,11 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
           Message.FEE,
           Message.TOTAL,
           Message.REFUNDED,
-          Message.AMOUNT_DUE);
+          Message.AMOUNT_DUE,
+          Message.SALES,
+          Message.CHARGEBACKS,
+          Message.RECOVERED,
+          Message.NET_SALES);
 
   CsvFile file(PageContext context) {
     return new CsvFile(
@@ -60,6 +64,7 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
   }
 
   private List<@Nullable Object> row(Order order, String customer) {
+    OrderRevenue revenue = OrderRevenue.of(engine, order);
     return Arrays.asList(
         order.id().value(),
         order.externalId(),
@@ -71,7 +76,11 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
         order.discountAmount(),
         order.feeAmount(),
         order.paymentAmount(),
-        order.refundedAmount(),
-        order.toPay());
+        revenue.refunds(),
+        order.toPay(),
+        revenue.sales(),
+        revenue.chargebacks(),
+        revenue.recovered(),
+        revenue.net());
   }
 }

@@ -3,11 +3,16 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spring.console.PreparedAction.ActionTarget;
+import io.orderingengine.value.Money;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * The order that a form acts on, in its current state. Also provides {@code Orders} and {@code
@@ -72,11 +77,26 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
         address,
         context.translate(Message.ORDER) + " " + order.id(),
         order.version(),
-        details.facts(),
+        tag("div", details.facts(), details.openPaymentWarning()),
         details.history());
   }
 
   Html items() {
     return tag("p", OrdersPage.items(order));
+  }
+
+  /** Adds to a result how much of a refund through the provider has not been sent yet. */
+  ActionResult withPending(ActionResult result, Money throughProvider) {
+    Money pending = throughProvider;
+    try {
+      pending =
+          RefundsPage.pending(engine, order).stream()
+              .map(PendingRefund::amount)
+              .reduce(Money.ZERO, Money::plus);
+    } catch (StoreException failure) {
+      // The command has succeeded, so this read must not fail the action.
+    }
+    return result.withNotice(
+        Message.REFUND_STILL_PENDING, Collections.min(List.of(pending, throughProvider)));
   }
 }

@@ -25,7 +25,12 @@ import org.jspecify.annotations.Nullable;
  * amount due and event delivery.
  */
 record OrderHistoryTable(
-    OrderingEngine engine, LocalizedHtml html, Order order, List<PendingRefund> pending) {
+    OrderingEngine engine,
+    LocalizedHtml html,
+    Order order,
+    List<PendingRefund> pending,
+    List<String> openPayments,
+    ChargebackDebt debt) {
 
   Html section() {
     List<List<@Nullable Object>> rows = new ArrayList<>();
@@ -66,8 +71,12 @@ record OrderHistoryTable(
   private List<List<@Nullable Object>> currentStateRows() {
     List<List<@Nullable Object>> rows = new ArrayList<>();
     pending.forEach(refund -> rows.add(row(refund)));
-    if (order.toPay().isPositive()) {
-      Instant deadline = order.state() == OrderState.AWAITING_PAYMENT ? order.expiresAt() : null;
+    openPayments.forEach(id -> rows.add(currentStateRow(Message.PAYMENT_OPEN, null, id)));
+    if (order.toPay().isPositive() && debt != ChargebackDebt.WRITTEN_OFF) {
+      Instant deadline =
+          order.state() == OrderState.AWAITING_PAYMENT && openPayments.isEmpty()
+              ? order.expiresAt()
+              : null;
       rows.add(currentStateRow(Message.AMOUNT_DUE, order.toPay(), time(Message.EXPIRES, deadline)));
     }
     try {

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The filter of the order list, which selects the orders to view, export, cancel or refund. An
- * invalid condition is an error, because ignoring it would select more orders than intended.
+ * invalid condition is an error, because ignoring it would select more orders than intended. Orders
+ * to ship are sorted oldest first, and others newest first.
  */
 final class OrderListFilter {
   static final String[] FIELDS = {
@@ -148,8 +149,7 @@ final class OrderListFilter {
   }
 
   /**
-   * Searches for matching orders, newest first, until {@code limit} orders are found or the time
-   * limit is reached.
+   * Searches for matching orders until {@code limit} orders are found or the time limit is reached.
    */
   OrderSearchResult find(
       Set<OrderState> states, Predicate<Order> isEligible, int limit, Duration time) {
@@ -158,8 +158,8 @@ final class OrderListFilter {
   }
 
   /**
-   * Returns all matching orders in batches, newest first. Reads the first batch immediately, and
-   * the other batches lazily.
+   * Returns all matching orders in batches. Reads the first batch immediately, and the other
+   * batches lazily.
    */
   Stream<List<Order>> batches() {
     return Stream.iterate(
@@ -182,7 +182,7 @@ final class OrderListFilter {
     long start = System.nanoTime();
     List<OrderQuery> queries = queries(states);
     Predicate<Order> matches = otherConditions().and(isEligible);
-    var request = new PageRequest(Math.min(limit + 1, PageRequest.MAX_SIZE), true, from);
+    var request = new PageRequest(Math.min(limit + 1, PageRequest.MAX_SIZE), !isToShip(), from);
     List<Order> found = new ArrayList<>();
     while (true) {
       List<Order> page = page(queries, request);
@@ -201,14 +201,14 @@ final class OrderListFilter {
   }
 
   private List<Order> page(List<OrderQuery> queries, PageRequest request) {
-    Set<Order> merged = new TreeSet<>(NEWEST_FIRST);
+    Set<Order> merged = new TreeSet<>(isToShip() ? NEWEST_FIRST.reversed() : NEWEST_FIRST);
     queries.forEach(query -> merged.addAll(engine.orders().page(query, request).items()));
     return merged.stream().limit(request.size()).toList();
   }
 
-  private static PageRequest after(Order order) {
-    return PageRequest.newestFirst(PageRequest.MAX_SIZE)
-        .after(new Position(order.createdAt(), order.id().value()));
+  private PageRequest after(Order order) {
+    return new PageRequest(
+        PageRequest.MAX_SIZE, !isToShip(), new Position(order.createdAt(), order.id().value()));
   }
 
   /**

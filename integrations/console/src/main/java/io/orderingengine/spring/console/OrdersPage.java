@@ -3,6 +3,9 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
@@ -12,11 +15,13 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists orders, newest first, with links to the bulk actions. */
+/** Lists orders, with links to the bulk actions. */
 record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     implements ConsolePage {
   private static final int PAGE_SIZE = 50;
@@ -46,7 +51,7 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
     return html.section(
         Message.ORDERS,
-        filterEntity(html),
+        filterEntity(engine, html),
         filter.form(html),
         tag(
             "p",
@@ -60,8 +65,13 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
             ? new ShippingList(engine, html).of(found.orders(), all(context, found))
             : html.table(
                 List.of(
-                    Message.ORDER, Message.CREATED, Message.STATUS, Message.ITEMS, Message.TOTAL),
-                found.orders().stream().map(OrdersPage::row).toList()),
+                    Message.ORDER,
+                    Message.CREATED,
+                    Message.CUSTOMER,
+                    Message.STATUS,
+                    Message.ITEMS,
+                    Message.TOTAL),
+                found.orders().stream().map(this::row).toList()),
         found.next() != null && found.orders().size() < PAGE_SIZE
             ? Html.note("notice", context.translate(Message.SEARCH_UNFINISHED))
             : null,
@@ -88,17 +98,34 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   }
 
   /** Shows the option, product or coupon that the list is filtered by. */
-  static Html filterEntity(LocalizedHtml html) {
+  static Html filterEntity(OrderingEngine engine, LocalizedHtml html) {
     PageContext context = html.context();
     return html.definitionList(
-        Message.OPTION, filterEntity(EntityType.OPTION, context),
-        Message.PRODUCT, filterEntity(EntityType.PRODUCT, context),
-        Message.COUPON, filterEntity(EntityType.COUPON, context));
+        Message.OPTION,
+            filterEntity(
+                EntityType.OPTION,
+                context,
+                id ->
+                    engine
+                        .catalog()
+                        .findOption(ProductOptionId.of(id))
+                        .map(option -> EntityDetails.name(engine, option))),
+        Message.PRODUCT,
+            filterEntity(
+                EntityType.PRODUCT,
+                context,
+                id -> engine.catalog().find(ProductId.of(id)).map(EntityDetails::name)),
+        Message.COUPON,
+            filterEntity(
+                EntityType.COUPON,
+                context,
+                id -> engine.coupons().find(CouponId.of(id)).map(EntityDetails::name)));
   }
 
-  private static @Nullable Html filterEntity(EntityType type, PageContext context) {
+  private static @Nullable Html filterEntity(
+      EntityType type, PageContext context, LongFunction<Optional<String>> name) {
     long id = context.number(type.code);
-    return id == 0 ? null : LocalizedHtml.link(type, id);
+    return id <= 0 ? null : LocalizedHtml.link(type, id, name.apply(id).orElse("" + id));
   }
 
   static String items(Order order) {
@@ -109,10 +136,11 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     return item.quantity() + " × " + OrderDetails.name(item);
   }
 
-  private static List<Object> row(Order order) {
+  private List<Object> row(Order order) {
     return List.of(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         order.createdAt(),
+        OrderDetails.customer(engine, order),
         order.state(),
         items(order),
         order.paymentAmount());

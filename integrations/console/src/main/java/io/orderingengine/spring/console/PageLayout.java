@@ -4,6 +4,7 @@ import static io.orderingengine.spring.console.Html.tag;
 
 import java.security.Principal;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.function.ServerRequest;
 
@@ -15,6 +16,20 @@ import org.springframework.web.servlet.function.ServerRequest;
  * @param user the name of the signed-in user, or null
  */
 record PageLayout(String path, String base, @Nullable String user, PageContext context) {
+  /** The titles of the pages whose first heading is missing at times, or names only a part. */
+  private static final Map<String, Message> TITLES =
+      Map.of(
+          "",
+          Message.OVERVIEW,
+          "/find",
+          Message.FIND,
+          "/events",
+          Message.EVENTS,
+          "/engine",
+          Message.ENGINE,
+          "/repayments",
+          Message.REFUNDS);
+
   static PageLayout of(ServerRequest request, PageContext context) {
     String path = request.uri().getRawPath();
     return new PageLayout(
@@ -35,7 +50,7 @@ record PageLayout(String path, String base, @Nullable String user, PageContext c
                 "meta",
                 Map.of("name", "viewport", "content", "width=device-width, initial-scale=1")),
             tag("base", Map.of("href", base + "/")),
-            tag("title", context.translate(Message.CONSOLE)),
+            title(content),
             tag("link", Map.of("rel", "icon", "href", "data:,")),
             tag("link", Map.of("rel", "stylesheet", "href", "console.css")),
             tag("script", Map.of("type", "module", "src", "console.js"))),
@@ -72,6 +87,26 @@ record PageLayout(String path, String base, @Nullable String user, PageContext c
         tag("time"),
         " ",
         link);
+  }
+
+  /** Names the page by its first heading, and by the entity or state that it shows. */
+  private Html title(Html content) {
+    String page = path.substring(base.length());
+    Message name = TITLES.get(page);
+    Optional<Html> heading =
+        content
+            .heading()
+            .filter(found -> name == null || page.equals("/find") || page.equals("/repayments"));
+    String subject = String.join(" ", context.parameters("id", "q").values());
+    String state = Message.label("OrderState", context.parameter("state"), context.language());
+    return tag(
+        "title",
+        heading.isPresent()
+            ? heading.get()
+            : context.translate(name == null ? Message.CHANGE : name),
+        (subject + state).isEmpty() ? null : ": " + subject + state,
+        " · ",
+        context.translate(Message.CONSOLE));
   }
 
   private Html header() {

@@ -21,7 +21,10 @@ import java.util.StringJoiner;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares the actions that record a provider payment, or resolve a pending refund. */
+/**
+ * Prepares the actions that record a provider payment, write off a chargeback, or resolve a pending
+ * refund.
+ */
 record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts) {
 
   /**
@@ -51,7 +54,13 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
             paymentInputs(form, earlier, isTracked, difference),
             () -> record(form, isTracked, repeat))
         .withReview(difference)
-        .withReplay(() -> typed.filter(alreadyRecorded::equals).map(amount -> repeat));
+        .withReplay(
+            () ->
+                typed
+                    .filter(alreadyRecorded::equals)
+                    .map(
+                        amount ->
+                            ActionResult.of(ActionResultType.PAYMENT_REPEATED, amount.amount())));
   }
 
   /**
@@ -134,6 +143,21 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
     ActionResult recorded = ActionResult.of(ActionResultType.PAYMENT_RECORDED, amount.amount());
     return outcome.map(
         after -> (after.version() == order.version() ? repeat : recorded).withDetail(reference));
+  }
+
+  PreparedAction writeOff(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    Order order = form.order();
+    String due = context.format(order.toPay());
+    return new PreparedAction(
+        form.target(),
+        ChargebackDebt.of(engine, order) == ChargebackDebt.OPEN
+            ? Html.note("review", context.translate(Message.WRITE_OFF_HINT, due))
+            : null,
+        () ->
+            form.payments()
+                .writeOff(order.id())
+                .map(after -> ActionResult.fromVersions(order, after).withDetail(due)));
   }
 
   PreparedAction markRefunded(PageContext context) {

@@ -80,8 +80,20 @@ record RefundActions(OrderingEngine engine) {
             form.target(),
             inputs,
             () ->
-                ActionResult.from(command.get(), refund -> ActionResult.of(refund, tracksRefunds)))
+                ActionResult.from(
+                    command.get(),
+                    refund ->
+                        form.withPending(
+                            ActionResult.of(refund, tracksRefunds), throughProvider(refund))))
         .withEngineReplay();
+  }
+
+  private static Money throughProvider(Refund refund) {
+    return refund
+        .amount()
+        .minus(refund.toBalance())
+        .minus(refund.deducted())
+        .minus(refund.alreadyReturned());
   }
 
   /**

@@ -66,6 +66,7 @@ record RefundsPage(
             : engine.payments().pendingRefunds(request);
     return html.section(
         onlyStuck ? Message.STUCK_REFUNDS : Message.PENDING_REFUNDS,
+        pending.items().isEmpty() ? null : html.hint(Message.PENDING_REFUNDS_HINT),
         html.table(
             List.of(
                 Message.ORDER,
@@ -81,10 +82,13 @@ record RefundsPage(
   }
 
   private List<@Nullable Object> row(LocalizedHtml html, PendingRefund refund) {
-    Map<String, Long> ids = Map.of("id", refund.orderId().value(), "repayment", refund.id());
+    Order order = engine.orders().find(refund.orderId()).orElseThrow();
     String error = lastError(refund, attempts);
     return Arrays.asList(
-        LocalizedHtml.link(EntityType.ORDER, refund.orderId().value()),
+        tag(
+            "div",
+            LocalizedHtml.link(EntityType.ORDER, order.id().value()),
+            tag("div", OrderDetails.customer(engine, order))),
         refund.amount(),
         refund.reason(),
         refund.paymentId(),
@@ -96,8 +100,14 @@ record RefundsPage(
             : tag(
                 "div",
                 Map.of("class", "links"),
-                markRefunded(html, refund, error != null),
-                error == null ? null : html.actionLink("try-again", Message.RETRY_REFUND, ids)));
+                markRefunded(html, order, refund, error != null),
+                error == null
+                    ? null
+                    : html.actionLink(
+                        "try-again",
+                        Message.RETRY_REFUND,
+                        order,
+                        Map.of("repayment", refund.id()))));
   }
 
   /**
@@ -105,8 +115,8 @@ record RefundsPage(
    * since the list was read, because the operator would then confirm a state that the page does not
    * show.
    */
-  private @Nullable Html markRefunded(LocalizedHtml html, PendingRefund refund, boolean hasFailed) {
-    Order order = engine.orders().find(refund.orderId()).orElseThrow();
+  private @Nullable Html markRefunded(
+      LocalizedHtml html, Order order, PendingRefund refund, boolean hasFailed) {
     if (!pending(engine, order).contains(refund)) {
       return null;
     }

@@ -16,6 +16,7 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Finds entities by id, external id or payment reference. Also finds customers, products and
  * coupons by part of their name.
  */
-record SearchPage(OrderingEngine engine, PageReadLimiter reads) implements ConsolePage {
+record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
+    implements ConsolePage {
   static final int MAX_QUERY_LENGTH = 255;
 
   /**
@@ -60,7 +62,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads) implements Conso
         || query.chars().anyMatch(Character::isISOControl)) {
       return tag("p", context.translate(Message.SEARCHABLE));
     }
-    var details = new EntityDetails(engine, context);
+    var details = new EntityDetails(engine, context, clock);
     String only = input.equals(query) ? context.parameter("of") : EntityType.ORDER.code;
     if (only.equals(NAME)) {
       return byName(query, context, details);
@@ -198,6 +200,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads) implements Conso
               .orders()
               .findByExternalId(id)
               .or(() -> engine.orders().findByPaymentReference(id))
+              .or(() -> engine.payments().findByOpenedPayment(id))
               .or(() -> DeprecatedPayments.byRejectedPayment(engine, id))
               .map(details::of);
       case CUSTOMER -> engine.users().findByExternalId(id).map(details::of);

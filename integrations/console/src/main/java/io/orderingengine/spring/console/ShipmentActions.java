@@ -13,9 +13,10 @@ import io.orderingengine.order.Shipment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Prepares the actions that ship an order or void a shipment. */
+/** Prepares the actions that ship an order or correct a shipment. */
 record ShipmentActions(OrderingEngine engine) {
 
   private static final String UNITS = "units-";
@@ -84,11 +85,7 @@ record ShipmentActions(OrderingEngine engine) {
   PreparedAction voidShipment(PageContext context) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
-    Shipment shipment =
-        context.require(
-            engine.orders().shipments(order.id()).stream()
-                .filter(each -> each.id() == context.number("shipment"))
-                .findAny());
+    Shipment shipment = shipment(form);
     String items = items(order, shipment);
     Html inputs =
         tag("div", Html.note("review", items), form.html().hint(Message.VOID_SHIPMENT_HINT));
@@ -99,6 +96,35 @@ record ShipmentActions(OrderingEngine engine) {
             form.orders()
                 .voidShipment(order.id(), shipment.id())
                 .map(after -> ActionResult.fromVersions(order, after)));
+  }
+
+  PreparedAction changeTracking(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    Order order = form.order();
+    Shipment shipment = shipment(form);
+    String typed = context.parameter("tracking");
+    Html field =
+        form.html()
+            .field(
+                "tracking",
+                Message.TRACKING_NUMBER,
+                Objects.requireNonNullElse(shipment.reference(), ""));
+    return new PreparedAction(
+        form.target(),
+        tag("div", tag("p", items(order, shipment)), field),
+        () ->
+            form.orders()
+                .changeShipmentReference(order.id(), shipment.id(), typed.isEmpty() ? null : typed)
+                .map(after -> ActionResult.fromVersions(order, after)));
+  }
+
+  private Shipment shipment(OrderForm form) {
+    long id = form.context().number("shipment");
+    return form.context()
+        .require(
+            engine.orders().shipments(form.order().id()).stream()
+                .filter(each -> each.id() == id)
+                .findAny());
   }
 
   static String items(Order order, Shipment shipment) {

@@ -103,7 +103,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
         order.createdAt(),
         OrderDetails.customer(engine, order),
         items(order),
-        html.actionLink("ship", Message.SHIP, Map.of("id", order.id(), "list", true)));
+        html.actionLink("ship", Message.SHIP, order, Map.of("list", true)));
   }
 
   private Html buttons(List<Order> orders) {

@@ -152,7 +152,7 @@ record SingleAction(
   }
 
   private static PageResponse reply(PageContext context, ActionTarget subject, ActionResult done) {
-    return done.notices().isEmpty()
+    return ActionResultType.BANNER_NOTICES.containsAll(done.notices().keySet())
         ? PageResponse.redirect(ActionResultType.url(subject.address(), done))
         : PageResponse.page(
             HttpStatus.OK, Html.alert("notice", done.text(context)), subject.link());

@@ -87,6 +87,17 @@ main.addEventListener('submit', event => {
   }
 });
 
+/** Adds a form's state to an address that lacks it, so that going back cannot load a new form. */
+function pinForm() {
+  const url = new URL(location.href);
+  const seen = main.querySelector('[name=seen]')?.value;
+  if (seen && url.searchParams.has('do') && !url.searchParams.has('seen')) {
+    url.searchParams.set('seen', seen);
+    history.replaceState(null, '', url);
+  }
+}
+
+pinForm();
 localize();
 if (Number(main.dataset.refresh)) {
   setTimeout(keepFresh, 1000 * main.dataset.refresh);

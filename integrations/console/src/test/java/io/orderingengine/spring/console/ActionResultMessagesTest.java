@@ -75,7 +75,8 @@ final class ActionResultMessagesTest {
     store.beforeNextCommit(other);
 
     assertThat(textOf(shop.submitForm(form))).contains("The order was cancelled.");
-    assertThat(textOf(other.get())).contains("|The order was cancelled.|");
+    assertThat(textOf(other.get()))
+        .contains("|The order was cancelled. $38.00 was credited to the balance.|");
   }
 
   @Test
