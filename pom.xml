@@ -66,6 +66,9 @@
     <!-- Tests run so much different code that the optimizing compiler costs more than it saves. Huge pages, which only
          Linux has, save some percent in a virtual machine. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
+    <!-- Tests provoke failures, so their output goes to target/surefire-reports. Failed tests are still printed. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
 
     <!-- Source files whose public types need no Javadoc, because their packages are not exported. -->
     <javadoc.optional />
@@ -607,6 +610,9 @@
         <module>benchmarks/soak</module>
       </modules>
       <properties>
+        <!-- Long tests and benchmarks show their progress. -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <surefire.printSummary>true</surefire.printSummary>
         <tests.left-out>soak</tests.left-out>
         <!-- Many of them wait for time-outs. -->
         <tests.threads>6</tests.threads>

@@ -3,6 +3,8 @@ package io.orderingengine.internal;
 import io.orderingengine.check.Require;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Money;

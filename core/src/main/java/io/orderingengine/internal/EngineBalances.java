@@ -8,6 +8,8 @@ import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.command.user.ChangeBalance;
 import io.orderingengine.internal.command.user.ChangeBalance.Direction;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.query.BalanceStatementReader;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;

@@ -15,6 +15,8 @@ import io.orderingengine.internal.command.coupon.ChangeCouponQuantity;
 import io.orderingengine.internal.command.coupon.CreateCoupon;
 import io.orderingengine.internal.command.coupon.IssueCoupon;
 import io.orderingengine.internal.command.coupon.RenameCoupon;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.job.CouponEndDateUpdater;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.RowIds;

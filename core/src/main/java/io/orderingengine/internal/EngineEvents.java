@@ -10,6 +10,7 @@ import io.orderingengine.internal.delivery.Outbox;
 import io.orderingengine.internal.delivery.OutboxRelay;
 import io.orderingengine.internal.delivery.RetryDelayedEvents;
 import io.orderingengine.internal.delivery.RetrySubjectEvents;
+import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;

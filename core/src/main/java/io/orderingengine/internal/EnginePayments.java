@@ -6,6 +6,10 @@ import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PrefetchedOrder;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.gateway.RefundTrackingResolver;
+import io.orderingengine.internal.job.RefundSender;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -50,9 +54,7 @@ public final class EnginePayments implements Payments {
 
   @Override
   public Outcome<Order> record(OrderId orderId, PaymentEvent event) {
-    Require.present("event", event);
-    tracking.requireOn();
-    return calls.run(orderId, OrderOperation.record(event));
+    return calls.record(orderId, Require.present("event", event));
   }
 
   @Override
@@ -77,10 +79,6 @@ public final class EnginePayments implements Payments {
                 .flatMap(order -> PrefetchedOrder.openPayments(order, queries).stream())
                 .map(OpenPaymentRow::reference)
                 .toList());
-  }
-
-  OrderGateway calls() {
-    return calls;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.orderingengine.internal;
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PlaceOrder;
+import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.UserOrders;

@@ -4,6 +4,7 @@ import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.command.user.RegisterUser;
+import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;

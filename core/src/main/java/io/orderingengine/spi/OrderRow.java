@@ -4,6 +4,7 @@ import static io.orderingengine.spi.Column.Kind.KEY;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
+import io.orderingengine.check.RowEdit;
 import io.orderingengine.order.OrderStatus;
 import java.time.Instant;
 import java.util.Objects;
@@ -420,36 +421,14 @@ public record OrderRow(
       @Nullable Instant shipped,
       @Nullable Instant accepted,
       Instant at) {
-    return new OrderRow(
-        id,
-        userId,
-        coupon,
-        orderDate,
-        next,
-        totalAmount,
-        discountAmount,
-        paymentAmount,
-        externalId,
-        expiresAt,
-        version + 1,
-        createdAt,
-        Table.later(modifiedAt, at),
-        shipped,
-        feeAmount,
-        balanceAmount,
-        otherRefunds,
-        null,
-        outsideAmount,
-        isShared,
-        accepted,
-        keptAmount,
-        chosenBalanceAmount,
-        deductedAmount,
-        settledAmount,
-        couponId,
-        isExpired,
-        ownDiscount,
-        openPayments);
+    var copy = new RowEdit<>(this);
+    copy.set(OrderRow::issuedCouponId).to(coupon);
+    copy.set(OrderRow::status).to(next);
+    copy.set(OrderRow::version).to(version + 1);
+    copy.set(OrderRow::modifiedAt).to(Table.later(modifiedAt, at));
+    copy.set(OrderRow::shippedAt).to(shipped);
+    copy.set(OrderRow::acceptedAt).to(accepted);
+    return copy.build();
   }
 
   /**
@@ -514,35 +493,11 @@ public record OrderRow(
 
   private OrderRow with(
       @Nullable Long chosen, @Nullable Long refunds, @Nullable Long outside, @Nullable Long kept) {
-    return new OrderRow(
-        id,
-        userId,
-        issuedCouponId,
-        orderDate,
-        status,
-        totalAmount,
-        discountAmount,
-        paymentAmount,
-        externalId,
-        expiresAt,
-        version,
-        createdAt,
-        modifiedAt,
-        shippedAt,
-        feeAmount,
-        balanceAmount,
-        refunds,
-        null,
-        outside,
-        isShared,
-        acceptedAt,
-        kept,
-        chosen,
-        deductedAmount,
-        settledAmount,
-        couponId,
-        isExpired,
-        ownDiscount,
-        openPayments);
+    var copy = new RowEdit<>(this);
+    copy.set(OrderRow::otherRefunds).to(refunds);
+    copy.set(OrderRow::outsideAmount).to(outside);
+    copy.set(OrderRow::keptAmount).to(kept);
+    copy.set(OrderRow::chosenBalanceAmount).to(chosen);
+    return copy.build();
   }
 }

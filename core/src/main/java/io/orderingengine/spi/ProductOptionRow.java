@@ -5,6 +5,7 @@ import static io.orderingengine.spi.Column.Kind.KEY;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
+import io.orderingengine.check.RowEdit;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -297,24 +298,10 @@ public record ProductOptionRow(
 
   /** Returns a copy with the next {@code countVersion} and the given time of the last count. */
   public ProductOptionRow withCount(@Nullable Instant lastCountedAt) {
-    return new ProductOptionRow(
-        id,
-        productId,
-        optionValue,
-        price,
-        stock,
-        onSale,
-        externalId,
-        createdAt,
-        modifiedAt,
-        itemName,
-        perCustomer,
-        false,
-        false,
-        limitOptionId,
-        lastCountedAt,
-        shortage,
-        countVersion == null ? 1 : countVersion + 1);
+    var copy = new RowEdit<>(this);
+    copy.set(ProductOptionRow::countedAt).to(lastCountedAt);
+    copy.set(ProductOptionRow::countVersion).to(countVersion == null ? 1 : countVersion + 1);
+    return copy.build();
   }
 
   /** Returns a copy with a new {@code countedAt}, which is always later than the previous value. */
@@ -326,24 +313,9 @@ public record ProductOptionRow(
 
   /** Returns a copy with the given shortage, which may be zero. */
   public ProductOptionRow withShortage(long units) {
-    return new ProductOptionRow(
-        id,
-        productId,
-        optionValue,
-        price,
-        stock,
-        onSale,
-        externalId,
-        createdAt,
-        modifiedAt,
-        itemName,
-        perCustomer,
-        false,
-        false,
-        limitOptionId,
-        countedAt,
-        units == 0 ? null : (Long) units,
-        countVersion);
+    var copy = new RowEdit<>(this);
+    copy.set(ProductOptionRow::shortage).to(units == 0 ? null : (Long) units);
+    return copy.build();
   }
 
   /** Returns a copy with the given price. */
@@ -406,23 +378,11 @@ public record ProductOptionRow(
 
   private ProductOptionRow sold(
       boolean onSale, @Nullable Long perCustomer, @Nullable Long limitOptionId, Instant at) {
-    return new ProductOptionRow(
-        id,
-        productId,
-        optionValue,
-        price,
-        stock,
-        onSale,
-        externalId,
-        createdAt,
-        Table.later(modifiedAt, at),
-        itemName,
-        perCustomer,
-        false,
-        false,
-        limitOptionId,
-        countedAt,
-        shortage,
-        countVersion);
+    var copy = new RowEdit<>(this);
+    copy.set(ProductOptionRow::onSale).to(onSale);
+    copy.set(ProductOptionRow::modifiedAt).to(Table.later(modifiedAt, at));
+    copy.set(ProductOptionRow::perCustomer).to(perCustomer);
+    copy.set(ProductOptionRow::limitOptionId).to(limitOptionId);
+    return copy.build();
   }
 }

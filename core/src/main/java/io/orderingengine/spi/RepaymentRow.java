@@ -4,6 +4,7 @@ import static io.orderingengine.spi.Column.Kind.KEY;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
+import io.orderingengine.check.RowEdit;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -162,26 +163,9 @@ public record RepaymentRow(
    */
   @Deprecated
   public RepaymentRow withKey(String key) {
-    return new RepaymentRow(
-        id,
-        orderId,
-        reason,
-        cause,
-        reference,
-        amount,
-        doneAt,
-        createdAt,
-        modifiedAt,
-        key,
-        movement,
-        failedAt,
-        claimedUntil,
-        kind,
-        matchedAmount,
-        attempts,
-        attemptedAt,
-        retryAt,
-        lastError);
+    var copy = new RowEdit<>(this);
+    copy.set(RepaymentRow::idempotencyKey).to(key);
+    return copy.build();
   }
 
   /**
@@ -234,25 +218,12 @@ public record RepaymentRow(
       @Nullable Instant failed,
       @Nullable Instant claimed,
       Instant at) {
-    return new RepaymentRow(
-        id,
-        orderId,
-        reason,
-        cause,
-        reference,
-        amount,
-        done,
-        createdAt,
-        Table.later(modifiedAt, at),
-        idempotencyKey,
-        movement,
-        failed,
-        claimed,
-        kind,
-        matchedAmount,
-        attempts,
-        attemptedAt,
-        retryAt,
-        lastError);
+    var copy = new RowEdit<>(this);
+    copy.set(RepaymentRow::doneAt).to(done);
+    copy.set(RepaymentRow::modifiedAt).to(Table.later(modifiedAt, at));
+    copy.set(RepaymentRow::movement).to(movement);
+    copy.set(RepaymentRow::failedAt).to(failed);
+    copy.set(RepaymentRow::claimedUntil).to(claimed);
+    return copy.build();
   }
 }

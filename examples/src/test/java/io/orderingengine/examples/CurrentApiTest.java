@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -75,6 +76,7 @@ final class CurrentApiTest {
   }
 
   @Test
+  @Tag("everything")
   void codeUsesNoDeprecatedApi() {
     List<Source> sources = new ArrayList<>();
     PROGRAMS.stream()

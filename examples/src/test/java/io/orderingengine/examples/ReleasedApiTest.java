@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that the API is source and binary compatible with earlier releases. The files under {@code
@@ -24,6 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ReleasedApiTest {
   private static final Path NOW = Path.of("..", "docs", "api");
   private static final Path RELEASED = Path.of("src", "test", "resources", "released");
+  private static final Path NEWEST_RELEASE = RELEASED.resolve("2fc7db74");
+  private static final String INTERFACE = "interface";
 
   /**
    * The interfaces that applications implement. Any new method in them must be a default method.
@@ -74,6 +77,42 @@ final class ReleasedApiTest {
     assertThat(breakingChanges(then, now)).contains(type + " is gone");
   }
 
+  /**
+   * Applications also decorate the engine's interfaces, so no interface may gain an abstract
+   * method.
+   */
+  @Test
+  void noInterfaceHasANewAbstractMethod() throws IOException {
+    assertThat(newAbstractMethods(types(files(NOW)))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"OrderingEngine", "order.Orders", "payment.Payments", "payment.PaymentCloser"})
+  void detectsNewAbstractMethod(String name) throws IOException {
+    Map<String, Set<String>> now = types(files(NOW));
+    now.get("io.orderingengine." + name).add("void planted();");
+    assertThat(newAbstractMethods(now))
+        .singleElement()
+        .asString()
+        .endsWith(name + ": void planted();");
+  }
+
+  private static List<String> newAbstractMethods(Map<String, Set<String>> now) throws IOException {
+    Map<String, Set<String>> then = types(files(NEWEST_RELEASE));
+    return then.keySet().stream()
+        .filter(type -> then.get(type).contains(INTERFACE))
+        .flatMap(
+            type ->
+                now.get(type).stream()
+                    .filter(
+                        member ->
+                            !then.get(type).contains(member)
+                                && !member.matches("(default|static) .*"))
+                    .map(member -> type + ": " + member))
+        .toList();
+  }
+
   @Test
   void detectsNewInterfaceMethodWithoutDefault() throws IOException {
     Map<String, Set<String>> now = types(files(NOW));
@@ -118,6 +157,9 @@ final class ReleasedApiTest {
         Set<String> members = new TreeSet<>(lines.subList(2, lines.size()));
         String[] heads = lines.get(1).split(" extends | implements |, | \\{", -1);
         members.addAll(List.of(heads).subList(1, heads.length));
+        if (heads[0].contains(INTERFACE + " ")) {
+          members.add(INTERFACE);
+        }
         types.computeIfAbsent(lines.get(0), name -> new TreeSet<>()).addAll(members);
       }
     }

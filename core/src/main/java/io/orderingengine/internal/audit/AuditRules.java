@@ -138,7 +138,7 @@ final class AuditRules {
         limits.expected(item.customerLimitId(), item.refunded() - item.quantity());
       }
     }
-    var state = new OrderFacts(rows);
+    var state = OrderFacts.estimate(rows);
     refunds.expected(id, state.refunded());
     deducted.expected(id, state.deducted());
     toBalance.expected(id, rows.payment().reference() == null ? 0 : state.balanceRefunds());

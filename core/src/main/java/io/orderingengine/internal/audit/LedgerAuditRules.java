@@ -81,7 +81,7 @@ final class LedgerAuditRules {
             .collect(groupingBy(RepaymentRow::orderId));
     List<OrderRows> marked = new ArrayList<>();
     for (OrderRows order : chunk) {
-      var facts = new OrderFacts(order);
+      var facts = OrderFacts.estimate(order);
       long id = facts.id();
       outside.expected(id, facts.held());
       List<RepaymentRow> own = entries.getOrDefault(id, List.of());

@@ -55,7 +55,7 @@ final class HistoryReplay {
   }
 
   private HistoryReplay(HistoryRows source) {
-    facts = new OrderFacts(source.rows());
+    facts = OrderFacts.estimate(source.rows());
     paidAt = source.rows().payment().paidAt();
     var ledger = new LedgerHistorySteps(source, facts);
     payments = ledger.payments;

@@ -119,7 +119,7 @@ public final class TotalsQuery {
    * has moved the entry behind a step such as a shipment.
    */
   private void add(HistoryRows rows, List<OrderHistoryEntry> history, Map<Integer, Totals> days) {
-    var order = new OrderFacts(rows.rows());
+    var order = OrderFacts.estimate(rows.rows());
     NavigableSet<Instant> times = rows.searchableTimes();
     Amounts held = Amounts.ZERO;
     Amounts counted = Amounts.ZERO;

@@ -1,7 +1,6 @@
 package io.orderingengine.internal.legacy;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.OrderGateway;
 import io.orderingengine.internal.PaymentConfirmations;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
@@ -9,6 +8,7 @@ import io.orderingengine.internal.command.order.OrderAggregate;
 import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.OrderUpdate;
+import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;

@@ -1,8 +1,6 @@
 package io.orderingengine.internal.legacy;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.CommandGateway;
-import io.orderingengine.internal.OrderGateway;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
@@ -10,6 +8,8 @@ import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.internal.command.ledger.ProviderRefund.State;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.OrderUpdate;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.PaymentNotFound;

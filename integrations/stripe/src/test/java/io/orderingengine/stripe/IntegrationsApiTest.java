@@ -55,7 +55,7 @@ class IntegrationsApiTest {
   private static List<String> javap(String file) {
     var text = new StringWriter();
     var out = new PrintWriter(text);
-    assertThat(JAVAP.run(out, out, "-public", file)).as("%s", text).isZero();
+    assertThat(JAVAP.run(out, out, "-public", "-cp", ".", file)).as("%s", text).isZero();
     return text.toString().lines().filter(line -> !line.startsWith("Compiled from")).toList();
   }
 

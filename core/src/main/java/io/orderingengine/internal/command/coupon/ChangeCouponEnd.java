@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.coupon;
 
+import io.orderingengine.check.RowEdit;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.EventSubtype;
@@ -56,24 +57,12 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
         oldEnd != null
             && Duration.between(row.createdAt(), oldEnd)
                 .equals(Duration.of(row.validityMicros(), ChronoUnit.MICROS));
-    return new CouponRow(
-            row.id(),
-            row.discountPrice(),
-            row.quantity(),
-            row.openingQuantity(),
-            row.validityMicros(),
-            row.issueFrom(),
-            /* issueUntil= */ isIssuedToTheEnd ? end : issueUntil,
-            row.externalId(),
-            row.createdAt(),
-            /* modifiedAt= */ now.isAfter(row.modifiedAt()) ? now : row.modifiedAt(),
-            row.name(),
-            row.percent(),
-            row.highestDiscount(),
-            row.minimumOrder(),
-            /* usableUntil= */ end,
-            /* earlierEnd= */ beforeAllEnds(row, end))
-        .validFor(isValidToTheEnd ? null : row.validity());
+    var copy = new RowEdit<>(row);
+    copy.set(CouponRow::issueUntil).to(isIssuedToTheEnd ? end : issueUntil);
+    copy.set(CouponRow::modifiedAt).to(now.isAfter(row.modifiedAt()) ? now : row.modifiedAt());
+    copy.set(CouponRow::usableUntil).to(end);
+    copy.set(CouponRow::earlierEnd).to(beforeAllEnds(row, end));
+    return copy.build().validFor(isValidToTheEnd ? null : row.validity());
   }
 
   /**

@@ -88,7 +88,7 @@ public record FailedAttemptRecorder(PaymentLedger ledger) {
    */
   private static boolean mayBeResultOf(ProviderRefund known, Instant requestedAt) {
     Instant reportedAt = Objects.requireNonNull(known.progress().closedAt());
-    return requestedAt.equals(known.attempts().unresolvedSince())
+    return known.attempts().isCandidateFor(requestedAt)
         || (!known.isResultOfRequest() && reportedAt.isAfter(requestedAt));
   }
 

@@ -128,7 +128,8 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
    * key.
    */
   private void resolve(ProviderRefund request, ProviderRefund result) {
-    result.attempts().raiseCountTo(Math.max(1, request.attempts().count()));
+    result.attempts().inheritAttempts(request.attempts());
+    result.attempts().markAttempted();
     result.attempts().resolve();
     request.attempts().resolve();
     request.attempts().endLease();

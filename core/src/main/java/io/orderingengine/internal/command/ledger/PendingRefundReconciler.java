@@ -78,14 +78,14 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
             ? cause
             : earlier.reason();
     ProviderRefund refund =
-        isTracked && earlier != null && earlier.attempts().count() > 0
+        isTracked && earlier != null && earlier.attempts().wasAttempted()
             ? ledger.addSuccessor(earlier, payment.id(), amount, reason)
             : ledger.addRefund(payment.id(), amount, reason);
     if (!isTracked) {
       refund.markSent(null, refund.entryId().createdAt());
-    } else if (earlier != null && earlier.isReported() && earlier.attempts().count() > 0) {
+    } else if (earlier != null && earlier.isReported() && earlier.attempts().wasAttempted()) {
       String error = "the provider reported that refund " + earlier.providerId() + " failed";
-      refund.attempts().raiseCountTo(earlier.attempts().count());
+      refund.attempts().inheritAttempts(earlier.attempts());
       refund.attempts().backOff(error, ledger.now());
     }
   }

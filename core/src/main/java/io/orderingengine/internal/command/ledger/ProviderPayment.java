@@ -3,7 +3,6 @@ package io.orderingengine.internal.command.ledger;
 import io.orderingengine.internal.command.ledger.ProviderRefund.State;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -138,8 +137,7 @@ public final class ProviderPayment {
    */
   Optional<ProviderRefund> candidateResult(@Nullable Instant requestedAt) {
     return refunds()
-        .filter(refund -> refund.isReported() && requestedAt != null)
-        .filter(refund -> Objects.equals(requestedAt, refund.attempts().unresolvedSince()))
+        .filter(refund -> refund.isReported() && refund.attempts().isCandidateFor(requestedAt))
         .findAny();
   }
 

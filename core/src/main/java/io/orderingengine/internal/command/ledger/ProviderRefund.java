@@ -159,7 +159,7 @@ public final class ProviderRefund implements LedgerEntry {
 
   /** Returns whether this refund is confirmed to have been requested by the engine. */
   boolean isResultOfRequest() {
-    return attempts.count() > 0 && attempts.unresolvedSince() == null;
+    return attempts.origin() == RefundRetryState.Origin.CONFIRMED;
   }
 
   /** Returns whether a provider id can still be assigned to the refund. */
@@ -169,7 +169,7 @@ public final class ProviderRefund implements LedgerEntry {
 
   /** Returns whether a request was sent for this refund and its result has not been recorded. */
   boolean hasUnknownOutcome() {
-    return awaitsResult() && attempts.unresolvedSince() != null;
+    return awaitsResult() && attempts.origin() == RefundRetryState.Origin.UNCONFIRMED;
   }
 
   public boolean isLeased(Instant now) {

@@ -17,6 +17,16 @@ public final class RefundRetryState {
   private static final ExponentialBackoff BACKOFF =
       new ExponentialBackoff(Duration.ofMinutes(1), Duration.ofMinutes(512));
 
+  /** How a refund relates to the engine's requests. The row stores only a count and a time. */
+  enum Origin {
+    /** Nothing links the refund to a request or to an operator. */
+    UNREQUESTED,
+    /** A request's outcome is unknown. The refund is that request, or its possible result. */
+    UNCONFIRMED,
+    /** The engine requested the refund, or an operator paid it, and no outcome is unknown. */
+    CONFIRMED
+  }
+
   private long count;
   private @Nullable Instant unresolvedSince;
   private @Nullable Instant leasedUntil;
@@ -40,6 +50,25 @@ public final class RefundRetryState {
 
   long count() {
     return count;
+  }
+
+  Origin origin() {
+    return unresolvedSince != null
+        ? Origin.UNCONFIRMED
+        : wasAttempted() ? Origin.CONFIRMED : Origin.UNREQUESTED;
+  }
+
+  boolean wasAttempted() {
+    return count > 0;
+  }
+
+  void markAttempted() {
+    count = Math.max(count, 1);
+  }
+
+  /** Returns whether {@link #markCandidateFor} was called with this time. */
+  boolean isCandidateFor(@Nullable Instant requestedAt) {
+    return requestedAt != null && requestedAt.equals(unresolvedSince);
   }
 
   /** Returns the start time of the first request whose outcome is unknown, or null. */
@@ -122,12 +151,9 @@ public final class RefundRetryState {
     unresolvedSince = requestedAt;
   }
 
-  /**
-   * Raises the attempt count to the given value if it is lower. Used to carry over the attempt
-   * count of a preceding refund.
-   */
-  void raiseCountTo(long earlier) {
-    count = Math.max(count, earlier);
+  /** Carries over the attempts of a preceding refund or request. */
+  void inheritAttempts(RefundRetryState earlier) {
+    count = Math.max(count, earlier.count);
   }
 
   /** Increments the attempt count for an attempt that failed before it sent a refund request. */

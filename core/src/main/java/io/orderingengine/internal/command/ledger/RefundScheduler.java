@@ -234,7 +234,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
     Rejection rejection = checkOperatorAction(refund);
     if (rejection == null) {
       refund.markSent(refund.manualId(), ledger.now());
-      refund.attempts().raiseCountTo(1);
+      refund.attempts().markAttempted();
     }
     return rejection;
   }

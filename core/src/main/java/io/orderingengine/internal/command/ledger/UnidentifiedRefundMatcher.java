@@ -135,7 +135,7 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
       if (later != report
           && later.isReported()
           && !later.match().isUntyped()
-          && later.attempts().count() == 0
+          && !later.attempts().wasAttempted()
           && !later.entryId().createdAt().isBefore(report.match().changedAt())) {
         long used = Math.min(rest, later.amount() - later.match().amount());
         later.match().setAmount(later.match().amount() + used);

@@ -222,7 +222,8 @@ final class OrderDraft {
           new OrderReasonRow(context.nextId(), orderId, 1, OrderReason.Change.PLACED, reason, now));
     }
     return context.accept(
-        OrderConverter.order(new OrderFacts(new OrderRows(order, items, payment)), false), orderId);
+        OrderConverter.order(OrderFacts.estimate(new OrderRows(order, items, payment)), false),
+        orderId);
   }
 
   private List<OrderItemRow> items(long orderId, boolean paid) {
@@ -261,22 +262,35 @@ final class OrderDraft {
   }
 
   private OrderRow order(long id, boolean paid) {
-    var row = new OrderRowBuilder(id, checkout.userId().value(), now);
-    row.externalId = checkout.externalId();
-    row.isShared = command.isShared();
-    row.totalAmount = total;
-    row.discountAmount = discounts.total();
-    row.paymentAmount = payment();
-    row.feeAmount = OrderFacts.nullIfZero(checkout.fee().amount());
-    row.couponId = coupon == null ? 0 : coupon.couponId();
-    row.issuedCouponId = coupon == null ? null : coupon.id();
-    if (paid) {
-      row.status = OrderStatus.PAID;
-    } else {
-      row.expiresAt = now.plus(Objects.requireNonNull(command.unpaidFor()));
-      row.balanceAmount = OrderFacts.nullIfZero(fromBalance);
-      row.ownDiscount = discounts.ofOrder();
-    }
-    return row.build();
+    return new OrderRow(
+        id,
+        checkout.userId().value(),
+        /* issuedCouponId= */ coupon == null ? null : coupon.id(),
+        /* orderDate= */ now,
+        paid ? OrderStatus.PAID : OrderStatus.PLACED,
+        /* totalAmount= */ total,
+        /* discountAmount= */ discounts.total(),
+        /* paymentAmount= */ payment(),
+        checkout.externalId(),
+        /* expiresAt= */ paid ? null : now.plus(Objects.requireNonNull(command.unpaidFor())),
+        /* version= */ 1,
+        /* createdAt= */ now,
+        /* modifiedAt= */ now,
+        /* shippedAt= */ null,
+        /* feeAmount= */ OrderFacts.nullIfZero(checkout.fee().amount()),
+        /* balanceAmount= */ paid ? null : OrderFacts.nullIfZero(fromBalance),
+        /* otherRefunds= */ null,
+        /* moneyVersion= */ null,
+        /* outsideAmount= */ null,
+        command.isShared(),
+        /* acceptedAt= */ null,
+        /* keptAmount= */ null,
+        /* chosenBalanceAmount= */ null,
+        /* deductedAmount= */ null,
+        /* settledAmount= */ null,
+        /* couponId= */ coupon == null ? 0 : coupon.couponId(),
+        /* isExpired= */ false,
+        /* ownDiscount= */ paid ? null : discounts.ofOrder(),
+        /* openPayments= */ null);
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.order;
 
+import io.orderingengine.check.RowEdit;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.order.OrderState;
@@ -83,13 +84,13 @@ public final class OrderFacts {
 
   /** Returns the facts of a stored order. Reads the ledger only if the amount due depends on it. */
   public static OrderFacts read(OrderRows rows, StoreQueries queries) {
-    var facts = new OrderFacts(rows);
+    var facts = OrderFacts.estimate(rows);
     return facts.needsLedger() ? PrefetchedOrder.of(rows, true, queries).facts() : facts;
   }
 
   /** Returns the facts of several stored orders, reading the required ledgers in one batch. */
   public static List<OrderFacts> read(List<OrderRows> orders, StoreQueries queries) {
-    List<OrderFacts> plain = orders.stream().map(OrderFacts::new).toList();
+    List<OrderFacts> plain = orders.stream().map(OrderFacts::estimate).toList();
     List<OrderRows> unsure =
         plain.stream().filter(OrderFacts::needsLedger).map(OrderFacts::rows).toList();
     Map<Long, OrderFacts> exact =
@@ -110,10 +111,14 @@ public final class OrderFacts {
   }
 
   /**
-   * Creates the facts without reading the payment ledger, so the whole {@code shortfall()} counts
-   * as the amount due.
+   * Returns the facts without reading the payment ledger. The whole {@code shortfall()} counts as
+   * due, so the state and the amount due are inexact.
    */
-  public OrderFacts(OrderRows rows) {
+  public static OrderFacts estimate(OrderRows rows) {
+    return new OrderFacts(rows);
+  }
+
+  private OrderFacts(OrderRows rows) {
     OrderRow row = rows.order();
     this.rows = rows;
     status = row.status();
@@ -379,41 +384,39 @@ public final class OrderFacts {
     return !toRow().build().equals(other.toRow().build());
   }
 
-  /** Returns a builder for the order's row, with the current values of all versioned columns. */
-  OrderRowBuilder toRow() {
-    var row = new OrderRowBuilder(rows.order());
-    row.status = status;
-    row.isExpired = isExpired;
-    row.issuedCouponId = issuedCouponId;
-    row.couponId = couponId;
-    row.expiresAt = deadline;
-    row.paymentAmount = price;
-    row.discountAmount = discount;
-    row.ownDiscount = ownDiscount;
-    row.acceptedAt = acceptedAt;
-    row.shippedAt = shippedAt;
-    row.outsideAmount = held;
-    row.otherRefunds = nullIfZero(otherRefunds);
-    row.keptAmount = nullIfZero(withheld);
-    row.deductedAmount = nullIfZero(deducted);
-    row.settledAmount = nullIfZero(settled);
+  /** Returns a copy of the order's row, with the current values of all versioned columns. */
+  RowEdit<OrderRow> toRow() {
+    var row = new RowEdit<>(rows.order());
+    row.set(OrderRow::status).to(status);
+    row.set(OrderRow::isExpired).to(isExpired);
+    row.set(OrderRow::issuedCouponId).to(issuedCouponId);
+    row.set(OrderRow::couponId).to(couponId);
+    row.set(OrderRow::expiresAt).to(deadline);
+    row.set(OrderRow::paymentAmount).to(price);
+    row.set(OrderRow::discountAmount).to(discount);
+    row.set(OrderRow::ownDiscount).to(ownDiscount);
+    row.set(OrderRow::acceptedAt).to(acceptedAt);
+    row.set(OrderRow::shippedAt).to(shippedAt);
+    row.set(OrderRow::outsideAmount).to(held);
+    row.set(OrderRow::otherRefunds).to(nullIfZero(otherRefunds));
+    row.set(OrderRow::keptAmount).to(nullIfZero(withheld));
+    row.set(OrderRow::deductedAmount).to(nullIfZero(deducted));
+    row.set(OrderRow::settledAmount).to(nullIfZero(settled));
     boolean keepsChoice = isPaidFromBalance() && chosenBalancePart() <= price;
     if (!keepsChoice && balancePart != chosenBalancePart()) {
-      row.chosenBalanceAmount = balancePart;
+      row.set(OrderRow::chosenBalanceAmount).to(balancePart);
     }
     return row;
   }
 
   PaymentRow toPaymentRow(Instant modifiedAt) {
     PaymentRow row = rows.payment();
-    return new PaymentRow(
-        row.id(),
-        row.orderId(),
-        paymentStatus(),
-        price,
-        paidAt,
-        paymentId,
-        row.createdAt(),
-        modifiedAt);
+    var copy = new RowEdit<>(row);
+    copy.set(PaymentRow::status).to(paymentStatus());
+    copy.set(PaymentRow::amount).to(price);
+    copy.set(PaymentRow::paidAt).to(paidAt);
+    copy.set(PaymentRow::reference).to(paymentId);
+    copy.set(PaymentRow::modifiedAt).to(modifiedAt);
+    return copy.build();
   }
 }

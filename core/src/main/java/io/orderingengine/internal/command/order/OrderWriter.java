@@ -1,6 +1,7 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.check.RowEdit;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
@@ -84,24 +85,24 @@ final class OrderWriter {
 
   private void saveOpenPayments() {
     if (order.openPayments != before.openPayments) {
-      var row = new OrderRowBuilder(before.rows.order());
-      row.openPayments = OrderFacts.nullIfZero(order.openPayments);
+      var row = new RowEdit<>(before.rows.order());
+      row.set(OrderRow::openPayments).to(OrderFacts.nullIfZero(order.openPayments));
       context.update(Table.ORDERS, before.rows.order(), row.build());
     }
   }
 
   private OrderRow row(long version, Instant modifiedAt) {
-    OrderRowBuilder row = order.toRow();
-    row.openPayments = OrderFacts.nullIfZero(order.openPayments);
-    row.version = version;
-    row.modifiedAt = modifiedAt;
-    if (order.held == order.impliedHeld() && isInOnePayment()) {
-      row.outsideAmount = null;
+    RowEdit<OrderRow> row = order.toRow();
+    row.set(OrderRow::openPayments).to(OrderFacts.nullIfZero(order.openPayments));
+    row.set(OrderRow::version).to(version);
+    row.set(OrderRow::modifiedAt).to(modifiedAt);
+    boolean isImplied = order.held == order.impliedHeld() && isInOnePayment();
+    if (isImplied) {
+      row.set(OrderRow::outsideAmount).to(null);
     }
-    boolean looksOpen =
-        row.outsideAmount != null || (order.status == OrderStatus.PAID && order.shippedAt == null);
+    boolean looksOpen = !isImplied || (order.status == OrderStatus.PAID && order.shippedAt == null);
     if (looksOpen && ClosedOrderMark.fits(order, isWrittenOff())) {
-      row.openPayments = ClosedOrderMark.VALUE;
+      row.set(OrderRow::openPayments).to(ClosedOrderMark.VALUE);
     }
     return row.build();
   }

@@ -190,7 +190,7 @@ public record PrefetchedOrder(
     int payments = stored.payments().size();
     if (paymentId != null
         && (payments == 0 || (payments == 1 && rows.order().outsideAmount() == null))) {
-      var facts = new OrderFacts(rows);
+      var facts = OrderFacts.estimate(rows);
       loaded.assumePaid(paymentId, facts.providerPart(), facts.held);
     }
     return loaded;

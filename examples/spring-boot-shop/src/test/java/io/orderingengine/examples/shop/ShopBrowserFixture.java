@@ -48,7 +48,11 @@ final class ShopBrowserFixture implements AutoCloseable {
   ShopBrowserFixture(String path, List<String> settings, Class<?>... sources) {
     Optional<File> chromium = program("chromium");
     Optional<File> driver = program("chromedriver");
-    assumeTrue(chromium.isPresent() && driver.isPresent(), "no chromium and chromedriver on PATH");
+    boolean isInstalled = chromium.isPresent() && driver.isPresent();
+    if (!isInstalled && Boolean.parseBoolean(System.getenv("CI"))) {
+      throw new IllegalStateException("CI=true, but chromium and chromedriver are not on the PATH");
+    }
+    assumeTrue(isInstalled, "no chromium and chromedriver on PATH");
     shop =
         new SpringApplication(sources)
             .run(

@@ -1,4 +1,4 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.gateway;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.HostTransactionLostException;
@@ -79,15 +79,15 @@ public final class CommandGateway {
   }
 
   /** Returns the deadline for a command that begins now, including its preparatory reads. */
-  Deadline deadline() {
+  public Deadline deadline() {
     return Deadline.after(timeout);
   }
 
-  <T> Outcome<T> run(Command<T> command) {
+  public <T> Outcome<T> run(Command<T> command) {
     return run(command, deadline());
   }
 
-  <T> Outcome<T> run(Command<T> command, Deadline deadline) {
+  public <T> Outcome<T> run(Command<T> command, Deadline deadline) {
     return lifecycle.track(
         () ->
             listeners.isEnabled()
@@ -121,11 +121,11 @@ public final class CommandGateway {
     return joined == null ? ownExecution : joinedExecutionFactory.apply(context.withStore(joined));
   }
 
-  <T> Outcome<T> run(IdempotentCommand<T> command, String key) {
+  public <T> Outcome<T> run(IdempotentCommand<T> command, String key) {
     return run(new KeyedCommand<>(command, key));
   }
 
-  <T> CompletionStage<Outcome<T>> submit(Command<T> command) {
+  public <T> CompletionStage<Outcome<T>> submit(Command<T> command) {
     return submit(command, deadline());
   }
 
@@ -146,7 +146,7 @@ public final class CommandGateway {
     }
   }
 
-  <T> CompletionStage<Outcome<T>> submit(IdempotentCommand<T> command, String key) {
+  public <T> CompletionStage<Outcome<T>> submit(IdempotentCommand<T> command, String key) {
     return submit(new KeyedCommand<>(command, key));
   }
 
@@ -154,7 +154,7 @@ public final class CommandGateway {
    * Builds a command by running {@code lookup} on the executor, and then submits the command. No
    * thread blocks while waiting for the outcome.
    */
-  <T> CompletionStage<Outcome<T>> submit(CommandLookup<T> lookup) {
+  public <T> CompletionStage<Outcome<T>> submit(CommandLookup<T> lookup) {
     requireNoTransaction();
     return CompletableFuture.supplyAsync(
             () -> {
@@ -187,7 +187,7 @@ public final class CommandGateway {
   }
 
   /** Runs a query as part of a command, within the command's deadline. */
-  <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
+  public <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
     return lifecycle.track(() -> execution().read(query, deadline));
   }
 
@@ -197,7 +197,7 @@ public final class CommandGateway {
    * read past their snapshot. On those stores, the update of the parent row fails if newer rows
    * exist, so no row is silently missed.
    */
-  <R> R readLatest(Function<StoreQueries, R> query, Deadline deadline) {
+  public <R> R readLatest(Function<StoreQueries, R> query, Deadline deadline) {
     return lifecycle.track(() -> execution().readLatest(query, deadline));
   }
 
@@ -205,17 +205,17 @@ public final class CommandGateway {
    * Finds a row, and converts it with {@code view}. Returns an empty optional if there is no such
    * row.
    */
-  <R, T> Optional<T> find(RowQuery<R> query, Function<? super R, ? extends T> view) {
+  public <R, T> Optional<T> find(RowQuery<R> query, Function<? super R, ? extends T> view) {
     return find(query, Deadline.ofQuery(timeout)).map(view);
   }
 
   /** Finds a row as part of a command, within the command's deadline. */
-  <R> Optional<R> find(RowQuery<R> query, Deadline deadline) {
+  public <R> Optional<R> find(RowQuery<R> query, Deadline deadline) {
     return read(queries -> Optional.<R>ofNullable(query.row(queries)), deadline);
   }
 
   /** A query that returns one row, or null if the row does not exist. */
-  interface RowQuery<R> {
+  public interface RowQuery<R> {
     @Nullable R row(StoreQueries queries);
   }
 
@@ -223,7 +223,7 @@ public final class CommandGateway {
    * Finds a row by its external id, and converts it with {@code view}. Returns an empty optional if
    * there is no such row.
    */
-  <R, T> Optional<T> findByExternalId(
+  public <R, T> Optional<T> findByExternalId(
       Table<R> table, String externalId, Function<? super R, ? extends T> view) {
     Require.present("externalId", externalId);
     return find(queries -> queries.find(table.key(externalId)), view);
@@ -243,7 +243,7 @@ public final class CommandGateway {
    *
    * @param view converts all rows of the page together
    */
-  <R, T> Page<T> pageOf(
+  public <R, T> Page<T> pageOf(
       PageRequest request,
       PageQuery<R> query,
       Function<R, Position> position,
@@ -268,12 +268,12 @@ public final class CommandGateway {
   }
 
   /** Returns whether the application has a transaction open on the calling thread. */
-  boolean isJoined() {
+  public boolean isJoined() {
     return context.store().joined() != null;
   }
 
   /** Aborts the application's transaction, and returns the exception to throw. */
-  HostTransactionLostException abort(Exception cause) {
+  public HostTransactionLostException abort(Exception cause) {
     var lost = new HostTransactionLostException(cause);
     OrderingStore joined = context.store().joined();
     if (joined != null) {

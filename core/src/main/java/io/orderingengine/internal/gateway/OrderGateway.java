@@ -1,4 +1,4 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.gateway;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.CommandLookup;
@@ -14,6 +14,7 @@ import io.orderingengine.internal.command.order.RefundTrackingMode;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
@@ -48,7 +49,7 @@ public record OrderGateway(
     return trackingResolver.mode();
   }
 
-  OrderGateway with(OrderChangeOptions others) {
+  public OrderGateway with(OrderChangeOptions others) {
     return new OrderGateway(gateway, trackingResolver, caller, others);
   }
 
@@ -56,7 +57,7 @@ public record OrderGateway(
     return gateway.run(lookup(orderId, operation, null));
   }
 
-  <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation, String key) {
+  public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation, String key) {
     return gateway.run(lookup(orderId, operation, Require.key(key)));
   }
 
@@ -85,7 +86,8 @@ public record OrderGateway(
         Optional.ofNullable(queries.find(Table.REPAYMENTS, id)).map(RepaymentRow::orderId);
   }
 
-  <T> CommandLookup<T> lookup(OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
+  public <T> CommandLookup<T> lookup(
+      OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
     Require.present("orderId", orderId);
     return queries -> {
       PrefetchedOrder known = gateway.lookUp(orderId.value(), operation.needsLedger(), queries);
@@ -104,7 +106,7 @@ public record OrderGateway(
    * Looks up an order id with the given query, and returns that order if it is visible to the
    * caller.
    */
-  Optional<Order> find(Function<StoreQueries, Optional<Long>> id) {
+  public Optional<Order> find(Function<StoreQueries, Optional<Long>> id) {
     return gateway.read(
         queries ->
             id.apply(queries)
@@ -112,12 +114,12 @@ public record OrderGateway(
                 .map(rows -> OrderConverter.order(rows, tracking(), queries)));
   }
 
-  Page<Order> page(PageRequest request, CommandGateway.PageQuery<OrderRows> query) {
+  public Page<Order> page(PageRequest request, CommandGateway.PageQuery<OrderRows> query) {
     return pageOfFacts(
         request, (queries, keyset) -> OrderFacts.read(query.rows(queries, keyset), queries));
   }
 
-  Page<Order> pageOfFacts(PageRequest request, CommandGateway.PageQuery<OrderFacts> query) {
+  public Page<Order> pageOfFacts(PageRequest request, CommandGateway.PageQuery<OrderFacts> query) {
     return gateway.page(
         request,
         (queries, keyset) ->
@@ -127,7 +129,7 @@ public record OrderGateway(
   }
 
   /** Returns the scope of the caller's idempotency keys: the user id, or 0 for the shop. */
-  long scope() {
+  public long scope() {
     return caller == null ? 0 : caller.value();
   }
 
@@ -138,5 +140,10 @@ public record OrderGateway(
 
   private boolean isVisible(OrderRows rows) {
     return caller == null || rows.order().userId() == caller.value();
+  }
+
+  public Outcome<Order> record(OrderId orderId, PaymentEvent event) {
+    trackingResolver().requireOn();
+    return run(orderId, OrderOperation.record(event));
   }
 }

@@ -1,4 +1,4 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.gateway;
 
 import io.orderingengine.internal.command.order.PrefetchedOrder;
 import io.orderingengine.spi.OrderRows;

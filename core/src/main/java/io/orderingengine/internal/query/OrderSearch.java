@@ -1,4 +1,4 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.query;
 
 import static io.orderingengine.order.OrderStatus.CANCELLED;
 import static io.orderingengine.order.OrderStatus.PAID;
@@ -8,6 +8,7 @@ import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.internal.command.order.PaymentGracePeriod;
 import io.orderingengine.internal.command.order.WriteOffs;
+import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
@@ -42,20 +43,20 @@ import org.jspecify.annotations.Nullable;
  * few others. The search merges the filters' results, derives each order's state, and keeps reading
  * until the page is full. Orders with a reversal are found through their ledger rows.
  */
-record OrderSearch(OrderQuery query) {
+public record OrderSearch(OrderQuery query) {
   private static final OrderSearch REVERSED =
       new OrderSearch(
           OrderQuery.all()
               .inState(OrderState.PAYMENT_REVERSED, OrderState.CANCELLED, OrderState.EXPIRED));
 
-  List<OrderFacts> orders(StoreQueries queries, Keyset wanted) {
+  public List<OrderFacts> orders(StoreQueries queries, Keyset wanted) {
     List<OrderFilter> filters = filters();
     return fillPage(
         wanted, next -> candidates(filters, queries, next), rows -> matching(rows, queries));
   }
 
   /** Finds the orders whose amount due after a reversal is not written off. */
-  static List<OrderFacts> reversed(StoreQueries queries, Keyset wanted) {
+  public static List<OrderFacts> reversed(StoreQueries queries, Keyset wanted) {
     return fillPage(
         wanted,
         queries::openReversedOrders,
@@ -67,7 +68,7 @@ record OrderSearch(OrderQuery query) {
         });
   }
 
-  static List<OrderFacts> refundedUnshipped(StoreQueries queries, Keyset wanted) {
+  public static List<OrderFacts> refundedUnshipped(StoreQueries queries, Keyset wanted) {
     return fillPage(
         wanted,
         queries::refundedUnshippedOrders,
@@ -78,7 +79,7 @@ record OrderSearch(OrderQuery query) {
    * Finds the unpaid orders that were due by {@code time}. An order with open payments must have
    * been due by {@code withOpenPayments}, or its checks must have failed since {@code time}.
    */
-  static List<OrderFacts> overdue(
+  public static List<OrderFacts> overdue(
       Instant time, Instant withOpenPayments, StoreQueries queries, Keyset wanted) {
     return fillPage(
         wanted,
@@ -198,7 +199,7 @@ record OrderSearch(OrderQuery query) {
    * have if nothing were due.
    */
   private boolean mayHaveState(OrderRows rows) {
-    var order = new OrderFacts(rows);
+    var order = OrderFacts.estimate(rows);
     return query.states().contains(order.state())
         || query.states().contains(order.stateIfNothingIsDue());
   }

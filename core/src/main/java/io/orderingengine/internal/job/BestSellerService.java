@@ -1,7 +1,8 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.job;
 
 import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.sales.SalesLedger;
 import io.orderingengine.internal.sales.SalesLedger.Sales;
 import io.orderingengine.spi.SalesRow;
@@ -82,7 +83,7 @@ public final class BestSellerService {
    *
    * @param until the end of the window, or null if the window ends now
    */
-  List<BestSeller> find(Duration window, @Nullable Instant until, int limit) {
+  public List<BestSeller> find(Duration window, @Nullable Instant until, int limit) {
     var query = new Query(window, until, limit);
     Instant now = gateway.now();
     CachedResult last = cache.get(query);

@@ -1,9 +1,10 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.job;
 
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.internal.command.coupon.ChangeCouponEnd;
 import io.orderingengine.internal.command.coupon.UpdateIssuedCouponExpiry;
+import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Table;
@@ -30,13 +31,13 @@ import org.jspecify.annotations.Nullable;
  * <p>In the application's transaction, all steps commit together. The first step locks the coupon,
  * so the coupon cannot be issued until the commit.
  */
-final class CouponEndDateUpdater {
+public final class CouponEndDateUpdater {
   /** The number of issued coupons that one command updates. */
   private static final int CHUNK = 1_000;
 
   private final CommandGateway gateway;
 
-  CouponEndDateUpdater(CommandGateway gateway) {
+  public CouponEndDateUpdater(CommandGateway gateway) {
     this.gateway = gateway;
   }
 
@@ -45,7 +46,7 @@ final class CouponEndDateUpdater {
    *
    * @param end the new end, or null to end the coupon now
    */
-  Outcome<Coupon> change(CouponId id, @Nullable Instant end) {
+  public Outcome<Coupon> change(CouponId id, @Nullable Instant end) {
     Outcome<Coupon> changed = gateway.run(new ChangeCouponEnd(id, end));
     if (changed.isAccepted()) {
       changeIssued(

@@ -1,6 +1,7 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.job;
 
 import io.orderingengine.internal.execution.RetryPolicy;
+import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.OrderingStore;

@@ -1,8 +1,10 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.job;
 
 import io.orderingengine.internal.command.order.OpenPaymentTracker;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PaymentGracePeriod;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentCloser;
@@ -34,7 +36,6 @@ final class OpenPaymentCloser {
    */
   private static final int MAX_FAILURES = 50;
 
-  private final EnginePayments payments;
   private final OrderGateway calls;
   private final PaymentCloser closer;
   private final PaymentGracePeriod grace;
@@ -43,17 +44,17 @@ final class OpenPaymentCloser {
   private final AtomicInteger failures = new AtomicInteger();
 
   OpenPaymentCloser(
-      EnginePayments payments,
+      OrderGateway calls,
       PaymentCloser closer,
       PaymentGracePeriod grace,
       BooleanSupplier isStopped,
       Consumer<Throwable> onFailure) {
-    this.payments = payments;
+
     this.closer = closer;
     this.grace = grace;
     this.isStopped = isStopped;
     this.onFailure = onFailure;
-    calls = payments.calls();
+    this.calls = calls;
   }
 
   /**
@@ -109,7 +110,7 @@ final class OpenPaymentCloser {
     try {
       result =
           Objects.requireNonNull(closer.close(check.request()), "the payment closer returned null");
-      result.events().forEach(event -> payments.record(order, event).orElseThrow());
+      result.events().forEach(event -> calls.record(order, event).orElseThrow());
     } catch (Exception | Error failure) {
       change(order, "open payment failed", open -> open.backOff(check, grace));
       throw failure;

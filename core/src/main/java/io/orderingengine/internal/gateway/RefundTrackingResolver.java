@@ -1,4 +1,4 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.gateway;
 
 import io.orderingengine.internal.command.order.RefundTrackingMode;
 import io.orderingengine.spi.SettingRow;
@@ -52,7 +52,7 @@ public final class RefundTrackingResolver {
    * shop that has no provider payments yet, because the first provider payment will enable
    * tracking.
    */
-  boolean isOn() {
+  public boolean isOn() {
     if (mode != RefundTrackingMode.AS_STORED || isStored) {
       return mode != RefundTrackingMode.OFF;
     }
@@ -74,7 +74,7 @@ public final class RefundTrackingResolver {
     return isStored;
   }
 
-  void requireOn() {
+  public void requireOn() {
     if (mode == RefundTrackingMode.OFF) {
       throw new IllegalStateException(
           "this engine was built with repayments(false), so it tracks no refunds: remove that setting");
@@ -91,7 +91,7 @@ public final class RefundTrackingResolver {
    * Stores the shop's refund tracking setting if it is missing, for example because an earlier
    * write failed.
    */
-  void start() {
+  public void start() {
     requireOn();
     if (!isStored()) {
       enableForShop.run();

@@ -1,9 +1,11 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.job;
 
 import io.orderingengine.check.Truncate;
 import io.orderingengine.internal.command.order.ExpireOrders;
 import io.orderingengine.internal.command.order.PaymentGracePeriod;
 import io.orderingengine.internal.command.order.PrefetchedOrder;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OpenPaymentRow;
@@ -66,12 +68,11 @@ public final class OrderExpiry {
   public boolean closePayments(
       PaymentCloser closer, BooleanSupplier isStopped, Consumer<Throwable> onFailure) {
     var period = new PaymentGracePeriod(grace, true);
-    return new OpenPaymentCloser(new EnginePayments(calls), closer, period, isStopped, onFailure)
-        .run();
+    return new OpenPaymentCloser(calls, closer, period, isStopped, onFailure).run();
   }
 
   /** Does the work of the maintenance task, but calls no provider from inside a transaction. */
-  int closeAndExpire(int max) {
+  public int closeAndExpire(int max) {
     Optional<PaymentCloser> closer = gateway.isJoined() ? Optional.empty() : engineCloser.get();
     closer.ifPresent(it -> closePayments(it, () -> false, alreadyLogged -> {}));
     return expire(max, closer.isPresent(), new LinkedHashSet<>());

@@ -1,4 +1,4 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.job;
 
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOptionId;
@@ -8,6 +8,7 @@ import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.command.catalog.RecordStockCount;
 import io.orderingengine.internal.execution.Deadline;
+import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason the reason to record in the stock history, or null
  */
-record StockCountRunner(CommandGateway gateway, @Nullable String reason) {
+public record StockCountRunner(CommandGateway gateway, @Nullable String reason) {
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   /**
@@ -32,7 +33,7 @@ record StockCountRunner(CommandGateway gateway, @Nullable String reason) {
    * offset the available units against the shortage. Later cancellations cannot cause this state,
    * because their optimistic check includes the stored shortage.
    */
-  Outcome<StockLevel> count(ProductOptionId id, long units, @Nullable Instant countedAt) {
+  public Outcome<StockLevel> count(ProductOptionId id, long units, @Nullable Instant countedAt) {
     Require.present("id", id);
     Require.within(0, NewProductOption.MAX_STOCK, "units", units);
     Instant now = gateway.now();

@@ -1,4 +1,4 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.job;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.ledger.FailedAttemptRecorder;
@@ -7,6 +7,8 @@ import io.orderingengine.internal.command.ledger.RefundScheduler;
 import io.orderingengine.internal.command.ledger.RefundScheduler.Attempt;
 import io.orderingengine.internal.command.ledger.RefundScheduler.Lease;
 import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
@@ -39,7 +41,7 @@ import java.util.function.Function;
  * {@link RefundScheduler}. Each step is a separate command, so no transaction is open while the
  * provider is called.
  */
-final class RefundSender {
+public final class RefundSender {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.payments");
   private static final Duration SHORTEST_LEASE = Duration.ofMillis(1);
   private static final Duration LONGEST_LEASE = Duration.ofDays(1);
@@ -53,7 +55,7 @@ final class RefundSender {
   private final Duration leaseTime;
   private final Duration keyLifetime;
 
-  RefundSender(
+  public RefundSender(
       OrderGateway calls,
       Payments payments,
       RefundHandler handler,
@@ -72,7 +74,7 @@ final class RefundSender {
    * Sends pending refunds, and returns the number of attempts. A stop request or an interrupt ends
    * the run after the current attempt.
    */
-  int send(int max, BooleanSupplier isStopped) {
+  public int send(int max, BooleanSupplier isStopped) {
     CommandGateway gateway = calls.gateway();
     Iterator<RepaymentRow> open =
         Page.stream(

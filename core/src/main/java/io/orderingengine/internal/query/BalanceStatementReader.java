@@ -1,7 +1,8 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.query;
 
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.StatementRows;
@@ -26,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  * the request for the next page. That entry must be so old that no open transaction can still
  * commit an earlier entry.
  */
-record BalanceStatementReader(CommandGateway gateway) {
+public record BalanceStatementReader(CommandGateway gateway) {
   /** An upper bound on the time that a command or the application's transaction takes to commit. */
   private static final Duration COMMIT_DELAY = Duration.ofMinutes(5);
 
-  Page<StatementLine> page(long userId, PageRequest request) {
+  public Page<StatementLine> page(long userId, PageRequest request) {
     Instant settled = gateway.now().minus(COMMIT_DELAY);
     Page<StatementLine> page =
         gateway.page(
