@@ -67,8 +67,7 @@
          Linux has, save some percent in a virtual machine. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
     <!-- Tests provoke failures, so their output goes to target/surefire-reports. Failed tests are still printed. -->
-    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.printSummary>false</surefire.printSummary>
+    <tests.quiet>true</tests.quiet>
 
     <!-- Source files whose public types need no Javadoc, because their packages are not exported. -->
     <javadoc.optional />
@@ -416,6 +415,10 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
+            <statelessTestsetInfoReporter>
+              <disable>${tests.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <excludedGroups>${tests.left-out}</excludedGroups>
             <!-- Not UTC, so that tests detect an accidental time zone conversion -->
             <environmentVariables>
@@ -611,8 +614,7 @@
       </modules>
       <properties>
         <!-- Long tests and benchmarks show their progress. -->
-        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-        <surefire.printSummary>true</surefire.printSummary>
+        <tests.quiet>false</tests.quiet>
         <tests.left-out>soak</tests.left-out>
         <!-- Many of them wait for time-outs. -->
         <tests.threads>6</tests.threads>

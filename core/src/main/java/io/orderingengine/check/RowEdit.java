@@ -1,13 +1,19 @@
 package io.orderingengine.check;
 
+import static java.lang.invoke.MethodHandles.filterArguments;
+import static java.lang.invoke.MethodHandles.identity;
+import static java.lang.invoke.MethodHandles.lookup;
+import static java.lang.invoke.MethodHandles.permuteArguments;
+import static java.lang.invoke.MethodType.genericMethodType;
+import static java.lang.invoke.MethodType.methodType;
+
 import java.io.Serializable;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.SerializedLambda;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,19 +45,37 @@ public final class RowEdit<R extends Record> {
     void to(@Nullable V value);
   }
 
-  private record Layout(List<Method> accessors, Constructor<?> constructor) {
-    static Layout of(Class<?> type) {
-      List<Method> accessors =
-          Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
-      Class<?>[] types = accessors.stream().map(Method::getReturnType).toArray(Class<?>[]::new);
-      return new Layout(accessors, reflect(() -> type.getConstructor(types)));
+  /** The column names, and one handle each to convert a row to and from an array of its values. */
+  private record Layout(List<String> names, MethodHandle toValues, MethodHandle toRow) {
+    static Layout of(Class<?> type) throws ReflectiveOperationException {
+      RecordComponent[] columns = type.getRecordComponents();
+      var types = new Class<?>[columns.length];
+      var getters = new MethodHandle[columns.length];
+      for (int i = 0; i < columns.length; i++) {
+        types[i] = columns[i].getType();
+        getters[i] = lookup().unreflect(columns[i].getAccessor()).asType(genericMethodType(1));
+      }
+      MethodHandle array = identity(Object[].class).asCollector(Object[].class, types.length);
+      return new Layout(
+          Stream.of(columns).map(RecordComponent::getName).toList(),
+          permuteArguments(
+              filterArguments(array, 0, getters),
+              methodType(Object[].class, Object.class),
+              new int[types.length]),
+          lookup()
+              .unreflectConstructor(type.getConstructor(types))
+              .asSpreader(Object[].class, types.length));
     }
+  }
+
+  private interface Reflection<T> {
+    T call() throws Throwable;
   }
 
   /** Begins a copy of {@code row}. */
   public RowEdit(R row) {
-    layout = LAYOUTS.computeIfAbsent(row.getClass(), Layout::of);
-    values = layout.accessors.stream().map(each -> reflect(() -> each.invoke(row))).toArray();
+    layout = LAYOUTS.computeIfAbsent(row.getClass(), type -> reflect(() -> Layout.of(type)));
+    values = reflect(() -> (Object[]) layout.toValues.invokeExact((Object) row));
   }
 
   /** Selects a column by a method reference. */
@@ -66,19 +90,21 @@ public final class RowEdit<R extends Record> {
     Method describe = column.getClass().getDeclaredMethod("writeReplace");
     describe.setAccessible(true);
     String name = ((SerializedLambda) describe.invoke(column)).getImplMethodName();
-    return layout.accessors.indexOf(layout.constructor.getDeclaringClass().getMethod(name));
+    return layout.names.indexOf(name);
   }
 
   /** Returns the changed row. */
   @SuppressWarnings("unchecked") // the constructor belongs to the row's class
   public R build() {
-    return (R) reflect(() -> layout.constructor.newInstance(values));
+    return (R) reflect(() -> layout.toRow.invoke(values));
   }
 
-  private static <T> T reflect(Callable<T> call) {
+  private static <T> T reflect(Reflection<T> call) {
     try {
       return call.call();
-    } catch (Exception e) {
+    } catch (RuntimeException | Error e) {
+      throw e;
+    } catch (Throwable e) {
       throw new IllegalStateException("cannot copy a row", e);
     }
   }
