@@ -113,7 +113,11 @@ record HistoryRows(
 
   private static List<BalanceHistoryRow> balanceEntries(OrderRow order, StoreQueries queries) {
     Instant from = Collections.max(List.of(Instant.EPOCH, order.createdAt().minus(CLOCK_SKEW)));
-    return queries.balanceHistory(order.userId(), order.id(), from, order.modifiedAt());
+    // A store may return further entries, but all stores must give the same history.
+    return queries.balanceHistory(order.userId(), order.id(), from, order.modifiedAt()).stream()
+        .filter(
+            row -> !row.createdAt().isBefore(from) && !row.createdAt().isAfter(order.modifiedAt()))
+        .toList();
   }
 
   private static List<OrderChangeRow> changes(RowIds ids, StoreQueries queries) {
