@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that a refund made in the provider's dashboard creates no amount due, and that a payment's
@@ -86,6 +88,28 @@ public abstract class DashboardRefundsContract extends AbstractLedgerContract {
 
     assertThat(describe(reinstated("dp", 500))).isEqualTo("AWAITING_SHIPMENT 0");
     assertThat(balance(ada)).isEqualTo(5_000);
+    assertThat(pendingRefunds()).isEmpty();
+  }
+
+  /** The customer keeps a mug for 500, but the card has paid only 1,000 - 600 - 300. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void returnThatWasRefundedAndChargedBackIsDueUntilGranted(boolean isRefundReportedLate) {
+    received("c", 1_000);
+    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    if (!isRefundReportedLate) {
+      dashboardRefund(300);
+    }
+    reversed("dp", 600);
+    engine.orders().pay(order).orElseThrow();
+    dashboardRefund(300);
+
+    assertThat(amountDue()).isEqualTo(isRefundReportedLate ? 300 : 0);
+    assertThat(balance(ada) - amountDue()).isEqualTo(4_600);
+
+    refund(300);
+    assertThat(describe(current())).isEqualTo("AWAITING_SHIPMENT 0");
+    assertThat(balance(ada)).isEqualTo(4_900);
     assertThat(pendingRefunds()).isEmpty();
   }
 

@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.util.Random;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * Compares the daily totals of each database with those of a store that scans all orders. The shop
@@ -26,11 +27,20 @@ class DailyTotalsTest {
   void daysAddUpAsInAScanningStore(DatabaseKind kind) {
     long from = Long.getLong("books.from", 1);
     for (long seed = from; seed < from + Long.getLong("books.seeds", 2); seed++) {
-      try (TestDatabase database = kind.take()) {
-        assertThat(totals(database.open(), seed))
-            .as("-Dbooks.from=%s", seed)
-            .isEqualTo(totals(InMemoryStore.create(), seed));
-      }
+      compare(kind, seed);
+    }
+  }
+
+  @Test
+  void daysAddUpIfAnImportedOrderIsDatedAheadOfTheClock() {
+    compare(DatabaseKind.H2, 61);
+  }
+
+  private static void compare(DatabaseKind kind, long seed) {
+    try (TestDatabase database = kind.take()) {
+      assertThat(totals(database.open(), seed))
+          .as("-Dbooks.from=%s", seed)
+          .isEqualTo(totals(InMemoryStore.create(), seed));
     }
   }
 
