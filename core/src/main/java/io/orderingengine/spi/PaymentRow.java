@@ -3,6 +3,7 @@ package io.orderingengine.spi;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
+import io.orderingengine.check.RowEdit;
 import io.orderingengine.order.PaymentStatus;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +33,8 @@ public record PaymentRow(
    */
   @Deprecated
   public PaymentRow paid(String outside, Instant at) {
-    return new PaymentRow(
-        id,
-        orderId,
-        PaymentStatus.PAID,
-        amount,
-        at,
-        outside,
-        createdAt,
-        Table.later(modifiedAt, at));
+    var copy = new RowEdit<>(with(PaymentStatus.PAID, at, at));
+    copy.set(PaymentRow::reference).to(outside);
+    return copy.build();
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.ledger;
 
+import io.orderingengine.check.RowEdit;
 import io.orderingengine.internal.command.ledger.ProviderRefund.Progress;
 import io.orderingengine.internal.command.ledger.ProviderRefund.State;
 import io.orderingengine.order.RepaymentReason;
@@ -113,7 +114,7 @@ public final class LedgerEntryEncoding {
   private static ProviderRefund refund(RepaymentRow row, String paymentId) {
     boolean isUntyped = row.kind() == null && row.movement() != null;
     return new ProviderRefund(
-        RepaymentRowBuilder.idOf(row),
+        LedgerEntryId.of(row),
         paymentId,
         row.amount(),
         RepaymentReason.valueOf(row.reason()),
@@ -142,71 +143,99 @@ public final class LedgerEntryEncoding {
   }
 
   /** Creates the row for a new entry. */
-  static RepaymentRowBuilder newRow(LedgerEntry entry, long orderId) {
+  static RepaymentRow newRow(LedgerEntry entry, long orderId) {
     RepaymentReason reason =
         entry instanceof ProviderRefund refund
             ? refund.reason()
             : RepaymentReason.RETURNED_ELSEWHERE;
-    return new RepaymentRowBuilder(
-        entry.entryId(), orderId, reason.name(), entry.paymentId(), entry.amount());
+    return newRow(entry.entryId(), orderId, reason, entry.paymentId(), entry.amount());
   }
 
-  /** Writes an entry's state to its row. */
-  static void encode(LedgerEntry entry, RepaymentRowBuilder row) {
+  private static RepaymentRow newRow(
+      LedgerEntryId id, long orderId, RepaymentReason reason, String paymentId, long amount) {
+    return new RepaymentRow(
+        id.value(),
+        orderId,
+        reason.name(),
+        Long.toString(id.value()),
+        paymentId,
+        amount,
+        null,
+        id.createdAt(),
+        id.createdAt(),
+        id.key(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  /** Returns a copy of an entry's row, with the entry's current state. */
+  static RepaymentRow encode(LedgerEntry entry, RepaymentRow before) {
+    var row = new RowEdit<>(before);
     if (entry instanceof ProviderRefund refund) {
       encodeAttempts(refund, row);
       if (!refund.is(State.RECLASSIFIED)) {
         encodeProgress(refund, row);
       }
     } else if (entry instanceof Reversal reversal) {
-      row.kind = reversal.undoneAt() == null && row.failedAt != null ? OFFSET_REVERSAL : REVERSAL;
-      row.movement = reversal.eventId();
-      row.doneAt = reversal.recordedAt();
-    } else if (entry instanceof Reinstatement reinstatement && !NET_REVERSAL.equals(row.kind)) {
-      row.kind = REINSTATEMENT;
-      row.movement = reinstatement.eventId();
-      row.doneAt = Objects.requireNonNullElse(row.doneAt, reinstatement.recordedAt());
-      row.failedAt = reinstatement.recordedAt();
+      boolean isOffset = reversal.undoneAt() == null && before.failedAt() != null;
+      row.set(RepaymentRow::kind).to(isOffset ? OFFSET_REVERSAL : REVERSAL);
+      row.set(RepaymentRow::movement).to(reversal.eventId());
+      row.set(RepaymentRow::doneAt).to(reversal.recordedAt());
+    } else if (entry instanceof Reinstatement reinstated && !NET_REVERSAL.equals(before.kind())) {
+      Instant at = reinstated.recordedAt();
+      row.set(RepaymentRow::kind).to(REINSTATEMENT);
+      row.set(RepaymentRow::movement).to(reinstated.eventId());
+      row.set(RepaymentRow::doneAt).to(Objects.requireNonNullElse(before.doneAt(), at));
+      row.set(RepaymentRow::failedAt).to(at);
     }
+    return row.build();
   }
 
-  private static void encodeProgress(ProviderRefund refund, RepaymentRowBuilder row) {
+  private static void encodeProgress(ProviderRefund refund, RowEdit<RepaymentRow> row) {
     boolean isTyped = refund.isReported() && !refund.match().isUntyped();
-    row.kind = refund.is(State.REPLACED) ? REPLACED : isTyped ? REFUND : null;
-    row.movement = refund.providerId();
-    row.doneAt = refund.progress().closedAt();
-    row.failedAt = refund.progress().voidedAt();
+    row.set(RepaymentRow::kind).to(refund.is(State.REPLACED) ? REPLACED : isTyped ? REFUND : null);
+    row.set(RepaymentRow::movement).to(refund.providerId());
+    row.set(RepaymentRow::doneAt).to(refund.progress().closedAt());
+    row.set(RepaymentRow::failedAt).to(refund.progress().voidedAt());
   }
 
-  private static void encodeAttempts(ProviderRefund refund, RepaymentRowBuilder row) {
+  private static void encodeAttempts(ProviderRefund refund, RowEdit<RepaymentRow> row) {
     RefundRetryState attempts = refund.attempts();
-    row.attempts = attempts.count() == 0 ? null : attempts.count();
-    row.attemptedAt = attempts.unresolvedSince();
-    row.claimedUntil = attempts.leasedUntil();
-    row.retryAt = attempts.retryAt();
-    row.lastError = attempts.lastError();
-    row.matchedAmount = refund.match().amount() == 0 ? null : refund.match().amount();
+    long matched = refund.match().amount();
+    row.set(RepaymentRow::attempts).to(attempts.count() == 0 ? null : attempts.count());
+    row.set(RepaymentRow::attemptedAt).to(attempts.unresolvedSince());
+    row.set(RepaymentRow::claimedUntil).to(attempts.leasedUntil());
+    row.set(RepaymentRow::retryAt).to(attempts.retryAt());
+    row.set(RepaymentRow::lastError).to(attempts.lastError());
+    row.set(RepaymentRow::matchedAmount).to(matched == 0 ? null : matched);
   }
 
-  static boolean countsAsReversal(RepaymentRowBuilder row) {
-    return row.failedAt == null && (REVERSAL.equals(row.kind) || NET_REVERSAL.equals(row.kind));
+  static boolean countsAsReversal(RepaymentRow row) {
+    return row.failedAt() == null
+        && (REVERSAL.equals(row.kind()) || NET_REVERSAL.equals(row.kind()));
   }
 
-  /**
-   * Marks a reversal row as {@code OFFSET_REVERSAL}, so that its amount is no longer subtracted
-   * from the payment.
-   */
-  static void offset(RepaymentRowBuilder row, Instant now) {
-    row.kind = REVERSAL.equals(row.kind) ? OFFSET_REVERSAL : REPLACED;
-    row.failedAt = now;
+  /** Returns a copy of a reversal row whose amount is no longer subtracted from the payment. */
+  static RepaymentRow offset(RepaymentRow reversal, Instant now) {
+    var row = new RowEdit<>(reversal);
+    row.set(RepaymentRow::kind).to(REVERSAL.equals(reversal.kind()) ? OFFSET_REVERSAL : REPLACED);
+    row.set(RepaymentRow::failedAt).to(now);
+    return row.build();
   }
 
-  static RepaymentRowBuilder netReversal(
+  static RepaymentRow netReversal(
       LedgerEntryId id, long orderId, ProviderPayment payment, Instant now) {
-    String reason = RepaymentReason.RETURNED_ELSEWHERE.name();
-    var row = new RepaymentRowBuilder(id, orderId, reason, payment.id(), payment.netReversal());
-    row.kind = NET_REVERSAL;
-    row.doneAt = now;
-    return row;
+    RepaymentReason reason = RepaymentReason.RETURNED_ELSEWHERE;
+    var row = new RowEdit<>(newRow(id, orderId, reason, payment.id(), payment.netReversal()));
+    row.set(RepaymentRow::kind).to(NET_REVERSAL);
+    row.set(RepaymentRow::doneAt).to(now);
+    return row.build();
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.ledger;
 
+import io.orderingengine.check.RowEdit;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderRows;
@@ -8,7 +9,6 @@ import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ public final class LedgerPersistence {
   private final PaymentLedger ledger;
   private final Map<String, OutsidePaymentRow> storedPayments = new HashMap<>();
   private final Map<Long, RepaymentRow> storedEntries = new HashMap<>();
-  private final Map<Long, RepaymentRowBuilder> rows = new LinkedHashMap<>();
+  private final Map<Long, RepaymentRow> rows = new LinkedHashMap<>();
   private @Nullable String assumedPayment;
   private @Nullable LedgerEntryId newest;
 
@@ -57,16 +57,14 @@ public final class LedgerPersistence {
       storedPayments.putIfAbsent(id, row);
       ledger.open(id, row.received(), row.isRefused());
     }
-    source.entries().stream()
-        .sorted(Comparator.comparing(RepaymentRowBuilder::idOf))
-        .forEach(this::load);
+    source.entries().stream().sorted(Comparator.comparing(LedgerEntryId::of)).forEach(this::load);
   }
 
   private void load(RepaymentRow row) {
     storedEntries.put(row.id(), row);
-    rows.put(row.id(), new RepaymentRowBuilder(row));
+    rows.put(row.id(), row);
     ledger.entries().addAll(LedgerEntryEncoding.decode(row, source.paymentId(row.reference())));
-    newest = RepaymentRowBuilder.idOf(row);
+    newest = LedgerEntryId.of(row);
   }
 
   public PaymentLedger ledger() {
@@ -106,17 +104,19 @@ public final class LedgerPersistence {
   /** Encodes the ledger's entries into rows, without writing the rows. */
   public void encode() {
     for (LedgerEntry entry : ledger.entries()) {
-      LedgerEntryEncoding.encode(
-          entry,
+      RepaymentRow row =
           rows.computeIfAbsent(
-              entry.id(), id -> LedgerEntryEncoding.newRow(entry, order.order().id())));
+              entry.id(), id -> LedgerEntryEncoding.newRow(entry, order.order().id()));
+      rows.put(row.id(), LedgerEntryEncoding.encode(entry, row));
     }
     ledger.payments().forEach(this::offsetReversals);
   }
 
   private void offsetReversals(ProviderPayment payment) {
     if (storedNetReversal(payment) != payment.netReversal()) {
-      countedReversals(payment).forEach(row -> LedgerEntryEncoding.offset(row, ledger.now()));
+      for (RepaymentRow row : countedReversals(payment).toList()) {
+        rows.put(row.id(), LedgerEntryEncoding.offset(row, ledger.now()));
+      }
       if (payment.netReversal() > 0) {
         LedgerEntryId id = newId();
         rows.put(
@@ -131,19 +131,19 @@ public final class LedgerPersistence {
    * are marked as offset or undone are excluded.
    */
   public long storedNetReversal(ProviderPayment payment) {
-    return countedReversals(payment).mapToLong(row -> row.amount).reduce(0, Math::addExact);
+    return countedReversals(payment).mapToLong(RepaymentRow::amount).reduce(0, Math::addExact);
   }
 
-  private Stream<RepaymentRowBuilder> countedReversals(ProviderPayment payment) {
+  private Stream<RepaymentRow> countedReversals(ProviderPayment payment) {
     return rows.values().stream()
         .filter(LedgerEntryEncoding::countsAsReversal)
-        .filter(row -> source.paymentId(row.reference).equals(payment.id()));
+        .filter(row -> source.paymentId(row.reference()).equals(payment.id()));
   }
 
   /** Returns the current row of the ledger entry with the given id. */
   public RepaymentRow row(long id) {
     encode();
-    return Objects.requireNonNull(rows.get(id)).build(ledger.now());
+    return modifiedAt(Objects.requireNonNull(rows.get(id)), ledger.now());
   }
 
   /** The kind of change that a command has made to a ledger. */
@@ -177,16 +177,16 @@ public final class LedgerPersistence {
   }
 
   private List<RepaymentRow> changedRows() {
-    List<RepaymentRow> changed = new ArrayList<>();
-    rows.forEach(
-        (id, row) -> {
-          RepaymentRow stored = storedEntries.get(id);
-          Instant modifiedAt = stored == null ? row.createdAt() : stored.modifiedAt();
-          if (!row.build(modifiedAt).equals(stored)) {
-            changed.add(row.build(Collections.max(List.of(ledger.now(), modifiedAt))));
-          }
-        });
-    return changed;
+    return rows.values().stream()
+        .filter(row -> !row.equals(storedEntries.get(row.id())))
+        .map(row -> modifiedAt(row, Collections.max(List.of(ledger.now(), row.modifiedAt()))))
+        .toList();
+  }
+
+  private static RepaymentRow modifiedAt(RepaymentRow row, Instant time) {
+    var copy = new RowEdit<>(row);
+    copy.set(RepaymentRow::modifiedAt).to(time);
+    return copy.build();
   }
 
   private boolean hasChanged(ProviderPayment payment) {

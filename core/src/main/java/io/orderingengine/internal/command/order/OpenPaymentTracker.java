@@ -1,6 +1,7 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.check.Require;
+import io.orderingengine.check.RowEdit;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.order.OrderId;
@@ -216,11 +217,9 @@ public final class OpenPaymentTracker {
 
   private void update(OpenPaymentRow known, @Nullable Instant checkAt, Instant time) {
     OpenPaymentRow row = context.get(Table.OPEN_PAYMENTS, known.id());
-    Instant modifiedAt = Collections.max(List.of(row.modifiedAt(), time));
-    context.update(
-        Table.OPEN_PAYMENTS,
-        row,
-        new OpenPaymentRow(
-            row.id(), row.orderId(), row.reference(), checkAt, row.createdAt(), modifiedAt));
+    var copy = new RowEdit<>(row);
+    copy.set(OpenPaymentRow::checkAt).to(checkAt);
+    copy.set(OpenPaymentRow::modifiedAt).to(Collections.max(List.of(row.modifiedAt(), time)));
+    context.update(Table.OPEN_PAYMENTS, row, copy.build());
   }
 }
