@@ -2,6 +2,8 @@ package com.example.shop;
 
 import io.orderingengine.exception.StoreException;
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.http.HttpStatus;
 import org.springframework.orm.jpa.JpaSystemException;
 import org.springframework.retry.annotation.Backoff;
@@ -10,6 +12,7 @@ import org.springframework.retry.annotation.Recover;
 import org.springframework.retry.annotation.Retryable;
 import org.springframework.retry.support.RetryTemplate;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.server.ResponseStatusException;
@@ -28,7 +31,12 @@ public class TransactionRetryService {
 
   // tag::retryOnBoot3[]
   @Retryable(
-      retryFor = {ConcurrencyFailureException.class, org.hibernate.TransactionException.class},
+      retryFor = {
+        ConcurrencyFailureException.class,
+        DataAccessResourceFailureException.class,
+        RecoverableDataAccessException.class,
+        org.hibernate.TransactionException.class
+      },
       maxAttempts = 10,
       backoff = @Backoff(delay = 10, maxDelay = 500))
   @Transactional
@@ -42,7 +50,10 @@ public class TransactionRetryService {
   @Recover
   public <T> T giveUp(RuntimeException failure) {
     if (failure instanceof StoreException
+        || failure instanceof CannotCreateTransactionException
         || failure instanceof ConcurrencyFailureException
+        || failure instanceof DataAccessResourceFailureException
+        || failure instanceof RecoverableDataAccessException
         || failure instanceof JpaSystemException) {
       throw new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, "Try again", failure);
     }

@@ -7,11 +7,15 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.value.RejectedException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.web.server.ResponseStatusException;
 
 /** Tests the documented {@code @Recover} method, which only Spring Retry supports. */
@@ -34,6 +38,17 @@ class RecoveryTests {
     assertThatThrownBy(() -> retries.byAnnotation(work))
         .isInstanceOf(ResponseStatusException.class);
     assertThat(attempts).hasValue(10);
+  }
+
+  @Test
+  void failureToBeginOrCommitIsRecovered() {
+    for (RuntimeException failure :
+        List.of(
+            new CannotCreateTransactionException("begin"),
+            new DataAccessResourceFailureException("commit on PostgreSQL"),
+            new RecoverableDataAccessException("commit on MySQL"))) {
+      assertThatThrownBy(() -> retries.giveUp(failure)).isInstanceOf(ResponseStatusException.class);
+    }
   }
 
   @Test

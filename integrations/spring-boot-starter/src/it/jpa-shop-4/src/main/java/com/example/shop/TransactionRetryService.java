@@ -5,6 +5,8 @@ import org.springframework.core.retry.RetryException;
 import org.springframework.core.retry.RetryPolicy;
 import org.springframework.core.retry.RetryTemplate;
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.stereotype.Service;
@@ -26,7 +28,12 @@ public class TransactionRetryService {
 
   // tag::retryOnBoot4[]
   @Retryable(
-      includes = {ConcurrencyFailureException.class, org.hibernate.TransactionException.class},
+      includes = {
+        ConcurrencyFailureException.class,
+        DataAccessResourceFailureException.class,
+        RecoverableDataAccessException.class,
+        org.hibernate.TransactionException.class
+      },
       maxRetries = 9,
       delay = 100,
       jitter = 400)

@@ -363,6 +363,28 @@ abstract class JpaShopSuite {
     assertThat(engine.orders().shipments(order)).hasSize(1);
   }
 
+  @Test
+  void connectionThatBreaksAtCommitIsRetried() {
+    OrderId order = paidOrder(3);
+    var attempts = new AtomicInteger();
+
+    retries.byAnnotation(
+        () -> {
+          shipOne(order, "parcel");
+          if (attempts.incrementAndGet() == 1) {
+            killSession(database);
+          }
+        });
+
+    assertThat(attempts).hasValueGreaterThan(1);
+    assertThat(engine.orders().shipments(order)).hasSize(1);
+  }
+
+  /** Ends the current transaction's session. On a server, the driver does not notice it yet. */
+  void killSession(JdbcTemplate database) {
+    breakConnection(database);
+  }
+
   /** Closes the physical connection of the current transaction. */
   static void breakConnection(JdbcTemplate database) {
     try {

@@ -5,8 +5,10 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
@@ -35,5 +37,12 @@ class MySqlTests extends JpaShopSuite {
       statement.execute("CREATE DATABASE " + name);
     }
     return server.replaceFirst("/(?=\\?|$)", "/" + name);
+  }
+
+  @Override
+  void killSession(JdbcTemplate database) {
+    Long id = database.queryForObject("SELECT CONNECTION_ID()", Long.class);
+    String kill = "KILL " + id;
+    CompletableFuture.runAsync(() -> database.execute(kill)).join();
   }
 }

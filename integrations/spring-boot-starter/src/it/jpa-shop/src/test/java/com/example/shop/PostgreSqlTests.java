@@ -3,7 +3,9 @@ package com.example.shop;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
@@ -17,5 +19,12 @@ class PostgreSqlTests extends JpaShopSuite {
             .setOverrideWorkingDirectory(Path.of("target", "postgresql").toAbsolutePath().toFile())
             .start();
     properties.add("spring.datasource.url", () -> server.getJdbcUrl("postgres", "postgres"));
+  }
+
+  @Override
+  void killSession(JdbcTemplate database) {
+    Long id = database.queryForObject("SELECT pg_backend_pid()", Long.class);
+    String kill = "SELECT pg_terminate_backend(" + id + ", 30000)";
+    CompletableFuture.runAsync(() -> database.execute(kill)).join();
   }
 }
