@@ -370,7 +370,7 @@ abstract class JpaShopSuite {
 
     retries.byAnnotation(
         () -> {
-          shipOne(order, "parcel");
+          shipOne(order, "parcel-at-commit");
           if (attempts.incrementAndGet() == 1) {
             killSession(database);
           }
