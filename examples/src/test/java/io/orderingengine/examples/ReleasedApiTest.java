@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReleasedApiTest {
   private static final Path NOW = Path.of("..", "docs", "api");
   private static final Path RELEASED = Path.of("src", "test", "resources", "released");
-  private static final Path NEWEST_RELEASE = RELEASED.resolve("2fc7db74");
+  private static final Path NEWEST_RELEASE = RELEASED.resolve("e1675ddb");
   private static final String INTERFACE = "interface";
 
   /**
