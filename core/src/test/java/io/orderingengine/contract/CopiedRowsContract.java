@@ -3,12 +3,13 @@ package io.orderingengine.contract;
 import static io.orderingengine.order.OrderStatus.PAID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.event.OrderingEvent;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
@@ -73,13 +74,38 @@ public abstract class CopiedRowsContract extends StoreContract {
     }
   }
 
+  private Order orderWithThreeItemsOf(ProductOptionId option) {
+    Checkout cart = cart(user(100), option, 3);
+    Order order = engine(new ItemSplittingStore(), clock).orders().checkout(cart).orElseThrow();
+    reopen();
+    return order;
+  }
+
+  @Test
+  void shipmentCanSpanSeveralItemsOfSameOption() {
+    ProductOptionId red = option(10, 5);
+    OrderId order = orderWithThreeItemsOf(red).id();
+
+    engine.orders().ship(order, NewShipment.of(red, 2), "box").orElseThrow();
+
+    assertThat(engine.catalog().stockLevel(red).orElseThrow().reserved()).isOne();
+  }
+
+  @Test
+  void shopKeepsAtMostTheValueOfOneOfSeveralItemsOfSameOption() {
+    ProductOptionId red = option(10, 5);
+    OrderId order = orderWithThreeItemsOf(red).id();
+    List<ReturnedItem> two =
+        List.of(ReturnedItem.discarded(red, 1).keep(Money.of(15)), ReturnedItem.toStock(red, 1));
+
+    assertThat(engine.orders().refundItems(order, two).orElseThrow().amount())
+        .isEqualTo(Money.of(10));
+  }
+
   @Test
   void refundCanSpanSeveralItemsOfSameOption() {
-    UserId ada = user(100);
     ProductOptionId red = option(10, 5);
-    OrderingEngine older = engine(new ItemSplittingStore(), clock);
-    Order order = older.orders().checkout(cart(ada, red, 3)).orElseThrow();
-    reopen();
+    Order order = orderWithThreeItemsOf(red);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(red, 1));
     assertThat(engine.orders().refundItems(order.id(), one).orElseThrow().amount())
         .isEqualTo(Money.of(10));

@@ -182,6 +182,15 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
         new CouponNotChangeable(order, CouponNotChangeable.Cause.UNKNOWN_DISCOUNTS));
   }
 
+  @Test
+  void couponAppliedToLegacyOrderCanBeRemoved() {
+    clearOwnDiscountColumn();
+    apply(issued(ada, 100));
+
+    assertThat(engine.orders().removeCoupon(order).orElseThrow().toPay())
+        .isEqualTo(Money.of(1_000));
+  }
+
   private void clearOwnDiscountColumn() {
     OrderRow row = Objects.requireNonNull(store.queries().find(Table.ORDERS, order.value()));
     Object[] values =
