@@ -169,7 +169,7 @@ public interface Catalog {
    *
    * <p>A count that is not newer than the option's last one, or that is older than the option,
    * changes nothing. So counts may arrive late, twice and in any order. A count without a time, and
-   * {@link #compareAndSetStock}, count as made when they are called.
+   * a {@link #compareAndSetStock} call that changes the stock, are dated at the call.
    *
    * <p>Rejections: {@link ProductOptionNotFound}; {@link CountTooOld}, if the count is more than
    * seven days old.
