@@ -341,7 +341,11 @@ public final class OrderFacts {
    * as cover, and so does money paid from the balance after a chargeback.
    */
   long shortfall() {
-    return Math.max(0, Math.subtractExact(entitled() - settled, held));
+    return shortfallWith(held);
+  }
+
+  long shortfallWith(long providerPayments) {
+    return Math.max(0, Math.subtractExact(entitled() - settled, providerPayments));
   }
 
   public long amountDue() {

@@ -118,10 +118,13 @@ public final class OrderUpdate {
       return Decision.reject(rejection);
     }
     long id = context.nextId();
+    // The order's own total may subtract a refund that version 5 left pending after a chargeback.
+    long shortfall = order.factsBefore().shortfallWith(order.ledger().held());
     return save(
         rows ->
             context.accept(
-                OrderConverter.refund(writer.insertRefund(id), rows.payment(), hidesToReturn()),
+                OrderConverter.refund(
+                    writer.insertRefund(id, shortfall), rows.payment(), hidesToReturn()),
                 id));
   }
 

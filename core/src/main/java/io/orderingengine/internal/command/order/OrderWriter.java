@@ -263,9 +263,9 @@ final class OrderWriter {
   }
 
   /** Inserts the row for the refund that the operation has granted. */
-  RefundRow insertRefund(long id) {
+  RefundRow insertRefund(long id, long shortfallBefore) {
     long alreadyReturned =
-        before.status == OrderStatus.PAID ? Math.max(0, before.shortfall() - order.shortfall()) : 0;
+        before.status == OrderStatus.PAID ? Math.max(0, shortfallBefore - order.shortfall()) : 0;
     long toBalance = order.paymentId == null ? 0 : order.balanceRefunds() - before.balanceRefunds();
     var row =
         new RefundRow(

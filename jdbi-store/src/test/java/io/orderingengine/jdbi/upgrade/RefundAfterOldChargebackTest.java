@@ -1,0 +1,80 @@
+package io.orderingengine.jdbi.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.SampleShopData;
+import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Refund;
+import io.orderingengine.testing.SettableClock;
+import io.orderingengine.value.Money;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests a refund of an order whose chargeback version 5 recorded. That version leaves an earlier
+ * refund pending, although the chargeback has already returned the money.
+ */
+@Tag("everything")
+class RefundAfterOldChargebackTest {
+  private final Clock clock = SettableClock.at(SampleShopData.OPENED);
+
+  /** Returns an order of 1,000 with the given pending refund, and a chargeback of 400. */
+  private long chargedBackByVersion5(DataSource database, long pending) throws Exception {
+    var provider = new FakeCardProvider();
+    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_5.commit);
+        CardShopDriver shop = classes.start(database, clock, true)) {
+      long order = shop.place();
+      shop.report(provider.charge(order, CardShopDriver.PRICE));
+      shop.refund(order, pending);
+      shop.report(provider.chargeBack(order, 400));
+      return order;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 200, 0", "300, 100, 100", "500, 0, 300"})
+  void chargebackCoversTheEarlierRefundFirst(long earlier, long alreadyReturned, long pending)
+      throws Exception {
+    DataSource database = DatabaseKind.H2.newDatabase();
+    long order = chargedBackByVersion5(database, earlier);
+    try (var shop = new PaymentsApiShopDriver(database, clock, true)) {
+      Refund refund = shop.engine.orders().refund(OrderId.of(order), Money.of(200)).orElseThrow();
+
+      assertThat(shop.pendingRefundAmount(order)).isEqualTo(pending);
+      assertThat(refund.alreadyReturned()).isEqualTo(Money.of(alreadyReturned));
+      assertThat(shop.drifts()).isEmpty();
+    }
+  }
+
+  @OnEachDatabase({
+    DatabaseKind.H2,
+    DatabaseKind.POSTGRESQL,
+    DatabaseKind.MARIADB,
+    DatabaseKind.MYSQL
+  })
+  void documentedUpdateCapsWhatVersion8Stored(DatabaseKind kind) throws Exception {
+    DataSource database = kind.newDatabase();
+    long order = chargedBackByVersion5(database, 100);
+    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_8.commit);
+        CardShopDriver older = classes.start(PaymentsApiShopDriver.class, database, clock, true);
+        CardShopDriver shop = new PaymentsApiShopDriver(database, clock, true)) {
+      older.refund(order, 200);
+      assertThat(shop.drifts()).singleElement().asString().contains("already returned amount");
+
+      String page = Files.readString(Path.of("../docs/older-upgrades.md"));
+      int start = page.indexOf("UPDATE ordering_refund");
+      TestSql.execute(database, page.substring(start, page.indexOf("```", start)));
+
+      assertThat(shop.drifts()).isEmpty();
+      assertThat(shop.toPay(order)).isEqualTo(100);
+    }
+  }
+}
