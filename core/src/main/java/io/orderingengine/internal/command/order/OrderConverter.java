@@ -143,8 +143,9 @@ public final class OrderConverter {
     Money deducted = money(row.deductedAmount());
     Money paidBack = Money.of(row.amount()).minus(deducted);
     String paymentId = deducted.isPositive() && !paidBack.isPositive() ? null : payment.reference();
-    Money toBalance =
-        paymentId == null ? paidBack : money(row.balanceAmount()).plus(money(row.releasedAmount()));
+    // Can exceed the refund: what version 6 collected for a dashboard refund is released in full.
+    Money credited = money(row.balanceAmount()).plus(money(row.releasedAmount()));
+    Money toBalance = paymentId == null || credited.compareTo(paidBack) > 0 ? paidBack : credited;
     return new Refund(
         row.id(),
         OrderId.of(row.orderId()),
