@@ -19,8 +19,6 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.value.Money;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import javax.sql.DataSource;
@@ -77,9 +75,7 @@ class ClosedOrderMarkTest {
       assertThat(engine.reports().openWork().reversedOrders()).isZero();
       assertThat(engine.audit().drifts()).singleElement().asString().contains("open work hidden");
 
-      String page = Files.readString(Path.of("../docs/older-upgrades.md"));
-      int start = page.indexOf("UPDATE ordering_order SET open_payments");
-      TestSql.execute(database, page.substring(start, page.indexOf("```", start)));
+      DocumentedRepair.CLOSED_MARKS.run(database);
 
       assertThat(engine.reports().openWork().reversedOrders()).isOne();
       assertThat(engine.audit().drifts()).isEmpty();

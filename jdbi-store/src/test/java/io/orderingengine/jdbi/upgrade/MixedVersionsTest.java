@@ -38,6 +38,9 @@ class MixedVersionsTest {
       for (int seed = 0; seed < Integer.getInteger("mixed.orders", 30); seed++) {
         new History(older, newer, seed).run(release);
       }
+      if (release.schemaVersion < 7) {
+        DocumentedRepair.CLOSED_MARKS.run(database);
+      }
       assertThat(older.drifts()).as("audit of %s", release).isEmpty();
       assertThat(newer.drifts()).as("audit of this version").isEmpty();
     }

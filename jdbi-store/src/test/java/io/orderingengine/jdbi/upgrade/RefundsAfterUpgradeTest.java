@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.SampleShopData;
-import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Refund;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import javax.sql.DataSource;
@@ -122,9 +119,7 @@ class RefundsAfterUpgradeTest {
       older.refund(order, 200);
       assertThat(shop.drifts()).singleElement().asString().contains("already returned amount");
 
-      String page = Files.readString(Path.of("../docs/older-upgrades.md"));
-      int start = page.indexOf("UPDATE ordering_refund");
-      TestSql.execute(database, page.substring(start, page.indexOf("```", start)));
+      DocumentedRepair.ALREADY_RETURNED.run(database);
 
       assertThat(shop.drifts()).isEmpty();
       assertThat(shop.toPay(order)).isEqualTo(100);
