@@ -22,6 +22,7 @@ import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.SeveralShipments;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.WriteOffRefused;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.Totals;
@@ -40,6 +41,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a shop can record what has happened to a parcel or an invoice, and loses no money. */
 public abstract class RecordedFactsContract extends AbstractLedgerContract {
@@ -53,6 +56,28 @@ public abstract class RecordedFactsContract extends AbstractLedgerContract {
 
     assertThat(received("c", 1_000).state()).isEqualTo(OrderState.PAYMENT_REVERSED);
     assertThat(engine.payments().openPayments(order)).isEmpty();
+  }
+
+  @Test
+  void surplusPaymentIsClosedAlthoughALargerChargebackArrivedFirst() {
+    engine.payments().open(order, "c").orElseThrow();
+    reversed("dispute", 1_050);
+    engine.orders().pay(order).orElseThrow();
+
+    assertThat(received("c", 1_000).toPay()).isEqualTo(Money.of(50));
+    assertThat(engine.payments().openPayments(order)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, 0", "399, 1"})
+  void repaymentWhoseChargebackArrivedFirstIsClosedIfItWasComplete(long repaid, int open) {
+    received("first", 1_000);
+    record(PaymentEvent.reversed("first", "first dispute", Money.of(400)));
+    engine.payments().open(order, "c").orElseThrow();
+    reversed("second dispute", 300);
+
+    assertThat(received("c", repaid).toPay()).isEqualTo(Money.of(700 - repaid));
+    assertThat(engine.payments().openPayments(order)).hasSize(open);
   }
 
   @Test

@@ -85,6 +85,14 @@ public final class ProviderPayment {
   }
 
   /**
+   * Returns whether the current command recorded the first receipt of this payment, for at least
+   * the amount due. Ignores refunds and reversals that were recorded before the receipt.
+   */
+  public boolean firstReceiptCovers(long due) {
+    return receivedBefore == 0 && received > 0 && received >= due && !isRefused();
+  }
+
+  /**
    * Returns the net reversal, which is the amount charged back and not reinstated. Refunds that
    * were reported through the deprecated API are included, because they might be chargebacks.
    */

@@ -192,7 +192,8 @@ public final class OpenPaymentTracker {
    */
   void onOrderChanged(OrderFacts before) {
     for (OpenPaymentRow row : List.copyOf(open.values())) {
-      if (hasPaid(row.reference())) {
+      if (hasPaid(row.reference())
+          || aggregate.ledger().payment(row.reference()).firstReceiptCovers(before.amountDue())) {
         close(row.reference());
       } else if (!checkAt(before).equals(checkAt(order))) {
         schedule(row, checkAt(order));
