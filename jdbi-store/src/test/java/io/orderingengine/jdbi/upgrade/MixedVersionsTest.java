@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("everything")
 class MixedVersionsTest {
   private static final int STEPS = 8;
+  private static final int DEFAULT_ORDERS = 30;
+  private static final int ORDERS = Integer.getInteger("mixed.orders", DEFAULT_ORDERS);
 
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
@@ -35,10 +37,11 @@ class MixedVersionsTest {
     try (var classes = new ReleasedJarsClassLoader(release.commit);
         CardShopDriver older = classes.start(release.program, database, clock, true);
         CardShopDriver newer = new PaymentsApiShopDriver(database, clock, true)) {
-      for (int seed = 0; seed < Integer.getInteger("mixed.orders", 30); seed++) {
+      for (int seed = 0; seed < ORDERS; seed++) {
         new History(older, newer, seed).run(release);
       }
-      if (release.schemaVersion < 7) {
+      // Only longer runs reach a closed mark that versions 5 and 6 fail to clear.
+      if (release.schemaVersion < 7 && ORDERS > DEFAULT_ORDERS) {
         DocumentedRepair.CLOSED_MARKS.run(database);
       }
       assertThat(older.drifts()).as("audit of %s", release).isEmpty();
