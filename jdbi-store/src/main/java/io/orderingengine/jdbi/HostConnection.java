@@ -6,8 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the connection of the application's open transaction on the calling thread, for example
- * from a {@link ThreadLocal}, a JDBI handle or Spring. The store neither closes the connection nor
- * ends its transaction.
+ * from a {@link ThreadLocal} or a JDBI handle. On Spring, use the starter's {@code
+ * SpringTransactions}.
+ *
+ * <p>The application commits and closes the connection. The store rolls back only a transaction
+ * that is {@linkplain io.orderingengine.exception.HostTransactionLostException lost}, and closes
+ * only a broken connection. {@link #tracksTransactions} describes an exception on Spring.
  *
  * <p>An implementation must follow these rules:
  *
@@ -26,4 +30,17 @@ public interface HostConnection {
    * autoCommit mode counts as no transaction.
    */
   @Nullable Connection current() throws SQLException;
+
+  /**
+   * Returns whether {@link #current} returns a connection only while its transaction can still
+   * commit; false by default.
+   *
+   * <p>If this method returns false and the application has Spring JDBC, the store supports
+   * functions that call {@code DataSourceUtils.getConnection}: it closes a connection that the
+   * function borrows outside a transaction, and commits the connection of a finished transaction
+   * after a command in a callback.
+   */
+  default boolean tracksTransactions() {
+    return false;
+  }
 }

@@ -7,9 +7,9 @@ import io.orderingengine.jdbi.database.TablePrefix;
 import io.orderingengine.jdbi.database.Timeouts;
 import io.orderingengine.jdbi.pool.AutoCommitCheck;
 import io.orderingengine.jdbi.pool.JtaDataSourceCheck;
+import io.orderingengine.jdbi.pool.LegacySpringJoining;
 import io.orderingengine.jdbi.pool.PoolInfo;
 import io.orderingengine.jdbi.pool.SpringDataSourceCheck;
-import io.orderingengine.jdbi.pool.SpringHostConnection;
 import io.orderingengine.jdbi.pool.StoreConnections;
 import io.orderingengine.jdbi.transaction.JoinedTransactions;
 import io.orderingengine.jdbi.transaction.JtaConnectionSource;
@@ -67,11 +67,12 @@ public final class JdbiStoreBuilder {
    *       PostgreSQL.
    * </ul>
    *
-   * @param host returns the connection of the open transaction, or null
+   * @param host returns the connection of the open transaction, or null. On Spring, pass the
+   *     starter's {@code SpringTransactions.of(transactionManager)}
    */
   public JdbiStoreBuilder joining(HostConnection host) {
     Require.present("host", host);
-    joining = () -> SpringHostConnection.wrap(host, dataSource);
+    joining = () -> host.tracksTransactions() ? host : LegacySpringJoining.wrap(host, dataSource);
     return this;
   }
 

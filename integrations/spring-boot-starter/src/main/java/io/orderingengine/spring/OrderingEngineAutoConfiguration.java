@@ -26,6 +26,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.jta.JtaTransactionManager;
 
 /**
  * Configures an engine on the {@link OrderingDataSource}, or else on the primary {@link
@@ -36,9 +38,9 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 @EnableConfigurationProperties(OrderingEngineProperties.class)
 class OrderingEngineAutoConfiguration {
   @Bean
-  static SpringTransactionTracker orderingEngineSpringTransactions(
+  static TransactionManagerRegistrar orderingEngineSpringTransactions(
       ObjectProvider<ConfigurableTransactionManager> managers) {
-    return new SpringTransactionTracker(managers);
+    return new TransactionManagerRegistrar(managers, new SpringTransactionTracker());
   }
 
   /**
@@ -50,8 +52,8 @@ class OrderingEngineAutoConfiguration {
   HostConnection orderingEngineTransactions(
       @OrderingDataSource ObjectProvider<DataSource> marked,
       ObjectProvider<DataSource> dataSource,
-      SpringTransactionTracker transactions) {
-    return transactions.connectionSupplier(marked.getIfAvailable(dataSource::getObject));
+      TransactionManagerRegistrar transactions) {
+    return transactions.tracker().connectionSupplier(marked.getIfAvailable(dataSource::getObject));
   }
 
   /**
@@ -65,8 +67,11 @@ class OrderingEngineAutoConfiguration {
       @OrderingDataSource ObjectProvider<DataSource> marked,
       ObjectProvider<DataSource> dataSource,
       OrderingEngineProperties properties,
-      SpringTransactionTracker transactions) {
-    DataSource database = marked.getIfAvailable(dataSource::getObject);
+      TransactionManagerRegistrar transactions,
+      ObjectProvider<JtaTransactionManager> jtaManager,
+      ObjectProvider<PlatformTransactionManager> managers) {
+    DataSource database =
+        DataSources.transactionUnaware(marked.getIfAvailable(dataSource::getObject));
     DataSource primary = PrimaryDataSource.of(database, properties.primaryDataSource());
     properties.runSchemaAction(primary);
     H2FileCheck.logIfFileDatabase(primary);
@@ -76,8 +81,14 @@ class OrderingEngineAutoConfiguration {
             .reserveConnections(properties.reserveConnections())
             .switchMultiQueries(properties.switchMultiQueries())
             .answerTimeout(properties.answerTimeout())
-            .outcomeTimeout(properties.outcomeTimeout())
-            .joining(transactions.connectionSupplier(database));
+            .outcomeTimeout(properties.outcomeTimeout());
+    HostConnection local = transactions.tracker().connectionSupplier(database);
+    JtaTransactionManager jta = jtaManager.getIfUnique();
+    builder =
+        jta == null
+                || managers.stream().anyMatch(manager -> DataSources.isManagedBy(database, manager))
+            ? builder.joining(local)
+            : JtaTransactions.join(builder, jta, local);
     Duration lockTimeout = properties.lockTimeout();
     return lockTimeout == null ? builder : builder.lockTimeout(lockTimeout);
   }

@@ -1,17 +1,15 @@
 package io.orderingengine.spring;
 
 import io.orderingengine.jdbi.HostConnection;
-import java.lang.reflect.Method;
+import java.sql.Connection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.Ordered;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
@@ -35,40 +33,13 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  *       broker's. The connection stays bound until that transaction ends.
  * </ul>
  */
-final class SpringTransactionTracker
-    implements TransactionExecutionListener, BeanPostProcessor, SmartInitializingSingleton {
-  private final ObjectProvider<ConfigurableTransactionManager> managers;
+final class SpringTransactionTracker implements TransactionExecutionListener {
 
   /** Maps each tracked connection to whether its transaction is still open. */
   private final Map<ConnectionHolder, Boolean> open =
       Collections.synchronizedMap(new WeakHashMap<>());
 
-  SpringTransactionTracker(ObjectProvider<ConfigurableTransactionManager> managers) {
-    this.managers = managers;
-  }
-
-  /**
-   * Adds this listener to each transaction manager as it is created, because other beans may run
-   * transactions during their initialization.
-   */
-  @Override
-  public Object postProcessBeforeInitialization(Object bean, String name) {
-    if (bean instanceof ConfigurableTransactionManager manager) {
-      listenTo(manager);
-    }
-    return bean;
-  }
-
-  /**
-   * Adds this listener to the transaction managers that were not post-processed, such as the
-   * managers of a parent context.
-   */
-  @Override
-  public void afterSingletonsInstantiated() {
-    managers.forEach(this::listenTo);
-  }
-
-  private void listenTo(ConfigurableTransactionManager manager) {
+  void listenTo(ConfigurableTransactionManager manager) {
     if (!manager.getTransactionExecutionListeners().contains(this)) {
       manager.addListener(this);
     }
@@ -86,8 +57,8 @@ final class SpringTransactionTracker
   }
 
   private void track(ConnectionHolder holder) {
+    open.put(holder, true);
     if (TransactionSynchronizationManager.isSynchronizationActive()) {
-      open.put(holder, true);
       TransactionSynchronizationManager.registerSynchronization(
           new CompletionCallback(holder, open));
     }
@@ -121,50 +92,57 @@ final class SpringTransactionTracker
    * transaction on {@code dataSource} is open and can still be committed.
    */
   HostConnection connectionSupplier(DataSource dataSource) {
-    return () -> {
-      var holder = (ConnectionHolder) TransactionSynchronizationManager.getResource(dataSource);
-      return holder != null && isOpen(holder) ? holder.getConnection() : null;
+    return new HostConnection() {
+      @Override
+      public @Nullable Connection current() {
+        return connection(dataSource);
+      }
+
+      @Override
+      public boolean tracksTransactions() {
+        return true;
+      }
     };
   }
 
-  private boolean isOpen(ConnectionHolder holder) {
-    if (!TransactionSynchronizationManager.isActualTransactionActive()
-        || !TransactionSynchronizationManager.isSynchronizationActive()
-        || NonTransactionalConnection.is(holder)) {
-      return false;
+  private @Nullable Connection connection(DataSource dataSource) {
+    if (TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
+        && isOpen(dataSource, holder)) {
+      return holder.getConnection();
     }
-    if (!open.containsKey(holder)) {
-      // The transaction is still untracked if its transaction manager is not a bean.
+    for (var bound : TransactionSynchronizationManager.getResourceMap().entrySet()) {
+      if (bound.getKey() instanceof DataSource key
+          && bound.getValue() instanceof ConnectionHolder holder
+          && DataSources.isSameDatabase(key, dataSource)
+          && isOpen(key, holder)) {
+        return holder.getConnection();
+      }
+    }
+    return null;
+  }
+
+  private boolean isOpen(DataSource key, ConnectionHolder holder) {
+    // A transaction is untracked if this listener was not added to its transaction manager.
+    if (!open.containsKey(holder)
+        && TransactionSynchronizationManager.isActualTransactionActive()
+        && TransactionSynchronizationManager.isSynchronizationActive()
+        && (!holder.isSynchronizedWithTransaction()
+            || new JdbcTransactionProbe(key).hasTransaction())) {
       track(holder);
     }
     return Boolean.TRUE.equals(open.get(holder));
   }
 
-  /**
-   * Detects a thread-bound connection that has no database transaction. Spring binds such a
-   * connection while a transaction of another transaction manager is active.
-   */
-  private static final class NonTransactionalConnection {
-    private static final @Nullable Method IS_ACTIVE = isActive();
+  /** Tells a JDBC transaction from a connection that Spring has bound only for reuse. */
+  private static final class JdbcTransactionProbe extends DataSourceTransactionManager {
+    private static final long serialVersionUID = 1;
 
-    private static @Nullable Method isActive() {
-      try {
-        Method method = ConnectionHolder.class.getDeclaredMethod("isTransactionActive");
-        method.setAccessible(true);
-        return method;
-      } catch (ReflectiveOperationException | RuntimeException unsupported) {
-        return null;
-      }
+    JdbcTransactionProbe(DataSource dataSource) {
+      super(dataSource);
     }
 
-    static boolean is(ConnectionHolder holder) {
-      try {
-        return holder.isSynchronizedWithTransaction()
-            && IS_ACTIVE != null
-            && !(boolean) IS_ACTIVE.invoke(holder);
-      } catch (ReflectiveOperationException unsupported) {
-        return false;
-      }
+    boolean hasTransaction() {
+      return isExistingTransaction(doGetTransaction());
     }
   }
 }

@@ -4,8 +4,8 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.spi.OrderingStore;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -44,15 +44,10 @@ record TransactionJoinCheck(ObjectProvider<OrderingStore> stores, ListableBeanFa
       return beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
     }
     return beans.getBeansOfType(PlatformTransactionManager.class).values().stream()
-        .filter(manager -> beans.getBean(marked).equals(dataSourceOf(manager)))
+        .filter(
+            manager -> DataSources.isManagedBy(beans.getBean(marked, DataSource.class), manager))
         .findFirst()
         .orElse(null);
-  }
-
-  /** The managers of JDBC, JPA and Hibernate have this property, but no common type for it. */
-  private static @Nullable Object dataSourceOf(PlatformTransactionManager manager) {
-    var bean = new BeanWrapperImpl(manager);
-    return bean.isReadableProperty("dataSource") ? bean.getPropertyValue("dataSource") : null;
   }
 
   private static boolean doesNotJoin(JdbiStore store, PlatformTransactionManager manager) {

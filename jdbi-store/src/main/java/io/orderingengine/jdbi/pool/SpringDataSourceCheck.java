@@ -20,7 +20,7 @@ public final class SpringDataSourceCheck {
       throw new IllegalStateException(
           "the data source is Spring's TransactionAwareDataSourceProxy, whose connections belong to"
               + " your transactions: pass its target data source to the store, and join transactions"
-              + " with JdbiStore.of(target).joining(...)");
+              + " with JdbiStore.of(target).joining(SpringTransactions.of(transactionManager))");
     }
   }
 

@@ -10,7 +10,7 @@ import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.Timeouts;
 import io.orderingengine.jdbi.database.WriteLock;
 import io.orderingengine.jdbi.pool.ConnectionGuard;
-import io.orderingengine.jdbi.pool.SpringHostConnection;
+import io.orderingengine.jdbi.pool.LegacySpringJoining;
 import io.orderingengine.jdbi.rows.CommitStatements;
 import io.orderingengine.jdbi.rows.QueryRunner;
 import io.orderingengine.jdbi.rows.ReadStatements;
@@ -258,7 +258,7 @@ public final class JoinedTransactions implements TransactionStrategy {
   public void commit(Changes changes) {
     join(
         step -> {
-          if (connectionSource instanceof SpringHostConnection spring) {
+          if (connectionSource instanceof LegacySpringJoining spring) {
             spring.beforeWrite(database);
           }
           boolean locksGaps =

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.pool;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -11,9 +12,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reflective access to the state of Spring's transactions on the calling thread. Thread-safe. */
-final class SpringTransactions {
+/**
+ * Compatibility code: the reflective calls to Spring that {@link LegacySpringJoining} needs.
+ * Thread-safe.
+ */
+final class LegacySpringState {
   private static final String SUPPORT = "org.springframework.transaction.support.";
+  private static final String JDBC = "org.springframework.jdbc.datasource.";
   private static final String CALLBACK_INVOKER = SUPPORT + "TransactionSynchronizationUtils";
   private static final int STATUS_COMMITTED = 0;
 
@@ -27,12 +32,16 @@ final class SpringTransactions {
   private final Method holderSynchronized;
   private final Method holderActive;
   private final Method rollbackOnly;
+  private final Method proxyTarget;
+  private final Field references;
 
-  private SpringTransactions(ClassLoader loader) throws ReflectiveOperationException {
+  LegacySpringState(Class<?> holderType) throws ReflectiveOperationException {
+    this.holderType = holderType;
+    ClassLoader loader = holderType.getClassLoader();
     Class<?> manager = Class.forName(SUPPORT + "TransactionSynchronizationManager", false, loader);
     callbackType = Class.forName(SUPPORT + "TransactionSynchronization", false, loader);
-    holderType =
-        Class.forName("org.springframework.jdbc.datasource.ConnectionHolder", false, loader);
+    proxyTarget =
+        Class.forName(JDBC + "ConnectionProxy", false, loader).getMethod("getTargetConnection");
     resources = manager.getMethod("getResourceMap");
     synchronizing = manager.getMethod("isSynchronizationActive");
     inTransaction = manager.getMethod("isActualTransactionActive");
@@ -42,19 +51,25 @@ final class SpringTransactions {
     rollbackOnly = holderType.getMethod("isRollbackOnly");
     holderActive = holderType.getDeclaredMethod("isTransactionActive");
     holderActive.setAccessible(true);
+    references = holderType.getSuperclass().getDeclaredField("referenceCount");
+    references.setAccessible(true);
   }
 
-  /** Returns an instance if the class loader has Spring JDBC. */
-  static Optional<SpringTransactions> in(ClassLoader loader) {
+  /** Returns Spring's {@code ConnectionHolder}, or empty if the class loader has no Spring JDBC. */
+  static Optional<Class<?>> holderType(ClassLoader loader) {
     try {
-      return Optional.of(new SpringTransactions(loader));
-    } catch (ReflectiveOperationException | RuntimeException | LinkageError absent) {
+      return Optional.of(Class.forName(JDBC + "ConnectionHolder", false, loader));
+    } catch (ClassNotFoundException absent) {
       return Optional.empty();
     }
   }
 
   boolean isSynchronizing() {
     return (boolean) call(synchronizing, null);
+  }
+
+  boolean isInTransaction() {
+    return (boolean) call(inTransaction, null);
   }
 
   Map<?, ?> resources() {
@@ -70,7 +85,27 @@ final class SpringTransactions {
     }
   }
 
-  /** Returns whether Spring has bound a connection only for reuse, and will not commit it. */
+  /** Returns the connection behind one of Spring's proxies, or else the argument. */
+  Connection targetOf(Connection proxy) {
+    return proxyTarget.getDeclaringClass().isInstance(proxy)
+        ? (Connection) call(proxyTarget, proxy)
+        : proxy;
+  }
+
+  /**
+   * Changes the number of unreleased requests for a holder's connection, and returns the new
+   * number.
+   */
+  int addReferences(Object holder, int change) {
+    try {
+      references.setInt(holder, references.getInt(holder) + change);
+      return references.getInt(holder);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("cannot read the state of Spring's transaction", e);
+    }
+  }
+
+  /** Returns whether no JDBC or JPA transaction manager will commit the holder's connection. */
   boolean isOnlyBorrowed(Object holder) {
     return (boolean) call(holderSynchronized, holder) && !(boolean) call(holderActive, holder);
   }
@@ -82,7 +117,7 @@ final class SpringTransactions {
   /** Returns whether no transaction other than the holder's is bound to the thread. */
   boolean isOnlyTransaction(Object holder) {
     Collection<?> bound = resources().values();
-    return (boolean) call(inTransaction, null)
+    return isInTransaction()
         && bound.stream().allMatch(other -> other.equals(holder) || isNoTransaction(other));
   }
 
@@ -137,8 +172,8 @@ final class SpringTransactions {
 
   private static @Nullable Object end(Connection joined, boolean commits) {
     try {
-      if (joined.getAutoCommit()) {
-        return null; // Hibernate has ended the transaction, and restored the pool's mode
+      if (joined.isClosed() || joined.getAutoCommit()) {
+        return null; // Hibernate or JTA has ended the transaction
       }
       if (commits) {
         joined.commit();
