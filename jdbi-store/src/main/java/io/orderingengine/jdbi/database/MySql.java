@@ -31,6 +31,10 @@ public final class MySql extends InnoDb {
   private static final int OUT_OF_RANGE = 1690;
 
   private static final int SYNTAX_ERROR = 1064;
+
+  /** MySQL Router's error code for a query that its connection sharing does not allow. */
+  private static final int REFUSED_BY_ROUTER = 4501;
+
   private static final String TWO_STATEMENTS = "SELECT 1; SELECT 1";
 
   /** Saves the session's timeouts in user variables, and sets the store's timeouts. */
@@ -137,7 +141,8 @@ public final class MySql extends InnoDb {
     }
     if (!allowsMultiQueries && working == null) {
       ServerSettingsCheck.log(
-          "every statement needs a separate round trip: set allowMultiQueries=true in the URL",
+          "every statement needs a separate round trip: avoid MySQL Router's connection sharing,"
+              + " and set allowMultiQueries=true in the URL",
           "false");
     }
     return new MySql(allowsMultiQueries, working);
@@ -185,11 +190,16 @@ public final class MySql extends InnoDb {
       execute(connection, TWO_STATEMENTS);
       return true;
     } catch (SQLException e) {
-      if (e.getErrorCode() == SYNTAX_ERROR) {
+      if (isMultiQueryRefused(e)) {
         return false;
       }
       throw e;
     }
+  }
+
+  /** Returns whether the server or a router refused a multi-statement query without running it. */
+  private static boolean isMultiQueryRefused(SQLException e) {
+    return e.getErrorCode() == SYNTAX_ERROR || e.getErrorCode() == REFUSED_BY_ROUTER;
   }
 
   /** Returns true: a hint bounds the query, also if it waits for locks at SERIALIZABLE. */
@@ -267,7 +277,7 @@ public final class MySql extends InnoDb {
         return;
       }
     } catch (SQLException e) {
-      if (e.getErrorCode() != SYNTAX_ERROR) {
+      if (!isMultiQueryRefused(e)) {
         throw e;
       }
     }

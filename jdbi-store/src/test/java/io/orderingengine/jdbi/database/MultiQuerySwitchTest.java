@@ -42,6 +42,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Watches the {@link MultiQuerySwitch} at the socket, with real drivers and a plain URL. */
@@ -54,6 +55,7 @@ class MultiQuerySwitchTest {
   private static URI server;
 
   private final AtomicInteger switchedOn = new AtomicInteger();
+  private final AtomicBoolean isOn = new AtomicBoolean();
   private final AtomicBoolean changesSessionId = new AtomicBoolean();
 
   /** The command by which the proxy replaces "off", or null to pass it on. */
@@ -158,6 +160,41 @@ class MultiQuerySwitchTest {
     }
   }
 
+  /** A refusal after startup occurs if only some connections pass through the router. */
+  @ParameterizedTest
+  @CsvSource({"false, true", "true, true", "false, false", "true, false"})
+  void routerThatRefusesMultiQueriesGetsSingleStatements(boolean urlAllows, boolean fromStartup)
+      throws SQLException {
+    var refuses = new AtomicBoolean(fromStartup);
+    var refusals = new AtomicInteger();
+    String url = url("//" + host).replace("Queries=false", "Queries=" + urlAllows);
+    JdbcProxy.Interceptor router =
+        (sql, proceed) -> {
+          if (refuses.get() && sql.contains(";") && (urlAllows || isOn.get())) {
+            refusals.incrementAndGet();
+            throw new SQLException("forbidden with connection sharing", "HY000", 4501);
+          }
+          return proceed.call();
+        };
+    var joined = new AtomicReference<Connection>();
+    try (HikariDataSource pool = poolOfOne(MySqlServer.dataSource(url));
+        OrderingEngine engine =
+            engine(JdbiStore.of(JdbcProxy.statements(pool, router)).joining(joined::get))) {
+      refuses.set(true);
+      int atStartup = refusals.get();
+      sell(
+          engine,
+          JdbcProxy.statements(pool, router),
+          joined,
+          urlAllows ? "connection sharing" : "syntax");
+      int ofApplication = urlAllows ? 2 : 0;
+      assertThat(refusals).hasPositiveValue();
+      assertThat(refusals.get() == atStartup + ofApplication)
+          .as("the store has stopped trying")
+          .isEqualTo(fromStartup);
+    }
+  }
+
   private void assertFallsBack(DataSource dataSource) throws SQLException {
     assertThat(switchesDuringSales(dataSource, UnaryOperator.identity())).isZero();
   }
@@ -165,33 +202,44 @@ class MultiQuerySwitchTest {
   /** Sells on a pool of one connection, inside and outside the application's transactions. */
   private int switchesDuringSales(DataSource dataSource, UnaryOperator<JdbiStoreBuilder> settings)
       throws SQLException {
+    var joined = new AtomicReference<Connection>();
+    try (HikariDataSource pool = poolOfOne(dataSource);
+        OrderingEngine engine = engine(settings.apply(JdbiStore.of(pool).joining(joined::get)))) {
+      int before = switchedOn.get();
+      sell(engine, pool, joined, "syntax");
+      return switchedOn.get() - before;
+    }
+  }
+
+  /** Also checks that the application's two multi-statement queries fail with the given text. */
+  private void sell(
+      OrderingEngine engine, DataSource pool, AtomicReference<Connection> joined, String refusal)
+      throws SQLException {
+    Checkout cart = cart(engine);
+    engine.orders().checkout(cart).orElseThrow();
+    for (boolean commits : new boolean[] {false, true}) {
+      try (Connection connection = pool.getConnection()) {
+        connection.setAutoCommit(false);
+        joined.set(connection);
+        engine.orders().checkout(cart).orElseThrow();
+        joined.set(null);
+        if (commits) {
+          connection.commit();
+        } else {
+          connection.rollback();
+        }
+        assertThatThrownBy(() -> sendTwoStatements(connection)).hasMessageContaining(refusal);
+      }
+    }
+    String orders = "SELECT COUNT(*) FROM ordering_order WHERE user_id = " + cart.userId();
+    assertThat(TestSql.query(plain(), orders)).containsExactly("2");
+  }
+
+  private static HikariDataSource poolOfOne(DataSource dataSource) {
     var config = new HikariConfig();
     config.setDataSource(dataSource);
     config.setMaximumPoolSize(1);
-    var joined = new AtomicReference<Connection>();
-    try (var pool = new HikariDataSource(config);
-        OrderingEngine engine = engine(settings.apply(JdbiStore.of(pool).joining(joined::get)))) {
-      int before = switchedOn.get();
-      Checkout cart = cart(engine);
-      engine.orders().checkout(cart).orElseThrow();
-      for (boolean commits : new boolean[] {false, true}) {
-        try (Connection connection = pool.getConnection()) {
-          connection.setAutoCommit(false);
-          joined.set(connection);
-          engine.orders().checkout(cart).orElseThrow();
-          joined.set(null);
-          if (commits) {
-            connection.commit();
-          } else {
-            connection.rollback();
-          }
-          assertThatThrownBy(() -> sendTwoStatements(connection)).hasMessageContaining("syntax");
-        }
-      }
-      String orders = "SELECT COUNT(*) FROM ordering_order WHERE user_id = " + cart.userId();
-      assertThat(TestSql.query(plain(), orders)).containsExactly("2");
-      return switchedOn.get() - before;
-    }
+    return new HikariDataSource(config);
   }
 
   private static OrderingEngine engine(JdbiStoreBuilder store) {
@@ -231,6 +279,7 @@ class MultiQuerySwitchTest {
       if (isFirst && fromServer && changesSessionId.get()) {
         payload[indexAfterVersion(payload) + 3] ^= 1;
       } else if (isFirst && !fromServer && payload[0] == COM_SET_OPTION) {
+        isOn.set(payload[1] == 0);
         if (payload[1] == 0) {
           switchedOn.incrementAndGet();
         } else if (insteadOfOff.get() != null) {
