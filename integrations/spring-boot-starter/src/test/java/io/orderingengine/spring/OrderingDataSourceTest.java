@@ -40,14 +40,11 @@ final class OrderingDataSourceTest {
       return TestDatabases.pool();
     }
 
-    // tag::qualifier[]
     @Bean(defaultCandidate = false)
     @OrderingDataSource
     DataSource shopDatabase() {
       return shopPool();
     }
-
-    // end::qualifier[]
 
     private static DataSource shopPool() {
       return TestDatabases.pool();
