@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReleasedApiTest {
   private static final Path NOW = Path.of("..", "docs", "api");
   private static final Path RELEASED = Path.of("src", "test", "resources", "released");
-  private static final Path NEWEST_RELEASE = RELEASED.resolve("e1675ddb");
+  private static final Path NEWEST_RELEASE = RELEASED.resolve("f8a99715");
   private static final String INTERFACE = "interface";
 
   /**
@@ -122,6 +122,42 @@ final class ReleasedApiTest {
             IMPLEMENTED_BY_APPLICATIONS.stream()
                 .map(type -> type + " needs a default for void planted();")
                 .toList());
+  }
+
+  /** A new component breaks an application's record patterns, even if the old constructor stays. */
+  @Test
+  void noRecordHasANewComponent() throws IOException {
+    assertThat(widenedRecords(NEWEST_RELEASE, NOW)).isEmpty();
+  }
+
+  @Test
+  void detectsNewRecordComponent() throws IOException {
+    assertThat(widenedRecords(RELEASED.resolve("e1675ddb"), RELEASED.resolve("f8a99715")))
+        .containsExactly("io.orderingengine.order.NewShipment");
+  }
+
+  private static List<String> widenedRecords(Path earlier, Path later) throws IOException {
+    Map<String, Set<String>> then = types(files(earlier));
+    Map<String, Set<String>> now = types(files(later));
+    return then.keySet().stream()
+        .filter(type -> then.get(type).contains("Record"))
+        .filter(type -> componentCount(now.get(type)) > componentCount(then.get(type)))
+        .toList();
+  }
+
+  /** Counts the parameters of the longest constructor, because snapshots do not mark components. */
+  private static long componentCount(Set<String> members) {
+    return members.stream()
+        .filter(member -> member.matches("[\\w$]+\\(.+\\);"))
+        .mapToLong(ReleasedApiTest::parameterCount)
+        .max()
+        .orElse(0);
+  }
+
+  private static long parameterCount(String constructor) {
+    return constructor.contains("<")
+        ? parameterCount(constructor.replaceAll("<[^<>]*>", ""))
+        : constructor.chars().filter(each -> each == ',').count() + 1;
   }
 
   /** Returns the API changes that would break an existing application. */

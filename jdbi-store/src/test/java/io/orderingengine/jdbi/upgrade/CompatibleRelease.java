@@ -8,7 +8,8 @@ enum CompatibleRelease {
   VERSION_5("435f855", 5, RepaymentsApiShopDriver.class),
   VERSION_6("2702c31a", 6, PaymentsApiShopDriver.class),
   VERSION_7("2fc7db74", 7, PaymentsApiShopDriver.class),
-  VERSION_8("e1675ddb", 8, PaymentsApiShopDriver.class);
+  VERSION_8("e1675ddb", 8, PaymentsApiShopDriver.class),
+  LATER_VERSION_8("f8a99715", 8, PaymentsApiShopDriver.class);
 
   /**
    * The release's Git commit, which is also the name of the folder that holds its jars. See {@link

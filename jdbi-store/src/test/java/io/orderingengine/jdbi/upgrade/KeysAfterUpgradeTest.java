@@ -30,6 +30,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -53,8 +54,26 @@ class KeysAfterUpgradeTest {
     assertThat(new KeyedCalls().apply(database, () -> {})).as("calls executed again").isEmpty();
   }
 
+  @Test
+  void shipmentThatAlreadyLeftIsReplayed() throws Exception {
+    DataSource database = DatabaseKind.H2.newDatabase();
+    String commit = CompatibleRelease.LATER_VERSION_8.commit;
+    assertThat(ReleasedJarsClassLoader.run(commit, LateShipment.class, database, () -> {}))
+        .contains("ship rest");
+
+    assertThat(new LateShipment().apply(database, () -> {})).as("calls executed again").isEmpty();
+  }
+
+  /** Makes the keyed calls with {@link NewShipment#alreadyLeft()}, which older releases lack. */
+  public static final class LateShipment extends KeyedCalls {
+    @Override
+    NewShipment lastShipment() {
+      return NewShipment.ofRest().alreadyLeft();
+    }
+  }
+
   /** Calls each command that takes a key, and returns the keys of those that were not replayed. */
-  public static final class KeyedCalls implements BiFunction<DataSource, Runnable, List<String>> {
+  public static class KeyedCalls implements BiFunction<DataSource, Runnable, List<String>> {
     private static final Money TEN = Money.of(10);
 
     private final List<String> executed = new ArrayList<>();
@@ -105,12 +124,16 @@ class KeysAfterUpgradeTest {
       Checkout priced = cart.addFee(TEN).addCharge(mug, TEN).addDiscount(TEN).externalId("A-1");
       OrderId order = call("checkout", key -> orders.checkout(priced, key)).id();
       call("ship one", key -> orders.ship(order, NewShipment.of(mug, 1).reference("box"), key));
-      call("ship rest", key -> orders.ship(order, NewShipment.ofRest(), key));
+      call("ship rest", key -> orders.ship(order, lastShipment(), key));
       List<ReturnedItem> intact = List.of(ReturnedItem.toStock(mug, 1));
       List<ReturnedItem> broken = List.of(ReturnedItem.discarded(mug, 1).keep(TEN));
       call("refund intact", key -> orders.refundItems(order, intact, key));
       call("refund broken", key -> orders.refundItems(order, broken, key));
       call("refund", key -> orders.refund(order, TEN, key));
+    }
+
+    NewShipment lastShipment() {
+      return NewShipment.ofRest();
     }
 
     private void payAndCancel(Orders orders, Checkout cart, UserId ada) {
