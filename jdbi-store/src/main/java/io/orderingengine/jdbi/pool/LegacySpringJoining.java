@@ -123,8 +123,8 @@ public final class LegacySpringJoining implements HostConnection {
     if (connection == null || holder == null) {
       return connection;
     }
-    if (Objects.requireNonNull(spring.connectionOf(holder)).isClosed()) {
-      if (LegacySpringState.isInCallback()) {
+    if (pooled(spring.connectionOf(holder)).isClosed()) {
+      if (LegacySpringState.isInCallback() && !reportsAutoCommit(connection)) {
         throw new HostTransactionLostException(new SQLException(REFUSED + REMEDY, "08003"));
       }
       return connection;
@@ -132,7 +132,8 @@ public final class LegacySpringJoining implements HostConnection {
     if (poolAutoCommits || !spring.isOnlyBorrowed(holder) || connection.getAutoCommit()) {
       return connection;
     }
-    if (mayBeJta() || spring.addReferences(holder, -referencesPerCall(holder)) > 0) {
+    if (mayBeJta()
+        || spring.addReferences(holder, -referencesPerCall(holder)) > idleProxies(holder)) {
       warnOnce(BELIEVED);
       return connection;
     }
@@ -157,6 +158,37 @@ public final class LegacySpringJoining implements HostConnection {
     return added;
   }
 
+  /**
+   * Returns a connection without Spring's proxies, which hide that it is closed. This also makes a
+   * lazy proxy connect: until then, it reports autoCommit even in a JTA transaction.
+   */
+  private Connection pooled(@Nullable Connection proxy) throws SQLException {
+    Connection connection = Objects.requireNonNull(proxy);
+    while (!connection.isClosed() && !spring.targetOf(connection).equals(connection)) {
+      connection = spring.targetOf(connection);
+    }
+    return connection;
+  }
+
+  /** A proxy can still report the mode of a closed connection, and thus the transaction's end. */
+  private static boolean reportsAutoCommit(Connection connection) {
+    try {
+      return !connection.isClosed() && connection.getAutoCommit();
+    } catch (SQLException closed) {
+      return false;
+    }
+  }
+
+  /** Counts the references of transaction-aware proxies that the application has released. */
+  private long idleProxies(Object holder) {
+    return Stream.of(spring.resources().values().toArray())
+        .filter(other -> !other.equals(holder) && spring.connectionOf(other) != null)
+        .filter(other -> spring.isOnlyBorrowed(other) && spring.addReferences(other, 0) == 0)
+        .map(other -> spring.targetOf(Objects.requireNonNull(spring.connectionOf(other))))
+        .filter(target -> target.equals(spring.connectionOf(holder)))
+        .count();
+  }
+
   private @Nullable Connection outsideScope() throws SQLException {
     Connection connection = function.current();
     Object holder = holderOf(connection);
@@ -177,7 +209,7 @@ public final class LegacySpringJoining implements HostConnection {
   private boolean closeIfBorrowed(@Nullable Connection connection) throws SQLException {
     boolean hasBorrowed = Boolean.TRUE.equals(borrows);
     if (connection == null
-        || !((hasBorrowed && connection.getAutoCommit()) || borrowsAnother(connection))) {
+        || !((hasBorrowed && pooled(connection).getAutoCommit()) || borrowsAnother(connection))) {
       borrows = hasBorrowed;
       return false;
     }
@@ -207,15 +239,23 @@ public final class LegacySpringJoining implements HostConnection {
       return null;
     }
     Object holder = holderWith(connection);
-    if (holder == null && !connection.isClosed()) {
-      holder = holderWith(spring.targetOf(connection));
+    if ((holder != null && !spring.isOnlyBorrowed(holder)) || connection.isClosed()) {
+      return holder;
     }
+    // A transaction-aware proxy has its own holder, which hides that of the transaction.
+    Object behind = holderBehind(connection);
+    return holder == null || (behind != null && !spring.isOnlyBorrowed(behind)) ? behind : holder;
+  }
+
+  private @Nullable Object holderBehind(Connection wrapper) throws SQLException {
+    Connection target = spring.targetOf(wrapper);
+    Object holder = target.equals(wrapper) ? null : holderWith(target);
     if (holder != null) {
       return holder;
     }
     Object own = spring.resources().get(pool);
     Connection held = spring.connectionOf(own);
-    return held != null && !held.isClosed() && isSame(held, connection) ? own : null;
+    return held != null && !held.isClosed() && isSame(held, wrapper) ? own : null;
   }
 
   private @Nullable Object holderWith(Connection connection) {
@@ -255,11 +295,11 @@ public final class LegacySpringJoining implements HostConnection {
       if (holder == null || (spring.isOnlyBorrowed(holder) && !mayBeJta())) {
         return;
       }
-      if (spring.isRollbackOnly(holder)) {
+      if (spring.isSynchronizing() && spring.isRollbackOnly(holder)) {
         throw new IllegalStateException(REFUSED + REMEDY);
       }
       if (spring.isSynchronizing() && spring.isOnlyTransaction(holder)) {
-        spring.endWithScope(Objects.requireNonNull(spring.connectionOf(holder)));
+        spring.endWithScope(pooled(spring.connectionOf(holder)));
         warnOnce(OVERRULED);
       } else if (!poolAutoCommits) {
         warnOnce(BELIEVED);
