@@ -1,0 +1,150 @@
+package io.orderingengine.spring.joining;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.JdbiStoreBuilder;
+import io.orderingengine.spring.SpringTransactions;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.jta.JtaTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/** A shop with one engine, and with transaction managers for the engine's database and another. */
+final class Application implements AutoCloseable {
+  private static final ThreadLocal<Connection> CURRENT = new ThreadLocal<>();
+
+  final Database database;
+  final Joining joining;
+  final PlatformTransactionManager manager;
+  final PlatformTransactionManager otherManager;
+
+  private final HikariDataSource otherPool = Database.hikari("jdbc:h2:mem:other", false);
+  private final AnnotationConfigApplicationContext context =
+      new AnnotationConfigApplicationContext();
+  private final OrderingEngine engine;
+
+  Application(Database database, Joining joining) {
+    this(database, joining, database.newManager());
+  }
+
+  Application(
+      Database database,
+      Joining joining,
+      PlatformTransactionManager manager,
+      PlatformTransactionManager... moreManagers) {
+    this.database = database;
+    this.joining = joining;
+    this.manager = manager;
+    otherManager = new DataSourceTransactionManager(otherPool);
+    JdbiStoreBuilder store = JdbiStore.of(database.pool);
+    engine =
+        switch (joining) {
+          case STARTER -> start();
+          case TYPED ->
+              open(
+                  manager instanceof JtaTransactionManager
+                      ? store.joiningJta(
+                          Narayana.REGISTRY::getTransactionStatus,
+                          Narayana.REGISTRY::setRollbackOnly)
+                      : store.joining(SpringTransactions.of(manager, moreManagers)));
+          case UTILS -> open(store.joining(() -> DataSourceUtils.getConnection(database.injected)));
+          case UTILS_IN_TRANSACTIONS -> open(store.joining(this::connectionInTransactions));
+          case BOUND_RESOURCE -> open(store.joining(this::boundConnection));
+          case AWARE_PROXY ->
+              open(
+                  store.joining(
+                      new TransactionAwareDataSourceProxy(database.managed)::getConnection));
+          case MANUAL -> open(store.joining(CURRENT::get));
+        };
+  }
+
+  private static OrderingEngine open(JdbiStoreBuilder store) {
+    return OrderingEngine.builder().store(store.build()).build();
+  }
+
+  private OrderingEngine start() {
+    TestPropertyValues.of("ordering-engine.jobs=false").applyTo(context);
+    context.registerBean(DataSource.class, () -> database.injected);
+    context.registerBean(
+        "own", PlatformTransactionManager.class, () -> manager, bean -> bean.setPrimary(true));
+    context.registerBean("other", PlatformTransactionManager.class, () -> otherManager);
+    context.register(
+        ClassUtils.resolveClassName(
+            "io.orderingengine.spring.OrderingEngineAutoConfiguration", null));
+    context.refresh();
+    return context.getBean(OrderingEngine.class);
+  }
+
+  private Connection connectionInTransactions() {
+    return TransactionSynchronizationManager.isActualTransactionActive()
+        ? DataSourceUtils.getConnection(database.injected)
+        : null;
+  }
+
+  private Connection boundConnection() {
+    return TransactionSynchronizationManager.getResource(database.managed)
+            instanceof ConnectionHolder holder
+        ? holder.getConnection()
+        : null;
+  }
+
+  /** Runs a query of the application, for which Spring binds a connection to the current scope. */
+  void query() {
+    new JdbcTemplate(database.injected).execute("SELECT 1");
+  }
+
+  void readWithEngine() {
+    assertThat(engine.users().find(database.cart.userId())).isPresent();
+  }
+
+  void checkout() {
+    engine.orders().place(database.cart).orElseThrow();
+  }
+
+  /** Checks out in a manual transaction, on Spring's connection unless that has a transaction. */
+  void checkoutManually(Cell cell) {
+    try {
+      Connection connection =
+          cell.isInTransaction()
+              ? database.pool.getConnection()
+              : DataSourceUtils.getConnection(database.injected);
+      boolean autoCommit = connection.getAutoCommit();
+      connection.setAutoCommit(false);
+      CURRENT.set(connection);
+      try {
+        checkout();
+        if (!cell.isUndone(joining)) {
+          connection.commit();
+        }
+      } finally {
+        CURRENT.remove();
+        connection.rollback();
+        connection.setAutoCommit(autoCommit);
+        DataSourceUtils.releaseConnection(
+            connection, cell.isInTransaction() ? null : database.injected);
+      }
+    } catch (SQLException e) {
+      throw new IllegalStateException("the application's own JDBC call failed", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    engine.close();
+    context.close();
+    otherPool.close();
+  }
+}

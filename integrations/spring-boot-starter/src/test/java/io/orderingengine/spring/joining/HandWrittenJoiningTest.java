@@ -1,0 +1,97 @@
+package io.orderingengine.spring.joining;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.spring.joining.Setup.Manager;
+import io.orderingengine.spring.joining.Setup.Proxies;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the log and the concurrency of {@code () -> DataSourceUtils.getConnection(pool)}. */
+@Tag("everything")
+final class HandWrittenJoiningTest {
+  private static final Setup PLAIN = new Setup(Manager.JDBC, Proxies.NONE, false);
+  private static final int CALLERS = 40;
+  private static final int CALLS = 5;
+
+  @AutoClose private final Warnings warnings = new Warnings();
+
+  @Test
+  void overrulingTheFunctionIsLoggedOnce() throws SQLException {
+    try (var database = new Database(PLAIN);
+        var app = new Application(database, Joining.UTILS)) {
+      Place.IN_OWN.run(app, false, app::checkout);
+      assertThat(warnings.containing("SpringTransactions.of")).isEmpty();
+
+      for (Place place :
+          List.of(
+              Place.NO_TRANSACTION, Place.AFTER_COMMIT, Place.AFTER_COMPLETION, Place.IN_OTHER)) {
+        place.run(app, false, app::checkout);
+        assertThat(warnings.containing("SpringTransactions.of")).hasSize(1);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "JDBC,AFTER_COMMIT_OF_OWN_IN_OTHER",
+    "JDBC,AFTER_COMPLETION_OF_OWN_IN_OTHER",
+    "JTA,IN_OTHER"
+  })
+  void orderThatMayBeLostIsLogged(Manager manager, Place place) throws SQLException {
+    try (var database = new Database(new Setup(manager, Proxies.NONE, false));
+        var app = new Application(database, Joining.UTILS)) {
+      place.run(app, false, app::checkout);
+      assertThat(warnings.containing("is lost"))
+          .singleElement()
+          .asString()
+          .contains("SpringTransactions.of");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NO_TRANSACTION,false",
+    "NO_TRANSACTION,true",
+    "AFTER_COMMIT,false",
+    "AFTER_COMMIT,true",
+    "AFTER_COMPLETION,false",
+    "AFTER_COMPLETION,true",
+    "NO_TRANSACTION AFTER_COMMIT AFTER_COMPLETION,false"
+  })
+  void fortyCallersShareTenConnections(String names, boolean autoCommit) throws Exception {
+    List<Place> places = Stream.of(names.split(" ", -1)).map(Place::valueOf).toList();
+    ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
+    var start = new CyclicBarrier(CALLERS);
+    try (var database = new Database(new Setup(Manager.JDBC, Proxies.NONE, autoCommit))) {
+      try (var app = new Application(database, Joining.UTILS)) {
+        Callable<Integer> caller =
+            () -> {
+              int index = start.await();
+              for (int call = 0; call < CALLS; call++) {
+                places.get((index + call) % places.size()).run(app, false, app::checkout);
+              }
+              return index;
+            };
+        for (var result : threads.invokeAll(Collections.nCopies(CALLERS, caller))) {
+          result.get();
+        }
+      }
+      assertThat(database.committedOrders()).isEqualTo(CALLERS * CALLS);
+      assertThat(database.pool.closeLeaks(thread -> true)).isZero();
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+}
