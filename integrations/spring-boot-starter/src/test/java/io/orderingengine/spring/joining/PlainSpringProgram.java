@@ -17,7 +17,9 @@ final class PlainSpringProgram {
 
   static void run(DataSource pool) {
     var manager = new DataSourceTransactionManager(pool);
+    // tag::spring[]
     OrderingStore store = JdbiStore.of(pool).joining(SpringTransactions.of(manager)).build();
+    // end::spring[]
     try (var engine = OrderingEngine.builder().store(store).build()) {
       Scopes.catchingRollback(in(manager, registering(engine, "Undone"), Scopes::rollBack));
       in(manager, afterCommit(registering(engine, "Stored"))).run();
