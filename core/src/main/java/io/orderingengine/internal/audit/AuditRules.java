@@ -2,7 +2,7 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderRowFacts;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -138,11 +138,11 @@ final class AuditRules {
         limits.expected(item.customerLimitId(), item.refunded() - item.quantity());
       }
     }
-    var state = OrderFacts.estimate(rows);
-    refunds.expected(id, state.refunded());
-    deducted.expected(id, state.deducted());
-    toBalance.expected(id, rows.payment().reference() == null ? 0 : state.balanceRefunds());
-    spent.expected(order.userId(), state.takenFromBalance());
+    var state = new OrderRowFacts(rows);
+    refunds.expected(id, state.money().refunded());
+    deducted.expected(id, state.money().deducted());
+    toBalance.expected(id, rows.payment().reference() == null ? 0 : state.money().balanceRefunds());
+    spent.expected(order.userId(), state.money().takenFromBalance());
     if (order.issuedCouponId() != null && isLive) {
       uses.expected(order.issuedCouponId(), 1);
     }

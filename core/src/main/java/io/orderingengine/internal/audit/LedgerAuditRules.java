@@ -10,6 +10,7 @@ import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.ClosedOrderMark;
 import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderRowFacts;
 import io.orderingengine.internal.command.order.WriteOffs;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
@@ -81,9 +82,9 @@ final class LedgerAuditRules {
             .collect(groupingBy(RepaymentRow::orderId));
     List<OrderRows> marked = new ArrayList<>();
     for (OrderRows order : chunk) {
-      var facts = OrderFacts.estimate(order);
+      var facts = new OrderRowFacts(order);
       long id = facts.id();
-      outside.expected(id, facts.held());
+      outside.expected(id, facts.money().held());
       List<RepaymentRow> own = entries.getOrDefault(id, List.of());
       boolean isValid = own.stream().allMatch(LedgerEntryEncoding::isValid);
       if (payments.containsKey(id) && isValid) {
@@ -104,7 +105,7 @@ final class LedgerAuditRules {
             hidden.actual(order.id(), ClosedOrderMark.fits(order, writeOffs.cover(order)) ? 0 : 1));
   }
 
-  private void recompute(OrderFacts order, StoredLedger source) {
+  private void recompute(OrderRowFacts order, StoredLedger source) {
     try {
       compare(order, source);
     } catch (ArithmeticException overflow) {
@@ -112,7 +113,7 @@ final class LedgerAuditRules {
     }
   }
 
-  private void compare(OrderFacts order, StoredLedger source) {
+  private void compare(OrderRowFacts order, StoredLedger source) {
     long id = order.id();
     var rows = new LedgerPersistence(order.rows(), source, null);
     PaymentLedger ledger = rows.ledger();
@@ -130,10 +131,10 @@ final class LedgerAuditRules {
     // Engines on schema version 6 subtracted a payment's refunds and reversals even before the
     // payment was received. The audit therefore also accepts totals that were computed that way.
     long early = beforeReceipt(ledger);
-    boolean countsEarly = order.held() == sumOfRows(source);
+    boolean countsEarly = order.money().held() == sumOfRows(source);
     outside.actual(id, countsEarly ? 0 : early);
     long held = ledger.held() - (countsEarly ? early : 0);
-    owed.expected(id, refused + Math.max(0, held - order.entitled()));
+    owed.expected(id, refused + Math.max(0, held - order.money().entitled()));
   }
 
   /**

@@ -10,7 +10,7 @@ import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
 import static io.orderingengine.order.OrderHistoryType.REINSTATED;
 import static io.orderingengine.order.OrderHistoryType.RETURNED_TO_BALANCE;
 
-import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderRowFacts;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OrderRow;
 import java.time.Instant;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Entries can be missing, because some queries skip them and earlier versions stored them
  * without an order id. Missing entries are derived from the order's amounts.
  */
-record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
+record BalanceHistorySteps(HistoryRows source, OrderRowFacts facts) {
   /** Returns {@code others} merged with the balance steps, sorted by recording time. */
   List<HistoryStep> addTo(Stream<HistoryStep> others) {
     Stream<HistoryStep> entries = entries().map(BalanceHistorySteps::step);
@@ -54,7 +54,8 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
    */
   private Stream<BalanceHistoryRow> entries() {
     List<BalanceHistoryRow> rows = source.balanceEntries();
-    boolean wasDebited = facts.balancePart() > 0 || rows.stream().anyMatch(row -> row.amount() < 0);
+    boolean wasDebited =
+        facts.money().balancePart() > 0 || rows.stream().anyMatch(row -> row.amount() < 0);
     return rows.stream().filter(row -> wasDebited && row.amount() != 0);
   }
 
@@ -109,12 +110,12 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
 
   private Stream<HistoryStep> missingDebits() {
     OrderRow order = source.rows().order();
-    boolean addsUp = -sum(source.balanceEntries().stream()) == facts.takenFromBalance();
+    boolean addsUp = -sum(source.balanceEntries().stream()) == facts.money().takenFromBalance();
     long debited =
         -sum(
             source.balanceEntries().stream()
                 .filter(row -> row.amount() < 0 && (addsUp || !isAfterPayment(row.createdAt()))));
-    long missing = Math.max(0, facts.balancePart() - debited);
+    long missing = Math.max(0, facts.money().balancePart() - debited);
     long atPlacement = Math.min(missing, Objects.requireNonNullElse(order.balanceAmount(), 0L));
     Instant paidAt =
         Objects.requireNonNullElse(source.rows().payment().paidAt(), order.createdAt());
@@ -133,11 +134,14 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
    */
   private void addMissingCredits(List<HistoryStep> steps) {
     long missing =
-        steps.stream().mapToLong(step -> step.balanceChange).sum() - facts.takenFromBalance();
+        steps.stream().mapToLong(step -> step.balanceChange).sum()
+            - facts.money().takenFromBalance();
     long refunded = 0;
     for (HistoryStep step : steps) {
       if (step.is(REFUNDED) && step.followsPayment) {
-        long share = facts.balanceShareOf(refunded + step.amount) - facts.balanceShareOf(refunded);
+        long share =
+            facts.money().balanceShareOf(refunded + step.amount)
+                - facts.money().balanceShareOf(refunded);
         refunded += step.amount;
         missing -= credit(step, Math.min(share, missing));
       }

@@ -8,7 +8,7 @@ import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
 import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
 import static io.orderingengine.order.OrderHistoryType.UNEXPLAINED;
 
-import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderRowFacts;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.value.Money;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * met, because clocks differ between processes and webhooks arrive out of order.
  */
 final class HistoryReplay {
-  private final OrderFacts facts;
+  private final OrderRowFacts facts;
   private final List<HistoryStep> remaining;
   private final Map<String, ReplayedPayment> payments;
   private final List<OrderHistoryEntry> entries = new ArrayList<>();
@@ -55,7 +55,7 @@ final class HistoryReplay {
   }
 
   private HistoryReplay(HistoryRows source) {
-    facts = OrderFacts.estimate(source.rows());
+    facts = new OrderRowFacts(source.rows());
     paidAt = source.rows().payment().paidAt();
     var ledger = new LedgerHistorySteps(source, facts);
     payments = ledger.payments;
@@ -199,10 +199,10 @@ final class HistoryReplay {
             apply(step);
           }
         });
-    if (fromBalance != facts.takenFromBalance() || fromProviders != facts.held()) {
+    if (fromBalance != facts.money().takenFromBalance() || fromProviders != facts.money().held()) {
       var step = new HistoryStep(UNEXPLAINED, facts.rows().order().modifiedAt(), 0);
-      step.balanceChange = facts.takenFromBalance() - fromBalance;
-      add(UNEXPLAINED, step, facts.held());
+      step.balanceChange = facts.money().takenFromBalance() - fromBalance;
+      add(UNEXPLAINED, step, facts.money().held());
     }
   }
 }

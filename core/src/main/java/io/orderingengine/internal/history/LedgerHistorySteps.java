@@ -14,7 +14,7 @@ import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.internal.command.ledger.Reinstatement;
 import io.orderingengine.internal.command.ledger.Reversal;
 import io.orderingengine.internal.command.ledger.StoredLedger;
-import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderRowFacts;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.OrderChangeRow;
@@ -37,7 +37,7 @@ final class LedgerHistorySteps {
 
   private final HistoryRows source;
 
-  LedgerHistorySteps(HistoryRows source, OrderFacts facts) {
+  LedgerHistorySteps(HistoryRows source, OrderRowFacts facts) {
     this.source = source;
     StoredLedger ledger = source.prefetched().ledger();
     ledger.payments().stream()
@@ -46,7 +46,7 @@ final class LedgerHistorySteps {
     PaymentRow payment = source.rows().payment();
     if (ledger.payments().isEmpty() && payment.reference() != null && payment.paidAt() != null) {
       payments.put(payment.reference(), new ReplayedPayment(false));
-      addReceipt(payment.reference(), payment.paidAt(), 0, facts.providerPart());
+      addReceipt(payment.reference(), payment.paidAt(), 0, facts.money().providerPart());
     }
     ledger.entries().stream()
         .flatMap(row -> LedgerEntryEncoding.decode(row, ledger.paymentId(row.reference())).stream())

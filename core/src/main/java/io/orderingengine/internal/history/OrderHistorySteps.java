@@ -11,7 +11,7 @@ import static io.orderingengine.order.OrderHistoryType.SHIPMENT_VOIDED;
 import static io.orderingengine.order.OrderHistoryType.SHIPPED;
 
 import io.orderingengine.internal.command.order.OrderConverter;
-import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderRowFacts;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
@@ -29,7 +29,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Derives the history steps that changed an order's price, units or status. */
-record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
+record OrderHistorySteps(HistoryRows source, OrderRowFacts facts) {
   Stream<HistoryStep> all() {
     return Stream.of(
             Stream.of(placed()),
@@ -178,7 +178,7 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   private Instant timeOfCancellation() {
     Instant time = source.rows().payment().modifiedAt();
     boolean wasRefunded =
-        facts.refunded() == order().paymentAmount()
+        facts.money().refunded() == order().paymentAmount()
             && source.refunds().stream().anyMatch(refund -> !refund.createdAt().isBefore(time));
     return wasRefunded ? order().modifiedAt() : time;
   }
@@ -198,7 +198,7 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
     var step =
         new HistoryStep(
             order().isExpired() ? EXPIRED : CANCELLED, time, idOf(OrderChangeRow.Kind.CANCELLED));
-    step.priceChange = facts.refunded() - order().paymentAmount();
+    step.priceChange = facts.money().refunded() - order().paymentAmount();
     step.followsPayment = true;
     return Stream.of(step.units(sum(item -> item.quantity() - item.refunded())));
   }

@@ -1,7 +1,7 @@
 package io.orderingengine.internal.history;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderRowFacts;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.report.Amounts;
@@ -119,7 +119,7 @@ public final class TotalsQuery {
    * has moved the entry behind a step such as a shipment.
    */
   private void add(HistoryRows rows, List<OrderHistoryEntry> history, Map<Integer, Totals> days) {
-    var order = OrderFacts.estimate(rows.rows());
+    var order = new OrderRowFacts(rows.rows());
     NavigableSet<Instant> times = rows.searchableTimes();
     Amounts held = Amounts.ZERO;
     Amounts counted = Amounts.ZERO;
@@ -128,7 +128,7 @@ public final class TotalsQuery {
       held = held.plus(new Amounts(entry.balanceChange(), entry.providerChange()));
       if (entry.type() == OrderHistoryType.PAID) {
         isPaid = true;
-        counted = counted.plus(amounts(order.balancePart(), order.providerPart()));
+        counted = counted.plus(amounts(order.money().balancePart(), order.money().providerPart()));
       }
       Amounts next = isPaid ? held : amounts(0, Math.min(0, held.provider().amount()));
       Instant time =

@@ -84,7 +84,9 @@ public record LegacyConfirmations(OrderGateway calls) implements PaymentConfirma
     long due =
         isUnpaid
             ? facts.amountDue()
-            : facts.wasPaidAtCheckout() ? 0 : facts.payable() - facts.chosenBalancePart();
+            : facts.wasPaidAtCheckout()
+                ? 0
+                : facts.money().payable() - facts.money().chosenBalancePart();
     long paid = amount != null ? amount.amount() : known > 0 ? known : due;
     if (isKnown ? !ledger.payment(reference).isRefused() : isUnpaid && paid == due) {
       return receive(update, reference, paid);

@@ -6,6 +6,7 @@ import static io.orderingengine.order.OrderStatus.PLACED;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderRowFacts;
 import io.orderingengine.internal.command.order.PaymentGracePeriod;
 import io.orderingengine.internal.command.order.WriteOffs;
 import io.orderingengine.internal.gateway.CommandGateway;
@@ -209,8 +210,8 @@ public record OrderSearch(OrderQuery query) {
    * have if nothing were due.
    */
   private boolean mayHaveState(OrderRows rows) {
-    var order = OrderFacts.estimate(rows);
-    return query.states().contains(order.state())
+    var order = new OrderRowFacts(rows);
+    return (order.mayBeDueAgain() && query.states().contains(OrderState.PAYMENT_REVERSED))
         || query.states().contains(order.stateIfNothingIsDue());
   }
 

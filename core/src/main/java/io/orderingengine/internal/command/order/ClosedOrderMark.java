@@ -24,13 +24,13 @@ public final class ClosedOrderMark {
   /** Returns whether an order has nothing to ship, to collect or to close. */
   public static boolean fits(OrderFacts order, boolean isWrittenOff) {
     boolean shipsNothing =
-        order.status == OrderStatus.CANCELLED
-            || order.shippedAt != null
-            || order.unreturnedUnits() == 0;
-    return order.status != OrderStatus.PLACED
-        && order.openPayments == 0
+        order.status() == OrderStatus.CANCELLED
+            || order.units().shippedAt() != null
+            || order.units().unreturnedUnits() == 0;
+    return order.status() != OrderStatus.PLACED
+        && order.lifecycle().openPayments() == 0
         && shipsNothing
-        && order.unitsToShip() == 0
+        && order.units().unitsToShip() == 0
         && (isWrittenOff || order.amountDue() == 0);
   }
 }

@@ -62,7 +62,7 @@ public record ExpireOrders(
       } else if (isBroken(order.facts(), context)) {
         broken.add(order.facts().id());
       } else {
-        order.expire();
+        order.lifecycle().expire();
         update.saveOrThrow();
         expired++;
       }
@@ -71,13 +71,13 @@ public record ExpireOrders(
   }
 
   private static boolean isBroken(OrderFacts order, DecisionContext context) {
-    long points = order.takenFromBalance();
-    return order.items.stream()
+    long points = order.money().takenFromBalance();
+    return order.units().items().stream()
             .anyMatch(item -> context.find(Table.PRODUCT_OPTIONS, item.productDetailId()) == null)
-        || (order.issuedCouponId != null
-            && context.find(Table.ISSUED_COUPONS, order.issuedCouponId) == null)
+        || (order.pricing().issuedCouponId() != null
+            && context.find(Table.ISSUED_COUPONS, order.pricing().issuedCouponId()) == null)
         || (points > 0
             && !OrderBalanceWriter.fits(
-                context.get(Table.BALANCES, order.rows.order().userId()), points));
+                context.get(Table.BALANCES, order.rows().order().userId()), points));
   }
 }

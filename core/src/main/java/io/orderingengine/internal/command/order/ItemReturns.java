@@ -146,13 +146,13 @@ final class ItemReturns {
   }
 
   private static long available(OrderFacts order, OrderItemRow item, Origin origin) {
-    long toShip = item.unitsToShip(order.shippedAt);
-    return origin == Origin.NEVER_SHIPPED ? toShip : unrefundedUnits(item) - toShip;
+    long toShip = item.unitsToShip(order.units().shippedAt());
+    return origin == Origin.NEVER_SHIPPED ? toShip : OrderUnits.unrefundedUnits(item) - toShip;
   }
 
   /** Returns the order's items for an option. An imported order may have more than one. */
   private static List<OrderItemRow> itemsOf(OrderFacts order, long option) {
-    return order.items.stream().filter(item -> item.productDetailId() == option).toList();
+    return order.units().items().stream().filter(item -> item.productDetailId() == option).toList();
   }
 
   /**
@@ -167,13 +167,7 @@ final class ItemReturns {
       Units units = rest.atMost(available(order, item, origin));
       if (units.all > 0) {
         rest = rest.minus(units);
-        OrderItemRow after = item.refund(units.all, units.toStock, context.now());
-        if (origin == Origin.FROM_CUSTOMER) {
-          after =
-              after.withShipping(
-                  item.shipped(), item.unitsReturned(order.shippedAt) + units.all, context.now());
-        }
-        order.replace(item, after, context);
+        order.units().takeBack(item, units.all, units.toStock, origin, context);
         var stock = new StockEditor(item.productDetailId(), context);
         if (origin == Origin.FROM_CUSTOMER) {
           stock.restock(units.toStock, units.toStock, order.id());
@@ -212,22 +206,20 @@ final class ItemReturns {
     long rest = units;
     for (OrderItemRow item : items) {
       long taken =
-          item.productDetailId() == option.value() ? Math.min(rest, unrefundedUnits(item)) : 0;
+          item.productDetailId() == option.value()
+              ? Math.min(rest, OrderUnits.unrefundedUnits(item))
+              : 0;
       worth += item.refundFor(item.refunded() + taken) - item.refundFor(item.refunded());
       rest -= taken;
     }
     return worth;
   }
 
-  static long unrefundedUnits(OrderItemRow item) {
-    return item.quantity() - item.refunded();
-  }
-
   /** Restocks or discards all units of a cancelled order that have not been refunded yet. */
   static void releaseAll(OrderFacts order, OrderChangeOptions options, DecisionContext context) {
-    for (OrderItemRow item : order.items) {
-      long units = unrefundedUnits(item);
-      long reserved = order.rows.reserved(item);
+    for (OrderItemRow item : order.units().items()) {
+      long units = OrderUnits.unrefundedUnits(item);
+      long reserved = order.rows().reserved(item);
       var stock = new StockEditor(item.productDetailId(), context);
       if (options.restocks()) {
         stock.restock(units, units - reserved, order.id());

@@ -78,7 +78,7 @@ public final class OpenPaymentTracker {
     context.insert(
         Table.OPEN_PAYMENTS,
         new OpenPaymentRow(context.nextId(), order.id(), paymentId, checkAt(order), now, now));
-    order.openPayments++;
+    order.lifecycle().openPayment();
     return null;
   }
 
@@ -86,7 +86,7 @@ public final class OpenPaymentTracker {
     OpenPaymentRow row = open.remove(paymentId);
     if (row != null) {
       update(row, null, context.now());
-      order.openPayments--;
+      order.lifecycle().closePayment();
     }
   }
 
@@ -114,7 +114,7 @@ public final class OpenPaymentTracker {
   }
 
   private boolean isWanted(OpenPaymentRow row) {
-    return order.awaitsPayment() && !isTooOld(row);
+    return order.lifecycle().awaitsPayment() && !isTooOld(row);
   }
 
   private boolean isTooOld(OpenPaymentRow row) {
@@ -128,12 +128,12 @@ public final class OpenPaymentTracker {
   public void keepFor(Check check, Duration time, PaymentGracePeriod grace) {
     String paymentId = check.request().paymentId();
     OpenPaymentRow row = open.get(paymentId);
-    if (row != null && order.awaitsPayment() && isTooOld(row)) {
+    if (row != null && order.lifecycle().awaitsPayment() && isTooOld(row)) {
       backOff(check, grace);
       return;
     }
     if (row != null && isWanted(row)) {
-      aggregate.postpone(context.now().plus(time).truncatedTo(ChronoUnit.MICROS));
+      aggregate.lifecycle().postpone(context.now().plus(time).truncatedTo(ChronoUnit.MICROS));
     }
     scheduleCheck(paymentId, time);
   }
@@ -145,12 +145,12 @@ public final class OpenPaymentTracker {
     if (row == null || !check.leasedUntil().equals(row.checkAt())) {
       return;
     }
-    if (order.awaitsPayment()) {
+    if (order.lifecycle().awaitsPayment()) {
       Instant start = PaymentGracePeriod.start(row, deadline(), now);
       update(row, now.plus(grace.retryAfter(start, now)).truncatedTo(ChronoUnit.MICROS), start);
     } else {
       scheduleCheck(
-          row.reference(), PaymentGracePeriod.backoff(order.rows.order().modifiedAt(), now));
+          row.reference(), PaymentGracePeriod.backoff(order.rows().order().modifiedAt(), now));
     }
   }
 
@@ -174,12 +174,12 @@ public final class OpenPaymentTracker {
   }
 
   private Instant deadline() {
-    return Objects.requireNonNull(order.deadline);
+    return Objects.requireNonNull(order.lifecycle().deadline());
   }
 
   private void scheduleCheck(String paymentId, Duration time) {
     OpenPaymentRow row = open.get(paymentId);
-    if (row != null && isTooOld(row) && !order.awaitsPayment()) {
+    if (row != null && isTooOld(row) && !order.lifecycle().awaitsPayment()) {
       close(paymentId);
     } else if (row != null) {
       schedule(row, context.now().plus(time).truncatedTo(ChronoUnit.MICROS));
@@ -202,7 +202,7 @@ public final class OpenPaymentTracker {
   }
 
   private boolean hasPaid(String paymentId) {
-    return paymentId.equals(order.paymentId)
+    return paymentId.equals(order.lifecycle().paymentId())
         || (order.amountDue() == 0 && aggregate.ledger().payment(paymentId).received() > 0);
   }
 
@@ -212,10 +212,12 @@ public final class OpenPaymentTracker {
    * chargeback.
    */
   private Instant checkAt(OrderFacts facts) {
-    if (facts.status == OrderStatus.CANCELLED || facts.amountDue() == 0) {
+    if (facts.status() == OrderStatus.CANCELLED || facts.amountDue() == 0) {
       return context.now();
     }
-    return facts.awaitsPayment() ? Objects.requireNonNull(facts.expiresAt()) : Require.LAST;
+    return facts.lifecycle().awaitsPayment()
+        ? Objects.requireNonNull(facts.lifecycle().expiresAt())
+        : Require.LAST;
   }
 
   private void schedule(OpenPaymentRow row, Instant checkAt) {

@@ -42,7 +42,7 @@ public final class OrderConverter {
             ? tracking.hiddenSince(queries)
             : Instant.MAX;
     return stored.stream()
-        .map(order -> order(order, !order.rows.payment().modifiedAt().isBefore(since)))
+        .map(order -> order(order, !order.rows().payment().modifiedAt().isBefore(since)))
         .toList();
   }
 
@@ -51,20 +51,20 @@ public final class OrderConverter {
   }
 
   static Order order(OrderFacts order, boolean hidesToReturn) {
-    OrderRow row = order.rows.order();
-    PaymentRow payment = order.rows.payment();
-    OrderItem[] items = new OrderItem[order.items.size()];
-    Arrays.setAll(items, i -> item(order.items.get(i), order));
+    OrderRow row = order.rows().order();
+    PaymentRow payment = order.rows().payment();
+    OrderItem[] items = new OrderItem[order.units().items().size()];
+    Arrays.setAll(items, i -> item(order.units().items().get(i), order));
     return new Order(
         OrderId.of(row.id()),
         UserId.of(row.userId()),
-        RowConverter.issuedCouponId(order.issuedCouponId),
-        order.status,
+        RowConverter.issuedCouponId(order.pricing().issuedCouponId()),
+        order.status(),
         Money.of(row.totalAmount()),
         Money.of(row.discountAmount()),
         Money.of(row.paymentAmount()),
         row.externalId(),
-        order.expiresAt(),
+        order.lifecycle().expiresAt(),
         row.version(),
         row.createdAt(),
         row.modifiedAt(),
@@ -75,24 +75,24 @@ public final class OrderConverter {
             Money.of(payment.amount()),
             payment.paidAt(),
             payment.reference()),
-        order.shippedAt,
+        order.units().shippedAt(),
         money(row.feeAmount()),
-        Money.of(order.balancePart + order.settled),
+        Money.of(order.money().balancePart() + order.money().settled()),
         Money.of(
-            order.withheld == 0
-                ? order.otherRefunds
-                : order.refunded() - order.valueOfReturnedUnits()),
+            order.money().withheld() == 0
+                ? order.money().otherRefunds()
+                : order.money().refunded() - order.units().valueOfReturnedUnits()),
         Money.of(order.amountDue()),
         Money.of(hidesToReturn ? 0 : toReturn(order)),
         order.state(),
-        Money.of(order.refunded()),
-        Money.of(order.takenFromBalance()),
-        Money.of(order.held));
+        Money.of(order.money().refunded()),
+        Money.of(order.money().takenFromBalance()),
+        Money.of(order.money().held()));
   }
 
   private static long toReturn(OrderFacts order) {
-    return order.status == OrderStatus.CANCELLED && order.paymentId != null
-        ? order.providerPart() - order.providerRefunds()
+    return order.status() == OrderStatus.CANCELLED && order.lifecycle().paymentId() != null
+        ? order.money().providerPart() - order.money().providerRefunds()
         : 0;
   }
 
@@ -107,8 +107,8 @@ public final class OrderConverter {
         Money.of(row.refundFor(row.refunded())),
         row.name(),
         money(row.charge()),
-        row.unitsShipped(order.shippedAt),
-        order.rows.reserved(row));
+        row.unitsShipped(order.units().shippedAt()),
+        order.rows().reserved(row));
   }
 
   /** Groups shipment item rows into shipments, oldest first. */

@@ -54,9 +54,9 @@ final class OrderDiscounts {
     for (int i = 0; i < items.size(); i++) {
       OrderItemRow item = items.get(i);
       discounts.addItem(
-          i, item.unitPrice() * item.quantity(), OrderFacts.zeroIfNull(item.ownDiscount()));
+          i, item.unitPrice() * item.quantity(), NullableAmounts.zeroIfNull(item.ownDiscount()));
     }
-    discounts.discountOrder(OrderFacts.zeroIfNull(order.ownDiscount()));
+    discounts.discountOrder(NullableAmounts.zeroIfNull(order.ownDiscount()));
     return discounts;
   }
 

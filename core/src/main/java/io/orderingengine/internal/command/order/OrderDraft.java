@@ -222,7 +222,7 @@ final class OrderDraft {
           new OrderReasonRow(context.nextId(), orderId, 1, OrderReason.Change.PLACED, reason, now));
     }
     return context.accept(
-        OrderConverter.order(OrderFacts.estimate(new OrderRows(order, items, payment)), false),
+        OrderConverter.order(OrderFacts.ofNewOrder(new OrderRows(order, items, payment)), false),
         orderId);
   }
 
@@ -234,7 +234,7 @@ final class OrderDraft {
       ProductOptionRow option = options[i];
       CheckoutItem wanted = checkout.items().get(i);
       Long limit = option.limitCounterId() == null ? null : limits.get(option.limitCounterId());
-      Long charge = OrderFacts.nullIfZero(checkout.charge(wanted.optionId()).amount());
+      Long charge = NullableAmounts.nullIfZero(checkout.charge(wanted.optionId()).amount());
       var item =
           new OrderItemRow(
               context.nextId(),
@@ -250,7 +250,7 @@ final class OrderDraft {
               option.itemName(),
               limit,
               charge,
-              /* ownDiscount= */ paid ? null : OrderFacts.nullIfZero(discounts.ofItem(i)),
+              /* ownDiscount= */ paid ? null : NullableAmounts.nullIfZero(discounts.ofItem(i)),
               /* shipped= */ null,
               /* returned= */ null);
       items.add(item);
@@ -277,8 +277,8 @@ final class OrderDraft {
         /* createdAt= */ now,
         /* modifiedAt= */ now,
         /* shippedAt= */ null,
-        /* feeAmount= */ OrderFacts.nullIfZero(checkout.fee().amount()),
-        /* balanceAmount= */ paid ? null : OrderFacts.nullIfZero(fromBalance),
+        /* feeAmount= */ NullableAmounts.nullIfZero(checkout.fee().amount()),
+        /* balanceAmount= */ paid ? null : NullableAmounts.nullIfZero(fromBalance),
         /* otherRefunds= */ null,
         /* moneyVersion= */ null,
         /* outsideAmount= */ null,

@@ -79,40 +79,46 @@ public record OrderOperation<T>(
   }
 
   public static OrderOperation<Order> pay() {
-    return of("pay", OrderOperation::addBalanceKey, OrderAggregate::pay)
+    return of("pay", OrderOperation::addBalanceKey, order -> order.payment().pay())
         .acceptingKey(fingerprint -> {}, OrderOperation::readOrder);
   }
 
   public static OrderOperation<Order> payFromBalance(Money part) {
-    return of("pay", OrderOperation::addBalanceKey, order -> order.payFromBalance(part));
+    return of("pay", OrderOperation::addBalanceKey, order -> order.payment().payFromBalance(part));
   }
 
   public static OrderOperation<Order> cancel() {
-    return of(CANCEL, OrderOperation::addCancellationKeys, OrderAggregate::cancel)
+    return of(CANCEL, OrderOperation::addCancellationKeys, order -> order.lifecycle().cancel())
         .acceptingKey(fingerprint -> {}, OrderOperation::readOrder);
   }
 
   public static OrderOperation<Order> cancelUnpaid() {
-    return of(CANCEL, OrderOperation::addCancellationKeys, OrderAggregate::cancelUnpaid);
+    return of(
+        CANCEL, OrderOperation::addCancellationKeys, order -> order.lifecycle().cancelUnpaid());
   }
 
   public static OrderOperation<Order> returnUnpaid() {
-    return of(CANCEL, OrderOperation::addCancellationKeys, OrderAggregate::returnUnpaid);
+    return of(
+        CANCEL, OrderOperation::addCancellationKeys, order -> order.lifecycle().returnUnpaid());
   }
 
   public static OrderOperation<Order> applyCoupon(IssuedCouponId coupon) {
     return of(
         "apply coupon",
         (order, keys) -> addRepricingKeys(order, keys.row(Table.ISSUED_COUPONS, coupon.value())),
-        order -> order.applyCoupon(coupon));
+        order -> order.coupon().applyCoupon(coupon));
   }
 
   public static OrderOperation<Order> removeCoupon() {
-    return of("remove coupon", OrderOperation::addRepricingKeys, OrderAggregate::removeCoupon);
+    return of(
+        "remove coupon", OrderOperation::addRepricingKeys, order -> order.coupon().removeCoupon());
   }
 
   public static OrderOperation<Order> changeDeadline(Instant deadline) {
-    return of("change deadline", (order, keys) -> {}, order -> order.changeDeadline(deadline));
+    return of(
+        "change deadline",
+        (order, keys) -> {},
+        order -> order.lifecycle().changeDeadline(deadline));
   }
 
   public static OrderOperation<Order> openPayment(String paymentId) {
@@ -154,11 +160,11 @@ public record OrderOperation<T>(
   }
 
   public static OrderOperation<Order> acceptUnpaid() {
-    return of("accept unpaid", (order, keys) -> {}, OrderAggregate::acceptUnpaid);
+    return of("accept unpaid", (order, keys) -> {}, order -> order.lifecycle().acceptUnpaid());
   }
 
   public static OrderOperation<Order> ship() {
-    return of("ship", (order, keys) -> {}, OrderAggregate::ship);
+    return of("ship", (order, keys) -> {}, order -> order.shipping().ship());
   }
 
   public static OrderOperation<Shipment> ship(NewShipment shipment) {
@@ -166,7 +172,7 @@ public record OrderOperation<T>(
         "ship items",
         false,
         (order, keys) -> {},
-        update -> update.decideShipment(update.order().ship(shipment)),
+        update -> update.decideShipment(update.order().shipping().ship(shipment)),
         new Idempotency<>(
             fingerprint -> {
               fingerprint.text(shipment.reference());
@@ -190,23 +196,26 @@ public record OrderOperation<T>(
     return of(
         "void shipment",
         (order, keys) -> ItemReturns.addKeys(order.items(), keys),
-        order -> order.voidShipment(shipmentId));
+        order -> order.shipping().voidShipment(shipmentId));
   }
 
   public static OrderOperation<Order> changeShipmentReference(long id, @Nullable String reference) {
     return of(
         "change shipment reference",
         (order, keys) -> {},
-        order -> order.changeShipmentReference(id, reference));
+        order -> order.shipping().changeShipmentReference(id, reference));
   }
 
   public static OrderOperation<Order> writeOff() {
     return onLedger(
-        "write off", null, update -> update.decide(update.order().writeOff(update.writeOffs())));
+        "write off",
+        null,
+        update -> update.decide(update.order().payment().writeOff(update.writeOffs())));
   }
 
   public static OrderOperation<Order> returnCoupon() {
-    return of("return-coupon", OrderOperation::addCouponKey, OrderAggregate::returnCoupon);
+    return of(
+        "return-coupon", OrderOperation::addCouponKey, order -> order.coupon().returnCoupon());
   }
 
   public static OrderOperation<Refund> refundItems(List<ReturnedItem> items) {
@@ -216,7 +225,7 @@ public record OrderOperation<T>(
         "refund",
         false,
         rows.andThen(OrderOperation::addRefundKeys),
-        update -> update.decideRefund(update.order().refundItems(units)),
+        update -> update.decideRefund(update.order().refunds().refundItems(units)),
         new Idempotency<>(units::describe, OrderOperation::readRefund));
   }
 
@@ -225,7 +234,7 @@ public record OrderOperation<T>(
         "refund money",
         false,
         OrderOperation::addRefundKeys,
-        update -> update.decideRefund(update.order().refund(amount)),
+        update -> update.decideRefund(update.order().refunds().refund(amount)),
         new Idempotency<>(
             fingerprint -> fingerprint.number(amount.amount()), OrderOperation::readRefund));
   }

@@ -14,16 +14,13 @@ import io.orderingengine.order.RepaymentReason;
 record OrderSettlement(OrderAggregate aggregate, boolean isTracked) {
   void settle() {
     markPaidIfCovered(aggregate.facts(), aggregate.ledger());
-    aggregate.facts().updateMaxDueAgain(aggregate.ledger());
     refundExcess(aggregate.facts(), aggregate.ledger());
   }
 
   private void markPaidIfCovered(OrderFacts order, PaymentLedger ledger) {
-    long part = order.providerPart();
-    if (order.status == OrderStatus.PLACED && (part == 0 || ledger.heldOnReceipt() >= part)) {
-      order.status = OrderStatus.PAID;
-      order.paidAt = ledger.now();
-      order.paymentId = part == 0 ? null : payingPayment(ledger);
+    long part = order.money().providerPart();
+    if (order.status() == OrderStatus.PLACED && (part == 0 || ledger.heldOnReceipt() >= part)) {
+      order.lifecycle().markPaid(part == 0 ? null : payingPayment(ledger), ledger.now());
     }
   }
 
@@ -34,21 +31,12 @@ record OrderSettlement(OrderAggregate aggregate, boolean isTracked) {
         : reported;
   }
 
-  /**
-   * Refunds any overpayment. If the customer paid from the balance after a chargeback, that money
-   * is refunded first. The rest is refunded through the provider.
-   */
   private void refundExcess(OrderFacts order, PaymentLedger ledger) {
-    order.settled = Math.min(order.settled, order.maxDueAgain);
-    long held = ledger.held();
-    long excess =
-        Math.max(0, Math.addExact(Math.subtractExact(held, order.entitled()), order.settled));
-    long owed = Math.max(0, excess - order.settled);
-    order.settled -= excess - owed;
-    order.held = held - owed;
+    long owed = order.settleWith(ledger);
     // Refunds of partial payments are always tracked. The application would not send these refunds
     // itself, because no API result reports them.
-    boolean isPartial = order.paymentId == null && aggregate.factsBefore().held > 0;
+    boolean isPartial =
+        order.lifecycle().paymentId() == null && aggregate.factsBefore().money().held() > 0;
     String preferred = ledger.hasReceivedMore() ? aggregate.reportedPayment() : null;
     new PendingRefundReconciler(ledger, isTracked || isPartial)
         .settle(owed, preferred, reason(order, ledger));
@@ -58,7 +46,7 @@ record OrderSettlement(OrderAggregate aggregate, boolean isTracked) {
     if (aggregate.change().isRefund()) {
       return RepaymentReason.REFUND;
     }
-    return order.status == OrderStatus.CANCELLED && !ledger.hasReceivedMore()
+    return order.status() == OrderStatus.CANCELLED && !ledger.hasReceivedMore()
         ? RepaymentReason.CANCELLATION
         : RepaymentReason.UNUSABLE_PAYMENT;
   }

@@ -54,7 +54,7 @@ final class OrderShipments {
         .filter(line -> line.voidedAt() == null)
         .map(ShipmentItemRow::createdAt)
         .min(Comparator.naturalOrder())
-        .orElse(order.shippedAt);
+        .orElse(order.units().shippedAt());
   }
 
   /** Counts the shipments that were not voided. */
@@ -68,10 +68,10 @@ final class OrderShipments {
 
   /** Ships all remaining units. */
   void shipRest() {
-    if (order.rows.hasShipmentItems()) {
+    if (order.rows().hasShipmentItems()) {
       add(unshippedByOption(), null);
     }
-    markShipped();
+    order.units().completeShipping(context);
   }
 
   @Nullable Rejection ship(NewShipment shipment) {
@@ -105,8 +105,15 @@ final class OrderShipments {
    */
   private Map<Long, Long> unshippedByOption() {
     Map<Long, Long> units = new HashMap<>();
-    order.items.forEach(
-        item -> units.merge(item.productDetailId(), item.unitsToShip(order.shippedAt), Long::sum));
+    order
+        .units()
+        .items()
+        .forEach(
+            item ->
+                units.merge(
+                    item.productDetailId(),
+                    item.unitsToShip(order.units().shippedAt()),
+                    Long::sum));
     return units;
   }
 
@@ -116,7 +123,7 @@ final class OrderShipments {
    */
   private void add(Map<Long, Long> wanted, @Nullable String reference) {
     Map<Long, Long> rest = new HashMap<>(wanted);
-    for (OrderItemRow item : order.items) {
+    for (OrderItemRow item : order.units().items()) {
       long units = Math.min(rest.getOrDefault(item.productDetailId(), 0L), item.unitsToShip(null));
       if (units > 0) {
         rest.merge(item.productDetailId(), -units, Long::sum);
@@ -135,31 +142,18 @@ final class OrderShipments {
                 /* voidedAt= */ null);
         context.insert(Table.SHIPMENT_ITEMS, line);
         changed.add(line);
-        setShipped(item, item.unitsShipped(null) + units, item.unitsReturned(null));
+        order.units().ship(item, units, context);
       }
     }
   }
 
   /** Marks a partly shipped order as shipped once all its units are shipped or refunded. */
   void completeIfNothingRemains() {
-    if (order.shippedAt == null
-        && order.items.stream().allMatch(item -> item.unitsToShip(null) == 0)
-        && order.items.stream().anyMatch(item -> item.unitsShipped(null) > 0)) {
-      markShipped();
+    if (order.units().shippedAt() == null
+        && order.units().items().stream().allMatch(item -> item.unitsToShip(null) == 0)
+        && order.units().items().stream().anyMatch(item -> item.unitsShipped(null) > 0)) {
+      order.units().completeShipping(context);
     }
-  }
-
-  /**
-   * Sets {@code shipped_at}. Also sets {@code returned} to zero on items that were refunded before
-   * shipping. If that column stayed null, their refunded units would count as customer returns.
-   */
-  private void markShipped() {
-    for (OrderItemRow item : order.items) {
-      if (item.refunded() > 0 && item.returned() == null) {
-        order.replace(item, item.withShipping(item.shipped(), 0L, context.now()), context);
-      }
-    }
-    order.shippedAt = context.now();
   }
 
   /**
@@ -176,8 +170,8 @@ final class OrderShipments {
     if (voided.isEmpty()) {
       return null;
     }
-    if (order.status == OrderStatus.CANCELLED || voided.stream().anyMatch(this::wasReturned)) {
-      return new ShipmentNotVoidable(orderId, id, order.status);
+    if (order.status() == OrderStatus.CANCELLED || voided.stream().anyMatch(this::wasReturned)) {
+      return new ShipmentNotVoidable(orderId, id, order.status());
     }
     markVoided(id);
     voided.forEach(this::putBack);
@@ -191,8 +185,8 @@ final class OrderShipments {
    */
   private boolean wasReturned(ShipmentItemRow line) {
     OrderItemRow item = item(line);
-    return item.unitsShipped(order.shippedAt) - line.quantity()
-        < item.unitsReturned(order.shippedAt);
+    return item.unitsShipped(order.units().shippedAt()) - line.quantity()
+        < item.unitsReturned(order.units().shippedAt());
   }
 
   /** Marks a shipment's rows as voided, and clears the order's {@code shipped_at}. */
@@ -201,7 +195,7 @@ final class OrderShipments {
       boolean isVoidedNow = line.shipmentId() == voidedId && line.voidedAt() == null;
       save(line, line.reference(), isVoidedNow ? context.now() : line.voidedAt());
     }
-    order.shippedAt = null;
+    order.units().resumeShipping();
   }
 
   @Nullable Rejection changeReference(long id, @Nullable String reference) {
@@ -232,26 +226,20 @@ final class OrderShipments {
             voidedAt);
     if (line.id() == 0) {
       context.insert(Table.SHIPMENT_ITEMS, after);
-      OrderItemRow item = item(line);
-      setShipped(item, item.unitsShipped(order.shippedAt), item.unitsReturned(order.shippedAt));
+      order.units().itemizeShipment(item(line), context);
     } else if (!after.equals(line)) {
       context.update(Table.SHIPMENT_ITEMS, line, after);
     }
   }
 
   private void putBack(ShipmentItemRow line) {
-    OrderItemRow item = item(line);
-    setShipped(item, item.unitsShipped(null) - line.quantity(), item.unitsReturned(null));
+    order.units().ship(item(line), -line.quantity(), context);
     new StockEditor(line.productDetailId(), context)
         .reserveAgain(line.quantity(), line.createdAt());
   }
 
-  private void setShipped(OrderItemRow item, long shipped, long returned) {
-    order.replace(item, item.withShipping(shipped, returned, context.now()), context);
-  }
-
   private OrderItemRow item(ShipmentItemRow line) {
-    return order.items.stream()
+    return order.units().items().stream()
         .filter(item -> item.id() == line.orderItemId())
         .findAny()
         .orElseThrow();

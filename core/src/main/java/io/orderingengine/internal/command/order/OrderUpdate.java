@@ -119,7 +119,7 @@ public final class OrderUpdate {
     }
     long id = context.nextId();
     // The order's own total may subtract a refund that version 5 left pending after a chargeback.
-    long shortfall = order.factsBefore().shortfallWith(order.ledger().held());
+    long shortfall = order.factsBefore().money().shortfallWith(order.ledger().held());
     return save(
         rows ->
             context.accept(
@@ -150,7 +150,7 @@ public final class OrderUpdate {
    * version only if the order or its payment events have changed.
    */
   public Decision<Order> rejectAndSave(Rejection rejection) {
-    context.guard(Table.ORDERS, order.facts().rows.order());
+    context.guard(Table.ORDERS, order.facts().rows().order());
     LedgerPersistence.Change change = settle();
     return writer.save(
         change == LedgerPersistence.Change.BOOKKEEPING ? LedgerPersistence.Change.NONE : change,

@@ -58,14 +58,14 @@ final class OrderWriter {
    * @param onSaved creates the decision from the updated rows
    */
   <T> Decision<T> save(LedgerPersistence.Change ledger, Function<OrderRows, Decision<T>> onSaved) {
-    OrderRow row = before.rows.order();
+    OrderRow row = before.rows().order();
     boolean isVisible =
         aggregate.change() != OrderChangeType.MONEY
             || ledger == LedgerPersistence.Change.EVENTS
             || order.differsFrom(before);
     if (!isVisible && ledger == LedgerPersistence.Change.NONE) {
       saveOpenPayments();
-      return onSaved.apply(before.rows);
+      return onSaved.apply(before.rows());
     }
     // An internal ledger change leaves modifiedAt unchanged, because applications read modifiedAt
     // as the cancellation time.
@@ -80,27 +80,30 @@ final class OrderWriter {
       return Decision.reject(rejection);
     }
     saveReason(saved.version());
-    return onSaved.apply(new OrderRows(saved, order.items, savePayment()));
+    return onSaved.apply(new OrderRows(saved, order.units().items(), savePayment()));
   }
 
   private void saveOpenPayments() {
-    if (order.openPayments != before.openPayments) {
-      var row = new RowEdit<>(before.rows.order());
-      row.set(OrderRow::openPayments).to(OrderFacts.nullIfZero(order.openPayments));
-      context.update(Table.ORDERS, before.rows.order(), row.build());
+    if (order.lifecycle().openPayments() != before.lifecycle().openPayments()) {
+      var row = new RowEdit<>(before.rows().order());
+      row.set(OrderRow::openPayments)
+          .to(NullableAmounts.nullIfZero(order.lifecycle().openPayments()));
+      context.update(Table.ORDERS, before.rows().order(), row.build());
     }
   }
 
   private OrderRow row(long version, Instant modifiedAt) {
     RowEdit<OrderRow> row = order.toRow();
-    row.set(OrderRow::openPayments).to(OrderFacts.nullIfZero(order.openPayments));
+    row.set(OrderRow::openPayments)
+        .to(NullableAmounts.nullIfZero(order.lifecycle().openPayments()));
     row.set(OrderRow::version).to(version);
     row.set(OrderRow::modifiedAt).to(modifiedAt);
-    boolean isImplied = order.held == order.impliedHeld() && isInOnePayment();
+    boolean isImplied = order.money().held() == order.money().impliedHeld() && isInOnePayment();
     if (isImplied) {
       row.set(OrderRow::outsideAmount).to(null);
     }
-    boolean looksOpen = !isImplied || (order.status == OrderStatus.PAID && order.shippedAt == null);
+    boolean looksOpen =
+        !isImplied || (order.status() == OrderStatus.PAID && order.units().shippedAt() == null);
     if (looksOpen && ClosedOrderMark.fits(order, isWrittenOff())) {
       row.set(OrderRow::openPayments).to(ClosedOrderMark.VALUE);
     }
@@ -112,8 +115,8 @@ final class OrderWriter {
    */
   private boolean isWrittenOff() {
     return aggregate.change() == OrderChangeType.WRITTEN_OFF
-        || (ClosedOrderMark.isOn(before.rows.order())
-            && aggregate.ledger().reversals() == order.reversals
+        || (ClosedOrderMark.isOn(before.rows().order())
+            && aggregate.ledger().reversals() == order.reversals()
             && order.amountDue() <= before.amountDue());
   }
 
@@ -124,9 +127,10 @@ final class OrderWriter {
    * schema version 5 would derive it incorrectly.
    */
   private boolean isInOnePayment() {
-    return order.status != OrderStatus.PAID
-        || order.paymentId == null
-        || aggregate.ledger().payment(order.paymentId).available() == order.held;
+    return order.status() != OrderStatus.PAID
+        || order.lifecycle().paymentId() == null
+        || aggregate.ledger().payment(order.lifecycle().paymentId()).available()
+            == order.money().held();
   }
 
   private record Event(EventType type, @Nullable EventSubtype subtype, long amount) {}
@@ -148,19 +152,22 @@ final class OrderWriter {
 
   private List<Event> events() {
     OrderChangeType change = aggregate.change();
-    boolean hasBecomePaid = order.status == OrderStatus.PAID && before.status == OrderStatus.PLACED;
+    boolean hasBecomePaid =
+        order.status() == OrderStatus.PAID && before.status() == OrderStatus.PLACED;
     List<Event> events = new ArrayList<>();
     if (change.event != null && !(change == OrderChangeType.MONEY && hasBecomePaid)) {
       events.add(new Event(change.event, change.subtype, eventAmount(change)));
     }
-    if (change.isRefund() && before.shippedAt == null && order.shippedAt != null) {
-      events.add(new Event(EventType.ORDER_SHIPPED, null, order.price));
+    if (change.isRefund()
+        && before.units().shippedAt() == null
+        && order.units().shippedAt() != null) {
+      events.add(new Event(EventType.ORDER_SHIPPED, null, order.pricing().price()));
     }
     if (isCancelledByRefund()) {
-      events.add(new Event(EventType.ORDER_CANCELLED, null, order.price));
+      events.add(new Event(EventType.ORDER_CANCELLED, null, order.pricing().price()));
     }
     if (hasBecomePaid) {
-      events.add(new Event(EventType.ORDER_PAID, null, order.payable()));
+      events.add(new Event(EventType.ORDER_PAID, null, order.money().payable()));
     }
     return events;
   }
@@ -176,7 +183,9 @@ final class OrderWriter {
     if (change.isRefund()) {
       return aggregate.newlyRefunded();
     }
-    return change.event == EventType.ORDER_MONEY_CHANGED ? order.amountDue() : order.price;
+    return change.event == EventType.ORDER_MONEY_CHANGED
+        ? order.amountDue()
+        : order.pricing().price();
   }
 
   /**
@@ -184,7 +193,7 @@ final class OrderWriter {
    * change and when it happened.
    */
   private void saveChange() {
-    boolean isLatest = context.now().isAfter(before.rows.order().modifiedAt());
+    boolean isLatest = context.now().isAfter(before.rows().order().modifiedAt());
     OrderChangeRow.Kind kind =
         switch (aggregate.change()) {
           case COUPON_CHANGED -> OrderChangeRow.Kind.COUPON_CHANGED;
@@ -195,7 +204,7 @@ final class OrderWriter {
                   ? null
                   : OrderChangeRow.Kind.SHIPPED;
           case CANCELLED, EXPIRED ->
-              isLatest && order.paymentStatus() != before.rows.payment().status()
+              isLatest && order.paymentStatus() != before.rows().payment().status()
                   ? null
                   : OrderChangeRow.Kind.CANCELLED;
           case REFUNDED -> isCancelledByRefund() ? OrderChangeRow.Kind.CANCELLED : null;
@@ -205,7 +214,12 @@ final class OrderWriter {
       context.insert(
           Table.ORDER_CHANGES,
           new OrderChangeRow(
-              context.nextId(), order.id(), kind, order.price - before.price, null, context.now()));
+              context.nextId(),
+              order.id(),
+              kind,
+              order.pricing().price() - before.pricing().price(),
+              null,
+              context.now()));
     }
     String note = aggregate.note();
     if (note != null) {
@@ -220,13 +234,14 @@ final class OrderWriter {
    * cancellation writes a balance history entry even if the amount is zero.
    */
   private @Nullable Rejection saveBalance() {
-    long taken = order.takenFromBalance() - before.takenFromBalance();
+    long taken = order.money().takenFromBalance() - before.money().takenFromBalance();
     boolean isRefund =
-        order.status != before.status || order.unreturnedUnits() != before.unreturnedUnits();
-    if (taken == 0 && !(isRefund && before.isPaidFromBalance())) {
+        order.status() != before.status()
+            || order.units().unreturnedUnits() != before.units().unreturnedUnits();
+    if (taken == 0 && !(isRefund && before.lifecycle().isPaidFromBalance())) {
       return null;
     }
-    long user = order.rows.order().userId();
+    long user = order.rows().order().userId();
     BalanceRow balance = context.get(Table.BALANCES, user);
     if (balance.balance() < taken) {
       return new InsufficientBalance(UserId.of(user), Money.of(taken), Money.of(balance.balance()));
@@ -236,7 +251,7 @@ final class OrderWriter {
     }
     var entries = new OrderBalanceWriter(balance, order.id(), context);
     if (taken > 0) {
-      entries.debit(taken, order.issuedCouponId);
+      entries.debit(taken, order.pricing().issuedCouponId());
     } else {
       entries.credit(-taken);
     }
@@ -253,7 +268,7 @@ final class OrderWriter {
   }
 
   private PaymentRow savePayment() {
-    PaymentRow row = before.rows.payment();
+    PaymentRow row = before.rows().payment();
     if (order.toPaymentRow(row.modifiedAt()).equals(row)) {
       return row;
     }
@@ -265,19 +280,26 @@ final class OrderWriter {
   /** Inserts the row for the refund that the operation has granted. */
   RefundRow insertRefund(long id, long shortfallBefore) {
     long alreadyReturned =
-        before.status == OrderStatus.PAID ? Math.max(0, shortfallBefore - order.shortfall()) : 0;
-    long toBalance = order.paymentId == null ? 0 : order.balanceRefunds() - before.balanceRefunds();
+        before.status() == OrderStatus.PAID
+            ? Math.max(0, shortfallBefore - order.money().shortfall())
+            : 0;
+    long toBalance =
+        order.lifecycle().paymentId() == null
+            ? 0
+            : order.money().balanceRefunds() - before.money().balanceRefunds();
     var row =
         new RefundRow(
             id,
             order.id(),
             aggregate.newlyRefunded(),
             context.now(),
-            /* balanceAmount= */ OrderFacts.nullIfZero(toBalance),
-            /* deductedAmount= */ OrderFacts.nullIfZero(order.deducted - before.deducted),
-            /* releasedAmount= */ OrderFacts.nullIfZero(before.settled - order.settled),
-            /* returnedAmount= */ OrderFacts.nullIfZero(alreadyReturned),
-            /* units= */ before.unreturnedUnits() - order.unreturnedUnits());
+            /* balanceAmount= */ NullableAmounts.nullIfZero(toBalance),
+            /* deductedAmount= */ NullableAmounts.nullIfZero(
+                order.money().deducted() - before.money().deducted()),
+            /* releasedAmount= */ NullableAmounts.nullIfZero(
+                before.money().settled() - order.money().settled()),
+            /* returnedAmount= */ NullableAmounts.nullIfZero(alreadyReturned),
+            /* units= */ before.units().unreturnedUnits() - order.units().unreturnedUnits());
     context.insert(Table.REFUNDS, row);
     return row;
   }

@@ -101,7 +101,7 @@ public record PrefetchedOrder(
 
   /** Returns an order's open payments, oldest first. */
   public static List<OpenPaymentRow> openPayments(OrderRow order, StoreQueries queries) {
-    return OrderFacts.zeroIfNull(order.openPayments()) == 0
+    return NullableAmounts.zeroIfNull(order.openPayments()) == 0
         ? List.of()
         : queries.openPayments(order.id()).stream()
             .filter(row -> row.checkAt() != null)
@@ -146,8 +146,8 @@ public record PrefetchedOrder(
     OrderRow order = context.get(Table.ORDERS, rows.order().id());
     return (order.issuedCouponId() == null
             || order.issuedCouponId().equals(rows.order().issuedCouponId()))
-        && OrderFacts.zeroIfNull(order.openPayments())
-            == OrderFacts.zeroIfNull(rows.order().openPayments())
+        && NullableAmounts.zeroIfNull(order.openPayments())
+            == NullableAmounts.zeroIfNull(rows.order().openPayments())
         && openPayments.stream()
             .allMatch(row -> context.get(Table.OPEN_PAYMENTS, row.id()).checkAt() != null)
         && areShipmentsCurrent(order, context)
@@ -198,8 +198,8 @@ public record PrefetchedOrder(
     int payments = stored.payments().size();
     if (paymentId != null
         && (payments == 0 || (payments == 1 && rows.order().outsideAmount() == null))) {
-      var facts = OrderFacts.estimate(rows);
-      loaded.assumePaid(paymentId, facts.providerPart(), facts.held);
+      var facts = new OrderRowFacts(rows);
+      loaded.assumePaid(paymentId, facts.money().providerPart(), facts.money().held());
     }
     return loaded;
   }

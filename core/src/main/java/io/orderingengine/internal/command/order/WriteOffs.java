@@ -23,10 +23,10 @@ public record WriteOffs(List<WriteOffRow> rows) {
    * a voided shipment makes the order open work again.
    */
   public boolean cover(OrderFacts order) {
-    return order.unitsToShip() == 0
+    return order.units().unitsToShip() == 0
         && rows.stream()
             .filter(row -> row.orderId() == order.id())
             .anyMatch(
-                row -> row.reversals() >= order.reversals && row.amount() >= order.amountDue());
+                row -> row.reversals() >= order.reversals() && row.amount() >= order.amountDue());
   }
 }
