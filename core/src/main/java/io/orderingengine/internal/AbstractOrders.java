@@ -2,13 +2,24 @@ package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.internal.command.order.OrderConverter;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.history.OrderHistories;
+import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.util.List;
 import java.util.Optional;
 
 /** The methods that {@link EngineOrders} and {@link EngineUserOrders} share. Thread-safe. */
@@ -53,5 +64,28 @@ abstract class AbstractOrders {
   public final Optional<Order> find(OrderId orderId) {
     Require.present("orderId", orderId);
     return calls.find(queries -> Optional.of(orderId.value()));
+  }
+
+  public Page<Order> page(OrderQuery query, PageRequest request) {
+    return calls.pageOfFacts(request, new OrderSearch(Require.present("query", query))::orders);
+  }
+
+  public final List<Shipment> shipments(OrderId orderId) {
+    return calls
+        .read(
+            orderId,
+            (order, queries) ->
+                OrderConverter.shipments(order.shipmentItems(queries::shipmentItems)))
+        .orElse(List.of());
+  }
+
+  public List<OrderHistoryEntry> history(OrderId orderId) {
+    return calls.read(orderId, OrderHistories::of).orElse(List.of());
+  }
+
+  public final Optional<OrderAccount> account(OrderId orderId) {
+    return calls.read(
+        orderId,
+        (order, queries) -> OrderHistories.accounts(RowIds.of(order.order().id()), queries).get(0));
   }
 }

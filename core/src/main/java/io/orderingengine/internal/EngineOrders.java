@@ -2,17 +2,16 @@ package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
-import io.orderingengine.internal.command.order.OrderConverter;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PlaceOrder;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.job.OrderExpiry;
-import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderReason;
@@ -23,8 +22,8 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.spi.OrderRow;
-import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -33,11 +32,16 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 public final class EngineOrders extends AbstractOrders implements Orders {
@@ -101,7 +105,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   private PlaceOrder placeCommand(Checkout checkout, @Nullable Duration unpaidFor) {
     Require.positive("items", Require.present("checkout", checkout).items().size());
-    calls.options().requireNoVersion("a checkout");
+    calls.options().requireUnconditional("a checkout");
     return new PlaceOrder(
         checkout, unpaidFor, sharesRefunds, calls.tracking(), calls.options().reason());
   }
@@ -165,7 +169,32 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   @Override
   public Outcome<Order> returnUnpaid(OrderId orderId) {
-    return calls.run(orderId, OrderOperation.returnUnpaid());
+    return endInvoice(orderId, false);
+  }
+
+  @Override
+  public Outcome<Order> returnAllUnpaid(OrderId orderId) {
+    return endInvoice(orderId, true);
+  }
+
+  /** Only the history tells how an order became paid. That never changes, so it needs no guard. */
+  private Outcome<Order> endInvoice(OrderId orderId, boolean areAllBack) {
+    Outcome<Order> outcome = calls.run(orderId, OrderOperation.returnUnpaid(areAllBack, false));
+    boolean isPaid =
+        outcome.rejection().equals(Optional.of(new NotCancellable(orderId, OrderStatus.PAID)));
+    return isPaid && calls.read(orderId, OrderHistories::wasPaidByReturn).orElse(false)
+        ? calls.run(orderId, OrderOperation.returnUnpaid(areAllBack, true))
+        : outcome;
+  }
+
+  @Override
+  public Outcome<Refund> waive(OrderId orderId, String key) {
+    return calls.run(orderId, OrderOperation.waive(null), key);
+  }
+
+  @Override
+  public Outcome<Refund> waive(OrderId orderId, Money amount, String key) {
+    return calls.run(orderId, OrderOperation.waive(positive(amount)), key);
   }
 
   @Override
@@ -201,18 +230,6 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   }
 
   @Override
-  public List<Shipment> shipments(OrderId orderId) {
-    long id = Require.present("orderId", orderId).value();
-    return gateway.read(
-        queries -> {
-          OrderRows order = queries.order(id);
-          return order == null
-              ? List.of()
-              : OrderConverter.shipments(order.shipmentItems(queries::shipmentItems));
-        });
-  }
-
-  @Override
   public Outcome<Order> returnCoupon(OrderId orderId) {
     return calls.run(orderId, OrderOperation.returnCoupon());
   }
@@ -221,7 +238,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   @Override
   public int expireUnpaid(int max) {
     Require.within(1, MAX_EXPIRED, "max", max);
-    calls.options().requireNoVersion("expireUnpaid");
+    calls.options().requireUnconditional("expireUnpaid");
     return expiry.closeAndExpire(max);
   }
 
@@ -253,12 +270,6 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   }
 
   @Override
-  public Page<Order> page(OrderQuery query, PageRequest request) {
-    var search = new OrderSearch(Require.present("query", query));
-    return calls.pageOfFacts(request, search::orders);
-  }
-
-  @Override
   public int count(OrderQuery query, int max) {
     Require.within(1, MAX_COUNTED, "max", max);
     int count = 0;
@@ -272,9 +283,16 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   }
 
   @Override
-  public List<OrderHistoryEntry> history(OrderId orderId) {
-    long id = Require.present("orderId", orderId).value();
-    return gateway.read(queries -> OrderHistories.of(id, queries));
+  public Map<OrderId, OrderAccount> accounts(Collection<OrderId> orderIds) {
+    Require.within(
+        0, PageRequest.MAX_SIZE, "orderIds", Require.present("orderIds", orderIds).size());
+    RowIds ids = RowIds.of(orderIds, id -> Require.present("orderIds", id).value());
+    Map<OrderId, OrderAccount> found =
+        gateway.read(queries -> OrderHistories.accounts(ids, queries)).stream()
+            .collect(Collectors.toMap(OrderAccount::orderId, account -> account));
+    Map<OrderId, OrderAccount> ordered = new LinkedHashMap<>();
+    orderIds.forEach(id -> ordered.computeIfAbsent(id, found::get));
+    return Collections.unmodifiableMap(ordered);
   }
 
   @Override
@@ -299,6 +317,11 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   @Override
   public Orders withoutRestocking() {
     return with(calls.options().withoutRestocking());
+  }
+
+  @Override
+  public Orders dryRun() {
+    return with(calls.options().dryRun());
   }
 
   private Orders with(OrderChangeOptions options) {

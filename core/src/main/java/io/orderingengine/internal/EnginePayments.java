@@ -116,7 +116,7 @@ public final class EnginePayments implements Payments {
   public int sendRefunds(RefundHandler handler, int max) {
     Require.present("handler", handler);
     Require.within(1, MAX_ATTEMPTS, "max", max);
-    calls.options().requireNoVersion("sendRefunds");
+    calls.options().requireUnconditional("sendRefunds");
     return send(handler, max, () -> false, () -> {}, failure -> {});
   }
 
@@ -173,6 +173,11 @@ public final class EnginePayments implements Payments {
   @Override
   public Payments withReason(String reason) {
     return with(calls.options().withReason(reason));
+  }
+
+  @Override
+  public Payments dryRun() {
+    return with(calls.options().dryRun());
   }
 
   private EnginePayments with(OrderChangeOptions options) {

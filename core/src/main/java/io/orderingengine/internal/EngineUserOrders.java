@@ -5,7 +5,9 @@ import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PlaceOrder;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.Table;
@@ -14,6 +16,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -27,12 +30,12 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
 
   @Override
   public CompletionStage<Outcome<Order>> payAsync(OrderId orderId) {
-    return gateway.submit(calls.lookup(orderId, OrderOperation.pay(), null));
+    return calls.submit(orderId, OrderOperation.pay(), null);
   }
 
   @Override
   public CompletionStage<Outcome<Order>> payAsync(OrderId orderId, String key) {
-    return gateway.submit(calls.lookup(orderId, OrderOperation.pay(), Require.key(key)));
+    return calls.submit(orderId, OrderOperation.pay(), Require.key(key));
   }
 
   @Override
@@ -47,5 +50,31 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
   @Override
   public Page<Order> page(PageRequest request) {
     return calls.page(request, (queries, keyset) -> queries.orders(userId.value(), keyset));
+  }
+
+  @Override
+  public Page<Order> page(OrderQuery query, PageRequest request) {
+    UserId named = Require.present("query", query).userId();
+    return named == null || named.equals(userId)
+        ? super.page(query.ofUser(userId), request)
+        : new Page<>(List.of(), Optional.empty());
+  }
+
+  @Override
+  public List<OrderHistoryEntry> history(OrderId orderId) {
+    return super.history(orderId).stream().map(EngineUserOrders::withoutReason).toList();
+  }
+
+  private static OrderHistoryEntry withoutReason(OrderHistoryEntry entry) {
+    return new OrderHistoryEntry(
+        entry.type(),
+        entry.time(),
+        entry.amount(),
+        entry.balanceChange(),
+        entry.providerChange(),
+        entry.units(),
+        entry.paymentId(),
+        entry.reference(),
+        /* reason= */ null);
   }
 }

@@ -11,7 +11,7 @@ import io.orderingengine.value.Rejection;
 public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejection {
   /** What prevents the change. */
   public enum Cause {
-    /** The order already holds money from a provider payment. */
+    /** The order already holds money from a provider payment, or a part of its price was waived. */
     PARTLY_PAID,
     /**
      * It is unknown what the coupon has bought. Either the coupon was created with {@code
@@ -35,7 +35,7 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
   public String message() {
     String why =
         cause == Cause.PARTLY_PAID
-            ? "it is partly paid through a provider"
+            ? "it is partly paid through a provider or waived"
             : "it is unknown what the coupon has bought";
     return "The coupon of order %s cannot be changed, because %s; cancel it and place a new order."
         .formatted(orderId, why);

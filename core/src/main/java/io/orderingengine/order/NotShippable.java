@@ -26,11 +26,12 @@ public record NotShippable(OrderId orderId, OrderStatus status) implements Rejec
 
   private String why() {
     if (status == OrderStatus.CANCELLED) {
-      return "is cancelled; if its parcel has left, place a new order for those units";
+      return "is cancelled; if its parcel has left, subtract the restocked units with adjustStock,"
+          + " or count them with setStockOnHand if they were sold again";
     }
     return status == OrderStatus.PLACED
         ? "is unpaid, or has nothing left to ship; to ship before payment, call acceptUnpaid"
         : "has nothing left to ship, or its payment was reversed; record a parcel that has left"
-            + " with NewShipment.alreadyLeft()";
+            + " with NewShipment.alreadyLeft(), or with adjustStock if its units were refunded";
   }
 }

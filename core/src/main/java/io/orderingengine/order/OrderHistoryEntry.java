@@ -2,6 +2,7 @@ package io.orderingengine.order;
 
 import io.orderingengine.value.Money;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,4 +32,39 @@ public record OrderHistoryEntry(
     long units,
     @Nullable String paymentId,
     @Nullable String reference,
-    @Nullable String reason) {}
+    @Nullable String reason) {
+  private static final String DEADLINE = "deadline ";
+
+  /** The kind of an {@link OrderHistoryType#OTHER_CHANGE}. A minor version may add constants. */
+  public enum OtherChange {
+    /** The payment deadline was set to {@link OrderHistoryEntry#newDeadline}. */
+    DEADLINE,
+    /** A shipment's reference was changed. */
+    SHIPMENT_REFERENCE,
+    /** A pending refund was retried. */
+    REFUND_RETRY
+  }
+
+  /**
+   * Returns the kind of an {@code OTHER_CHANGE}; empty for other types, or if it was not stored.
+   */
+  public Optional<OtherChange> otherChange() {
+    if (type != OrderHistoryType.OTHER_CHANGE || reference == null) {
+      return Optional.empty();
+    }
+    return switch (reference) {
+      case "shipment reference" -> Optional.of(OtherChange.SHIPMENT_REFERENCE);
+      case "refund retry" -> Optional.of(OtherChange.REFUND_RETRY);
+      default -> newDeadline().map(deadline -> OtherChange.DEADLINE);
+    };
+  }
+
+  /** Returns the deadline that {@link Orders#changeDeadline} set in this step; otherwise empty. */
+  public Optional<Instant> newDeadline() {
+    return type == OrderHistoryType.OTHER_CHANGE
+            && reference != null
+            && reference.startsWith(DEADLINE)
+        ? Optional.of(Instant.parse(reference.substring(DEADLINE.length())))
+        : Optional.empty();
+  }
+}

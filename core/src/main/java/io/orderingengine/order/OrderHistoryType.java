@@ -32,9 +32,10 @@ public enum OrderHistoryType {
   /** A shipment was {@linkplain Orders#voidShipment voided}. */
   SHIPMENT_VOIDED,
   /**
-   * The shop granted a refund. The changes are smaller than the amount if the refund lowered an
-   * amount due, or if the customer {@linkplain Refund#alreadyReturned already had} the money. A
-   * refund beyond an unpaid order's amount due is two entries, before and after {@link #PAID}.
+   * The shop granted a refund, or waived an amount. The changes are smaller than the amount if the
+   * refund lowered an amount due, or if the customer {@linkplain Refund#alreadyReturned already
+   * had} the money. A refund beyond an unpaid order's amount due is two entries, before and after
+   * {@link #PAID}.
    */
   REFUNDED,
   /**
@@ -61,8 +62,8 @@ public enum OrderHistoryType {
   /** The order was cancelled because it was not paid in time. The amount is what that refunded. */
   EXPIRED,
   /**
-   * A change that moved no money. The entry's {@linkplain OrderHistoryEntry#reference reference}
-   * names it:
+   * A change that moved no money. {@link OrderHistoryEntry#otherChange} tells which, and the
+   * entry's reference names it:
    *
    * <ul>
    *   <li>{@code deadline 2026-03-01T12:00:00Z}: {@link Orders#changeDeadline} set this deadline.
@@ -79,6 +80,6 @@ public enum OrderHistoryType {
    * edited outside the engine have such an entry.
    */
   UNEXPLAINED,
-  /** The shop wrote off the amount due after a reversal. No money moves. */
+  /** The shop wrote off the amount due after a reversal, or of an invoice. No money moves. */
   WRITTEN_OFF
 }

@@ -22,7 +22,9 @@ import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -279,6 +281,34 @@ public interface Orders {
   Outcome<Refund> refund(OrderId orderId, Money amount, String key);
 
   /**
+   * Waives what is left to pay for an unpaid order, before or after shipment. The order becomes
+   * paid, and its sale is what the customer has paid; money that arrives later is refunded. To keep
+   * such money, call {@code payments().writeOff} instead. An order with neither units nor payments
+   * left is cancelled.
+   *
+   * <p>No money moves. The waiver appears as a {@linkplain Refund#deducted deducted} refund in the
+   * result, the history and the events.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * NotWaivable}.
+   *
+   * @param key an idempotency key
+   */
+  default Outcome<Refund> waive(OrderId orderId, String key) {
+    throw new UnsupportedOperationException("these orders cannot be waived");
+  }
+
+  /**
+   * Runs {@link #waive(OrderId, String)} for a part of the amount due. An order that awaits payment
+   * keeps its deadline, and can no longer change its coupon.
+   *
+   * @param amount the amount to waive; must be positive
+   */
+  default Outcome<Refund> waive(OrderId orderId, Money amount, String key) {
+    throw new UnsupportedOperationException("these orders cannot be waived");
+  }
+
+  /**
    * Cancels a paid or unpaid order, unless any unit was shipped. Restocks the units, restores the
    * coupon, and refunds any payment that is not refunded yet. A refund through the provider becomes
    * a pending refund in {@code engine.payments()}.
@@ -385,16 +415,29 @@ public interface Orders {
   /**
    * Cancels an order that was shipped unpaid, for example because the customer refused the parcel.
    * Restocks the units, restores the coupon, drops the fee, and refunds any partial payment. If the
-   * order has been paid since it was shipped, the command is rejected.
+   * customer has paid the order since it was shipped, the command is rejected.
    *
    * <p>If the order has several shipments, call {@link #refundItems} for each parcel that comes
    * back, and this method once no unit is with the customer. If the last refund has already
-   * cancelled the order, the call changes nothing.
+   * cancelled the order, the call changes nothing. If such a refund has made the order paid,
+   * because points or an instalment covered the rest, the call cancels it all the same, and the
+   * totals take back its sale.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotCancellable}, {@link SeveralShipments}, {@link AmountOutOfRange}.
    */
   Outcome<Order> returnUnpaid(OrderId orderId);
+
+  /**
+   * Runs {@link #returnUnpaid} for an order of which every parcel has come back, however many there
+   * were.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * NotCancellable}, {@link AmountOutOfRange}.
+   */
+  default Outcome<Order> returnAllUnpaid(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no shipments");
+  }
 
   /**
    * Restores the coupon of a shipped order once every unit is {@linkplain #refundItems refunded}.
@@ -501,8 +544,8 @@ public interface Orders {
 
   /**
    * Returns a view in which {@link #cancel} and {@link #returnUnpaid} do not restock the order's
-   * units. Use it when the units are missing or damaged. For refunds, each {@link ReturnedItem}
-   * specifies whether to restock.
+   * units. Use it when the units are missing or damaged. Of a partly shipped order, only the
+   * shipped units are lost. For refunds, each {@link ReturnedItem} specifies whether to restock.
    *
    * <p>If the units were not shipped and their product option has a {@linkplain
    * io.orderingengine.catalog.StockLevel#shortage shortage}, the engine assumes that the order's
@@ -511,6 +554,35 @@ public interface Orders {
    */
   default Orders withoutRestocking() {
     throw new UnsupportedOperationException("these orders always restock");
+  }
+
+  /**
+   * Returns a view whose commands return the outcome that they would have now, but store nothing.
+   * Use it to offer only the actions that are possible, and to show their amounts beforehand.
+   * Idempotency keys are ignored, and new ids in a result mean nothing. Placing an order or making
+   * an asynchronous call through the view throws an {@link IllegalStateException}.
+   *
+   * <pre>{@code
+   * boolean canReturn = engine.orders().dryRun().returnUnpaid(id).isAccepted();
+   * }</pre>
+   */
+  default Orders dryRun() {
+    throw new UnsupportedOperationException("these orders have no dry run");
+  }
+
+  /** Returns what an order has earned and what is still due, if the order exists. */
+  default Optional<OrderAccount> account(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no accounts");
+  }
+
+  /**
+   * Returns the accounts of several orders, such as those of a page, with a fixed number of
+   * queries. The map has the sequence of the ids, and omits orders that do not exist.
+   *
+   * @param orderIds at most {@link PageRequest#MAX_SIZE} ids
+   */
+  default Map<OrderId, OrderAccount> accounts(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these orders have no accounts");
   }
 
   /**

@@ -5,6 +5,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -58,9 +59,40 @@ public interface UserOrders {
   Optional<Order> findByKey(String key);
 
   /**
+   * Returns one page of the user's orders that match a query; empty if the query names another
+   * user.
+   */
+  default Page<Order> page(OrderQuery query, PageRequest request) {
+    throw new UnsupportedOperationException("these orders cannot be queried");
+  }
+
+  /**
+   * Returns an order's {@linkplain Orders#shipments shipments}; empty unless the order is the
+   * user's.
+   */
+  default List<Shipment> shipments(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no shipments");
+  }
+
+  /**
+   * Returns an order's {@linkplain Orders#history history} without the operators' reasons; empty
+   * unless the order is the user's.
+   */
+  default List<OrderHistoryEntry> history(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no history");
+  }
+
+  /**
+   * Returns an order's {@linkplain Orders#account account}, if the order exists and is the user's.
+   */
+  default Optional<OrderAccount> account(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no accounts");
+  }
+
+  /**
    * Returns one page of the user's orders, ordered by creation time.
    *
-   * @deprecated Use {@code orders().page(OrderQuery.all().ofUser(userId), request)}.
+   * @deprecated Use {@code page(OrderQuery.all(), request)}.
    */
   @Deprecated
   Page<Order> page(PageRequest request);

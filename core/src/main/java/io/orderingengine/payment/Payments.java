@@ -158,9 +158,10 @@ public interface Payments {
    * reports().reversedOrders} until a later reversal, or {@code reports().unpaidInvoices} until
    * more is due. Repeating the call changes nothing.
    *
-   * <p>A write-off moves no money, emits no event, and changes no amount, state or total. The
-   * customer may still pay, and the money of a dispute that is won later stays with the shop. If
-   * units are left to ship, first cancel the order or refund those units. If they have {@linkplain
+   * <p>A write-off moves no money, emits no event, and changes no amount or state. What an invoice
+   * has received counts as a sale from then on. Voiding a shipment ends the write-off. The customer
+   * may still pay, and the money of a dispute that is won later stays with the shop. If units are
+   * left to ship, first cancel the order or refund those units. If they have {@linkplain
    * io.orderingengine.order.NewShipment#alreadyLeft already left}, record the shipment instead.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
@@ -176,6 +177,13 @@ public interface Payments {
    * actions, not for webhooks.
    */
   Payments ifVersion(long version);
+
+  /**
+   * Returns a view whose commands store nothing; see {@link io.orderingengine.order.Orders#dryRun}.
+   */
+  default Payments dryRun() {
+    throw new UnsupportedOperationException("these payments have no dry run");
+  }
 
   /**
    * Returns a view that records {@code reason} with each change; see {@link

@@ -4,15 +4,16 @@ import io.orderingengine.value.Money;
 
 /**
  * The sales and refunds of a day or a period. An order counts from the moment when it becomes paid.
- * So partial payments of an order that expires, and duplicate or late payments, are neither sales
- * nor refunds. Only chargebacks, and other losses beyond what was received, also count for unpaid
- * orders. Immutable.
+ * An invoice that is written off counts from then on, with the money that it receives. So partial
+ * payments of an order that expires, and duplicate or late payments, are neither sales nor refunds.
+ * Only chargebacks, and other losses beyond what was received, also count for unpaid orders.
+ * Immutable.
  *
- * @param orders the number of orders that became paid
+ * @param orders the number of orders that began to count
  * @param sales what those orders cost: after discounts and returns before payment, and including
  *     charges and fees
  * @param discounts the discounts of those orders, including coupons
- * @param fees the order-level fees of those orders
+ * @param fees the order-level fees of those orders, each at most its order's sale
  * @param refunds the refunds and cancellations of paid orders, on the day when the money became
  *     owed, and the refunds that were made in a provider's dashboard. Negative if such a refund
  *     failed later

@@ -10,7 +10,7 @@ package io.orderingengine.spi;
  *     payment has no reference, and otherwise its {@code chosen_balance_amount} or, if that is
  *     null, its {@code balance_amount}
  * @param discounts the sum of {@code discount_amount}
- * @param fees the sum of {@code fee_amount}
+ * @param fees the sum of {@code fee_amount}, each at most its order's part of {@code paid}
  */
 public record PaidSums(
     int interval, long orders, long paid, long fromBalance, long discounts, long fees) {}

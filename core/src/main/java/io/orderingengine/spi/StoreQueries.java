@@ -135,6 +135,18 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns the balance history entries that name one of these orders, in any order. Entries from
+   * before {@code from}, or after their order's {@code modified_at}, may be omitted. The default
+   * implementation runs one query per order.
+   */
+  default List<BalanceHistoryRow> balanceEntriesOf(List<OrderRow> orders, Instant from) {
+    return orders.stream()
+        .flatMap(
+            order -> balanceHistory(order.userId(), order.id(), from, order.modifiedAt()).stream())
+        .toList();
+  }
+
+  /**
    * Returns a page of a user's balance history with the balance where it starts. The default
    * implementation loads the user's whole history.
    */
@@ -417,6 +429,26 @@ public interface StoreQueries {
   /** Returns the write-offs of several orders. The default implementation scans the whole table. */
   default List<WriteOffRow> writeOffs(RowIds orderIds) {
     return new TableScans(this).ofOrders(Table.WRITE_OFFS, WriteOffRow::orderId, orderIds);
+  }
+
+  /**
+   * Returns a table's rows for several orders, in any order. The default implementation scans the
+   * whole table.
+   */
+  default <R extends OrderFactRow> List<R> ofOrders(Table<R> table, RowIds orderIds) {
+    return new TableScans(this).ofOrders(table, OrderFactRow::orderId, orderIds);
+  }
+
+  /**
+   * Returns the write-offs that were created before {@code before}. Those of orders whose {@code
+   * modified_at} is before {@code changedSince} may be omitted. The default implementation scans
+   * the whole table.
+   */
+  default List<WriteOffRow> writeOffsBefore(Instant before, Instant changedSince) {
+    return new TableScans(this)
+        .all(Table.WRITE_OFFS)
+        .filter(row -> row.createdAt().isBefore(before))
+        .toList();
   }
 
   /**

@@ -106,9 +106,13 @@ public final class Table<R> {
   public static final Table<WriteOffRow> WRITE_OFFS =
       new Table<>(24, "write_off", WriteOffRow.class);
 
+  /** The write-offs that no longer apply. */
+  public static final Table<WriteOffEndRow> WRITE_OFF_ENDS =
+      new Table<>(25, "write_off_end", WriteOffEndRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(25, "command_key", CommandKeyRow.class);
+      new Table<>(26, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -137,7 +141,8 @@ public final class Table<R> {
           OPEN_PAYMENTS,
           SHIPMENT_ITEMS,
           ORDER_CHANGES,
-          WRITE_OFFS);
+          WRITE_OFFS,
+          WRITE_OFF_ENDS);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

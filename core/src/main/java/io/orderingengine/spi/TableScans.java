@@ -55,7 +55,12 @@ record TableScans(StoreQueries queries) {
         Objects.requireNonNullElse(order.chosenBalanceAmount(), orZero(order.balanceAmount()));
     long fromBalance = rows.payment().reference() == null ? paid : chosen;
     return new PaidSums(
-        interval, 1, paid, fromBalance, order.discountAmount(), orZero(order.feeAmount()));
+        interval,
+        1,
+        paid,
+        fromBalance,
+        order.discountAmount(),
+        Math.min(paid, orZero(order.feeAmount())));
   }
 
   private static long orZero(@Nullable Long amount) {

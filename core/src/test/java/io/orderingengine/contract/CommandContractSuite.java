@@ -580,6 +580,22 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class InvoiceEnds extends InvoiceEndsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class Accounts extends AccountsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class HistoryOrder extends HistoryOrderContract {
     @Override
     protected StoreFixture newFixture() {

@@ -3,7 +3,6 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.Checkout;
@@ -15,7 +14,6 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
@@ -27,26 +25,21 @@ import io.orderingengine.payment.WriteOffRefused;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.Changes;
-import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a shop can record what has happened to a parcel or an invoice, and loses no money. */
-public abstract class RecordedFactsContract extends AbstractLedgerContract {
-  private static final PageRequest PAGE = PageRequest.oldestFirst(9);
+public abstract class RecordedFactsContract extends AbstractInvoiceContract {
+
   private static final OpenWork NO_WORK = new OpenWork(0, 0, 0, 0, 0, 0);
 
   @Test
@@ -127,7 +120,7 @@ public abstract class RecordedFactsContract extends AbstractLedgerContract {
     Order writtenOff = engine.payments().writeOff(order).orElseThrow();
     assertThat(writtenOff.state()).isEqualTo(OrderState.SHIPPED_UNPAID);
     assertThat(invoices()).isEmpty();
-    assertThat(totals()).isEqualTo(Totals.ZERO);
+    assertThat(totals().net().total()).isEqualTo(Money.of(200));
     assertThat(events()).doesNotContain(EventType.ORDER_PAID);
     List<Row> rows = rows();
     engine.payments().writeOff(order).orElseThrow();
@@ -304,53 +297,5 @@ public abstract class RecordedFactsContract extends AbstractLedgerContract {
     assertThat(List.of(stock(mug), balance(ada))).containsExactly(stock, 5_000L);
     assertThat(isUsable(coupon)).isTrue();
     assertThat(invoices()).isEmpty();
-  }
-
-  private void accept(Checkout cart) {
-    order = engine.orders().place(cart).orElseThrow().id();
-    engine.orders().acceptUnpaid(order).orElseThrow();
-  }
-
-  private void shipOne(String key) {
-    engine.orders().ship(order, NewShipment.of(mug, 1), key).orElseThrow();
-  }
-
-  private Refund takeBackOne() {
-    return engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
-  }
-
-  private boolean isUsable(IssuedCouponId coupon) {
-    return engine.coupons().issuedTo(ada, IssuedCouponStatus.ISSUED, PAGE).items().stream()
-        .anyMatch(issued -> issued.id().equals(coupon));
-  }
-
-  private List<OrderId> invoices() {
-    return ids(engine.reports().unpaidInvoices(PAGE));
-  }
-
-  private List<OrderId> inState(OrderState state) {
-    return ids(engine.orders().page(OrderQuery.all().inState(state), PAGE));
-  }
-
-  private static List<OrderId> ids(Page<Order> page) {
-    return page.items().stream().map(Order::id).toList();
-  }
-
-  private List<OrderHistoryType> history() {
-    return engine.orders().history(order).stream().map(OrderHistoryEntry::type).toList();
-  }
-
-  private Totals totals() {
-    LocalDate day = LocalDate.ofInstant(START, ZoneOffset.UTC);
-    return engine.reports().totals(day, day, ZoneOffset.UTC).total();
-  }
-
-  /** Returns the types of the order's events, oldest first. */
-  private List<EventType> events() {
-    return StoreInvariants.rows(store.queries(), Table.EVENTS).stream()
-        .filter(event -> event.subjectId() == order.value())
-        .sorted(Comparator.comparingLong(EventRow::version))
-        .map(EventRow::type)
-        .toList();
   }
 }

@@ -11,6 +11,7 @@ import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderFactRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
@@ -242,6 +243,9 @@ final class InMemoryCommit {
     }
     if (row instanceof OrderChangeRow change) {
       return change.orderId();
+    }
+    if (row instanceof OrderFactRow fact) {
+      return fact.orderId();
     }
     if (row instanceof WriteOffRow writeOff) {
       return writeOff.orderId();

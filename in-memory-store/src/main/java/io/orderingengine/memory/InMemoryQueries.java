@@ -13,6 +13,7 @@ import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderFactRow;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
@@ -191,20 +192,25 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<RefundRow> refunds(RowIds orderIds) {
-    return ofOrders(Table.REFUNDS, orderIds);
+    return rowsOf(Table.REFUNDS, orderIds);
   }
 
   @Override
   public List<OrderChangeRow> orderChanges(RowIds orderIds) {
-    return ofOrders(Table.ORDER_CHANGES, orderIds);
+    return rowsOf(Table.ORDER_CHANGES, orderIds);
   }
 
   @Override
   public List<WriteOffRow> writeOffs(RowIds orderIds) {
-    return ofOrders(Table.WRITE_OFFS, orderIds);
+    return rowsOf(Table.WRITE_OFFS, orderIds);
   }
 
-  private <R extends Row> List<R> ofOrders(Table<R> table, RowIds orderIds) {
+  @Override
+  public <R extends OrderFactRow> List<R> ofOrders(Table<R> table, RowIds orderIds) {
+    return rowsOf(table, orderIds);
+  }
+
+  private <R extends Row> List<R> rowsOf(Table<R> table, RowIds orderIds) {
     return isolation.read(
         () ->
             LongStream.of(orderIds.toArray())

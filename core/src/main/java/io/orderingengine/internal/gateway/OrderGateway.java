@@ -26,6 +26,8 @@ import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import io.orderingengine.value.Rejection;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +56,26 @@ public record OrderGateway(
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {
-    return gateway.run(lookup(orderId, operation, null));
+    return run(lookup(orderId, operation, null));
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation, String key) {
-    return gateway.run(lookup(orderId, operation, Require.key(key)));
+    return run(lookup(orderId, operation, Require.key(key)));
+  }
+
+  private <T> Outcome<T> run(CommandLookup<T> lookup) {
+    return options.isDryRun()
+        ? gateway.read(queries -> DryRun.of(lookup, queries, gateway.now()))
+        : gateway.run(lookup);
+  }
+
+  public <T> CompletionStage<Outcome<T>> submit(
+      OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
+    if (options.isDryRun()) {
+      throw new IllegalStateException(
+          "a dry run is not asynchronous: call the same method without Async");
+    }
+    return gateway.submit(lookup(orderId, operation, key));
   }
 
   /**
@@ -77,7 +94,7 @@ public record OrderGateway(
                 .apply(queries)
                 .map(id -> lookup(OrderId.of(id), operation, null).command(queries))
                 .orElseGet(() -> new NotFoundCommand<>(operation.kind(), notFound, null));
-    return gateway.run(lookup);
+    return run(lookup);
   }
 
   /** Returns a query that finds the order id of the given refund. */
@@ -86,7 +103,7 @@ public record OrderGateway(
         Optional.ofNullable(queries.find(Table.REPAYMENTS, id)).map(RepaymentRow::orderId);
   }
 
-  public <T> CommandLookup<T> lookup(
+  private <T> CommandLookup<T> lookup(
       OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
     Require.present("orderId", orderId);
     return queries -> {
@@ -98,7 +115,7 @@ public record OrderGateway(
             key == null ? null : Table.COMMAND_KEYS.key(scope(), operation.kind(), key));
       }
       var command = new OrderCommand<>(known, operation, scope(), tracking(), options);
-      return key == null ? command : new KeyedCommand<>(command, key);
+      return key == null || options.isDryRun() ? command : new KeyedCommand<>(command, key);
     };
   }
 
@@ -112,6 +129,14 @@ public record OrderGateway(
             id.apply(queries)
                 .map(found -> visible(found, queries))
                 .map(rows -> OrderConverter.order(rows, tracking(), queries)));
+  }
+
+  /** Runs a query on an order, if the order exists and is visible to the caller. */
+  public <R> Optional<R> read(OrderId orderId, BiFunction<OrderRows, StoreQueries, R> query) {
+    long id = Require.present("orderId", orderId).value();
+    return gateway.read(
+        queries ->
+            Optional.ofNullable(visible(id, queries)).map(rows -> query.apply(rows, queries)));
   }
 
   public Page<Order> page(PageRequest request, CommandGateway.PageQuery<OrderRows> query) {

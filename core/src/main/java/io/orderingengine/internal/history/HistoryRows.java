@@ -4,6 +4,7 @@ import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.PrefetchedOrder;
+import io.orderingengine.internal.command.order.WriteOffs;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -22,6 +23,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -39,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 record HistoryRows(
     PrefetchedOrder prefetched,
+    WriteOffs writeOffs,
     List<RefundRow> refunds,
     List<OrderChangeRow> changes,
     List<BalanceHistoryRow> balanceEntries,
@@ -47,25 +51,24 @@ record HistoryRows(
    * The margin for clock skew between processes: a balance entry may be dated this much earlier
    * than its order.
    */
-  private static final Duration CLOCK_SKEW = Duration.ofDays(1);
+  static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
   /**
-   * Reads all rows of an order, or returns null if the order does not exist.
+   * Reads all other rows of an order.
    *
    * @throws StoreConflictException if the order changed during the read; the engine then retries
    */
-  static @Nullable HistoryRows read(long orderId, StoreQueries queries) {
-    OrderRows rows = queries.order(orderId);
-    if (rows == null) {
-      return null;
-    }
+  static HistoryRows read(OrderRows rows, StoreQueries queries) {
+    long orderId = rows.order().id();
     RowIds id = RowIds.of(orderId);
+    PrefetchedOrder prefetched = PrefetchedOrder.of(rows, true, queries);
     var read =
         new HistoryRows(
-            PrefetchedOrder.of(rows, true, queries),
+            prefetched,
+            prefetched.writeOffs(),
             queries.refunds(id),
             changes(id, queries),
-            balanceEntries(rows.order(), queries),
+            balanceEntries(List.of(rows.order()), queries).getOrDefault(orderId, List.of()),
             queries.orderReasons(orderId));
     if (!rows.order().equals(queries.find(Table.ORDERS, orderId))) {
       throw new StoreConflictException("order " + orderId + " changed while it was read");
@@ -83,15 +86,28 @@ record HistoryRows(
         queries.refunds(ids).stream().collect(Collectors.groupingBy(RefundRow::orderId));
     Map<Long, List<OrderChangeRow>> changes =
         changes(ids, queries).stream().collect(Collectors.groupingBy(OrderChangeRow::orderId));
+    WriteOffs writeOffs = WriteOffs.read(ids, queries);
+    Map<Long, List<BalanceHistoryRow>> entries =
+        balanceEntries(
+            orders.stream()
+                .filter(
+                    known ->
+                        mayHaveSettled(known)
+                            || known.rows().order().deductedAmount() != null
+                            || !writeOffs.of(known.rows().order().id()).rows().isEmpty())
+                .map(known -> known.rows().order())
+                .toList(),
+            queries);
     return orders.stream()
         .map(
             known -> {
               OrderRow order = known.rows().order();
               return new HistoryRows(
                   known,
+                  writeOffs.of(order.id()),
                   refunds.getOrDefault(order.id(), List.of()),
                   changes.getOrDefault(order.id(), List.of()),
-                  mayHaveSettled(known) ? balanceEntries(order, queries) : List.of(),
+                  entries.getOrDefault(order.id(), List.of()),
                   List.of());
             })
         .toList();
@@ -111,13 +127,30 @@ record HistoryRows(
                         || row.reason().equals(RepaymentReason.RETURNED_ELSEWHERE.name()));
   }
 
-  private static List<BalanceHistoryRow> balanceEntries(OrderRow order, StoreQueries queries) {
-    Instant from = Collections.max(List.of(Instant.EPOCH, order.createdAt().minus(CLOCK_SKEW)));
-    // A store may return further entries, but all stores must give the same history.
-    return queries.balanceHistory(order.userId(), order.id(), from, order.modifiedAt()).stream()
-        .filter(
-            row -> !row.createdAt().isBefore(from) && !row.createdAt().isAfter(order.modifiedAt()))
-        .toList();
+  private static Map<Long, List<BalanceHistoryRow>> balanceEntries(
+      List<OrderRow> orders, StoreQueries queries) {
+    Map<Long, List<BalanceHistoryRow>> entries = new HashMap<>();
+    List<BalanceHistoryRow> all =
+        orders.stream()
+            .map(HistoryRows::earliestEntry)
+            .min(Comparator.naturalOrder())
+            .map(from -> queries.balanceEntriesOf(orders, from))
+            .orElse(List.of());
+    orders.forEach(
+        order ->
+            entries.put(order.id(), all.stream().filter(row -> belongsTo(order, row)).toList()));
+    return entries;
+  }
+
+  private static Instant earliestEntry(OrderRow order) {
+    return Collections.max(List.of(Instant.EPOCH, order.createdAt().minus(CLOCK_SKEW)));
+  }
+
+  /** A store may return entries from other times, but all stores must give the same history. */
+  private static boolean belongsTo(OrderRow order, BalanceHistoryRow row) {
+    return Objects.equals(row.orderId(), order.id())
+        && !row.createdAt().isBefore(earliestEntry(order))
+        && !row.createdAt().isAfter(order.modifiedAt());
   }
 
   private static List<OrderChangeRow> changes(RowIds ids, StoreQueries queries) {

@@ -92,8 +92,10 @@ final class HistoryStep {
   /** Returns whether this step must come after {@code other}, regardless of their timestamps. */
   boolean follows(HistoryStep other) {
     return switch (other.type) {
-      case COUPON_CHANGED -> is(ACCEPTED) || isCancellation();
-      case ACCEPTED -> is(SHIPPED) || is(REFUNDED) || isCancellation();
+      case COUPON_CHANGED -> is(ACCEPTED) || is(REFUNDED) || isCancellation();
+      // Money without units can be waived before the order is accepted.
+      case ACCEPTED ->
+          is(SHIPPED) || (is(REFUNDED) && (units > 0 || followsPayment)) || isCancellation();
       case SHIPPED ->
           (is(SHIPMENT_VOIDED) && id == other.id) || is(COUPON_RETURNED) || isCancellation();
       case SHIPMENT_VOIDED, REFUNDED -> isCancellation();

@@ -1,9 +1,12 @@
 package io.orderingengine.internal.history;
 
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -12,10 +15,31 @@ import java.util.function.BiConsumer;
 public final class OrderHistories {
   private OrderHistories() {}
 
-  /** Returns an order's history, or an empty list if the order does not exist. */
-  public static List<OrderHistoryEntry> of(long orderId, StoreQueries queries) {
-    HistoryRows rows = HistoryRows.read(orderId, queries);
-    return rows == null ? List.of() : List.copyOf(HistoryReplay.of(rows));
+  /** Returns an order's history, oldest first. */
+  public static List<OrderHistoryEntry> of(OrderRows order, StoreQueries queries) {
+    return List.copyOf(HistoryReplay.of(HistoryRows.read(order, queries)));
+  }
+
+  /** Returns the accounts of the orders that exist, in any order. */
+  public static List<OrderAccount> accounts(RowIds ids, StoreQueries queries) {
+    List<OrderAccount> accounts = new ArrayList<>();
+    forEach(
+        ids, queries, (rows, history) -> accounts.add(new OrderRevenue(rows, history).account()));
+    return accounts;
+  }
+
+  /** Returns whether an invoice became paid only because returned units left nothing due. */
+  public static boolean wasPaidByReturn(OrderRows order, StoreQueries queries) {
+    return order.order().deductedAmount() != null && wasPaidByReturn(of(order, queries));
+  }
+
+  static boolean wasPaidByReturn(List<OrderHistoryEntry> history) {
+    int paid =
+        history.stream().map(OrderHistoryEntry::type).toList().indexOf(OrderHistoryType.PAID);
+    return paid > 0
+        && !history.get(paid).amount().isPositive()
+        && history.get(paid - 1).type() == OrderHistoryType.REFUNDED
+        && history.get(paid - 1).units() > 0;
   }
 
   /**
@@ -29,7 +53,8 @@ public final class OrderHistories {
       List<OrderHistoryEntry> history = HistoryReplay.of(rows);
       if (history.get(history.size() - 1).type() == OrderHistoryType.UNEXPLAINED) {
         HistoryRows again =
-            Objects.requireNonNull(HistoryRows.read(rows.rows().order().id(), queries));
+            HistoryRows.read(
+                Objects.requireNonNull(queries.order(rows.rows().order().id())), queries);
         each.accept(again, HistoryReplay.of(again));
       } else {
         each.accept(rows, history);

@@ -87,7 +87,7 @@ record OrderHistorySteps(HistoryRows source, OrderRowFacts facts) {
   }
 
   private Stream<HistoryStep> writeOffs() {
-    return source.prefetched().writeOffs().rows().stream()
+    return source.writeOffs().rows().stream()
         .map(
             row ->
                 new HistoryStep(OrderHistoryType.WRITTEN_OFF, row.createdAt(), row.id())

@@ -47,7 +47,8 @@ public final class CommitStatements {
           Table.OPEN_PAYMENTS,
           Table.SHIPMENT_ITEMS,
           Table.ORDER_CHANGES,
-          Table.WRITE_OFFS);
+          Table.WRITE_OFFS,
+          Table.WRITE_OFF_ENDS);
 
   /**
    * The tables with a unique key that concurrent commands compete for. Their rows never reference a

@@ -27,7 +27,7 @@ record ReportQueries(SelectRunner runner) {
     String sql =
         """
         SELECT s.n, COUNT(*), SUM(s.paid), SUM(CASE WHEN s.reference IS NULL THEN s.paid ELSE s.chosen END), \
-        SUM(s.discount_amount), SUM(s.fee) FROM (\
+        SUM(s.discount_amount), SUM(LEAST(s.fee, s.paid)) FROM (\
         SELECT %s AS n, t.payment_amount - COALESCE(t.deducted_amount, 0) AS paid, p.reference, \
         COALESCE(t.chosen_balance_amount, t.balance_amount, 0) AS chosen, t.discount_amount, \
         COALESCE(t.fee_amount, 0) AS fee FROM %s \

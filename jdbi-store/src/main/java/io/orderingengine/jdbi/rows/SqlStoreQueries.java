@@ -15,6 +15,7 @@ import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderFactRow;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
@@ -350,6 +351,11 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public List<OrderChangeRow> orderChanges(RowIds orderIds) {
     return batches.byOrder(runner.mapping(Table.ORDER_CHANGES), orderIds);
+  }
+
+  @Override
+  public <R extends OrderFactRow> List<R> ofOrders(Table<R> table, RowIds orderIds) {
+    return batches.byOrder(runner.mapping(table), orderIds);
   }
 
   @Override

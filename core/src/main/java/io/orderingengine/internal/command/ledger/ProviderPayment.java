@@ -116,7 +116,7 @@ public final class ProviderPayment {
   }
 
   /** Returns whether the current command has increased the total received. */
-  boolean hasReceivedMore() {
+  public boolean hasReceivedMore() {
     return received > receivedBefore;
   }
 

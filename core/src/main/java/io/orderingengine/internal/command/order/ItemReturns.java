@@ -215,14 +215,21 @@ final class ItemReturns {
     return worth;
   }
 
-  /** Restocks or discards all units of a cancelled order that have not been refunded yet. */
+  /**
+   * Restocks or discards all units of a cancelled order that have not been refunded yet. If parcels
+   * have come back, only their units can be discarded.
+   */
   static void releaseAll(OrderFacts order, OrderChangeOptions options, DecisionContext context) {
+    boolean hasShipped = order.hasShippedUnits();
     for (OrderItemRow item : order.units().items()) {
       long units = OrderUnits.unrefundedUnits(item);
       long reserved = order.rows().reserved(item);
       var stock = new StockEditor(item.productDetailId(), context);
       if (options.restocks()) {
         stock.restock(units, units - reserved, order.id());
+      } else if (hasShipped) {
+        stock.restock(reserved, 0, order.id());
+        stock.discard(units - reserved, 0, order.id(), options.reason());
       } else {
         stock.discard(units, reserved, order.id(), options.reason());
       }

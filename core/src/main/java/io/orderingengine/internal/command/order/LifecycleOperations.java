@@ -66,12 +66,21 @@ record LifecycleOperations(
         : new NotCancellable(aggregate.id(), order.status());
   }
 
-  /** Cancels an unpaid order, even if the order has been shipped. */
-  @Nullable Rejection returnUnpaid() {
-    if (order.status() != OrderStatus.PLACED) {
+  /**
+   * Cancels an unpaid order, even if it has been shipped; see {@link OrderOperation#returnUnpaid}.
+   */
+  @Nullable Rejection returnUnpaid(boolean areAllBack, boolean wasPaidByReturn) {
+    boolean mayBeWithCustomer =
+        !areAllBack && order.units().unreturnedUnits() > order.units().unitsToShip();
+    boolean isRefusedInvoice =
+        wasPaidByReturn
+            && order.status() == OrderStatus.PAID
+            && order.hasShippedUnits()
+            && !mayBeWithCustomer;
+    if (order.status() != OrderStatus.PLACED && !isRefusedInvoice) {
       return cannotCancel();
     }
-    if (shipments.count() > 1 && order.units().unreturnedUnits() > order.units().unitsToShip()) {
+    if (shipments.count() > 1 && mayBeWithCustomer) {
       return new SeveralShipments(aggregate.id(), shipments.count());
     }
     close(OrderChangeType.CANCELLED);

@@ -4,6 +4,7 @@ import io.orderingengine.check.Require;
 import io.orderingengine.check.RowEdit;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.command.ledger.ProviderPayment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.CloseRequest;
@@ -187,13 +188,15 @@ public final class OpenPaymentTracker {
   }
 
   /**
-   * Updates the open payments after a change to the order. Closes the payments that have paid the
-   * order, and reschedules the others if the check time has changed.
+   * Updates the open payments after a change to the order. Closes a payment that has just paid the
+   * order, and reschedules the others if the check time has changed: a partly paid one can still
+   * take money.
    */
   void onOrderChanged(OrderFacts before) {
     for (OpenPaymentRow row : List.copyOf(open.values())) {
-      if (hasPaid(row.reference())
-          || aggregate.ledger().payment(row.reference()).firstReceiptCovers(before.amountDue())) {
+      ProviderPayment payment = aggregate.ledger().payment(row.reference());
+      if ((payment.hasReceivedMore() && before.amountDue() > 0 && hasPaid(row.reference()))
+          || payment.firstReceiptCovers(before.amountDue())) {
         close(row.reference());
       } else if (!checkAt(before).equals(checkAt(order))) {
         schedule(row, checkAt(order));

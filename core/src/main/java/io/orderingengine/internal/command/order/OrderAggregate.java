@@ -64,7 +64,7 @@ public final class OrderAggregate {
   }
 
   ShippingOperations shipping() {
-    return new ShippingOperations(this, order, shipments);
+    return new ShippingOperations(this, order, shipments, context);
   }
 
   RefundOperations refunds() {

@@ -9,31 +9,40 @@ import org.jspecify.annotations.Nullable;
  * @param version the version that the order must have, or null for any version
  * @param reason the caller's explanation of the change, or null
  * @param restocks whether a cancellation puts the units back into stock
+ * @param isDryRun whether the command only decides, and stores nothing
  */
 public record OrderChangeOptions(
-    @Nullable Long version, @Nullable String reason, boolean restocks) {
-  public static final OrderChangeOptions NONE = new OrderChangeOptions(null, null, true);
+    @Nullable Long version, @Nullable String reason, boolean restocks, boolean isDryRun) {
+  public static final OrderChangeOptions NONE = new OrderChangeOptions(null, null, true, false);
 
   public OrderChangeOptions ifVersion(long required) {
-    return new OrderChangeOptions(Require.positive("version", required), reason, restocks);
+    return new OrderChangeOptions(
+        Require.positive("version", required), reason, restocks, isDryRun);
   }
 
   public OrderChangeOptions withReason(String text) {
-    return new OrderChangeOptions(version, Require.text("reason", text, Require.TEXT), restocks);
+    return new OrderChangeOptions(
+        version, Require.text("reason", text, Require.TEXT), restocks, isDryRun);
   }
 
   /**
-   * Throws if {@code ifVersion} was set. Used by calls that do not change exactly one existing
-   * order.
+   * Throws if {@code ifVersion} or {@code dryRun} was set. Used by calls that do not change exactly
+   * one existing order.
    */
-  public void requireNoVersion(String call) {
-    if (version != null) {
+  public void requireUnconditional(String call) {
+    if (version != null || isDryRun) {
       throw new IllegalStateException(
-          call + " does not change one existing order: call it without ifVersion");
+          call
+              + " does not change one existing order: call it without "
+              + (isDryRun ? "dryRun" : "ifVersion"));
     }
   }
 
   public OrderChangeOptions withoutRestocking() {
-    return new OrderChangeOptions(version, reason, false);
+    return new OrderChangeOptions(version, reason, false, isDryRun);
+  }
+
+  public OrderChangeOptions dryRun() {
+    return new OrderChangeOptions(version, reason, restocks, true);
   }
 }

@@ -30,10 +30,11 @@ record OrderCouponEditor(OrderFacts order, DecisionContext context) {
   @Nullable Rejection replace(@Nullable IssuedCouponId id) {
     OrderRow row = order.rows().order();
     OrderDiscounts discounts = OrderDiscounts.withoutCoupon(row, order.units().items());
-    if (order.money().held() > 0 || discounts == null || hasCouponWithoutDiscount()) {
+    boolean isPartlyPaid = order.money().held() > 0 || order.money().deducted() > 0;
+    if (isPartlyPaid || discounts == null || hasCouponWithoutDiscount()) {
       return new CouponNotChangeable(
           OrderId.of(row.id()),
-          order.money().held() > 0
+          isPartlyPaid
               ? CouponNotChangeable.Cause.PARTLY_PAID
               : CouponNotChangeable.Cause.UNKNOWN_DISCOUNTS);
     }

@@ -96,6 +96,14 @@ public final class OrderFacts extends OrderRowFacts {
     return Math.max(0, Math.min(money().shortfall(), maxDueAgain - money().settled()));
   }
 
+  /**
+   * Returns the part of an unpaid order's amount due that is its price, and not a loss from
+   * reversals.
+   */
+  long unpaidPrice() {
+    return status() == OrderStatus.PLACED ? Math.min(amountDue(), money().providerPart()) : 0;
+  }
+
   public OrderState state() {
     return isDueAgain() ? OrderState.PAYMENT_REVERSED : stateIfNothingIsDue();
   }

@@ -46,6 +46,9 @@ public final class OrderMoney {
    */
   private long held;
 
+  /** Whether the current command waives an amount. */
+  private boolean isWaiving;
+
   OrderMoney(OrderRow row, OrderLifecycle lifecycle, OrderUnits units, OrderPricing pricing) {
     stored = row;
     this.lifecycle = lifecycle;
@@ -79,6 +82,15 @@ public final class OrderMoney {
     long fromWithheld = Math.min(withheld, amount);
     withheld -= fromWithheld;
     otherRefunds += amount - fromWithheld;
+  }
+
+  void waive(long amount) {
+    refund(amount);
+    isWaiving = true;
+  }
+
+  boolean isWaiving() {
+    return isWaiving;
   }
 
   /** Applies a refund to the amount due of an unpaid order. */

@@ -97,9 +97,17 @@ public record OrderOperation<T>(
         CANCEL, OrderOperation::addCancellationKeys, order -> order.lifecycle().cancelUnpaid());
   }
 
-  public static OrderOperation<Order> returnUnpaid() {
+  /**
+   * Returns the operation that cancels an invoice.
+   *
+   * @param areAllBack whether the caller states that every parcel has come back
+   * @param wasPaidByReturn whether the order is known to have become paid through a return
+   */
+  public static OrderOperation<Order> returnUnpaid(boolean areAllBack, boolean wasPaidByReturn) {
     return of(
-        CANCEL, OrderOperation::addCancellationKeys, order -> order.lifecycle().returnUnpaid());
+        CANCEL,
+        OrderOperation::addCancellationKeys,
+        order -> order.lifecycle().returnUnpaid(areAllBack, wasPaidByReturn));
   }
 
   public static OrderOperation<Order> applyCoupon(IssuedCouponId coupon) {
@@ -193,10 +201,12 @@ public record OrderOperation<T>(
   }
 
   public static OrderOperation<Order> voidShipment(long shipmentId) {
-    return of(
+    return withoutKey(
         "void shipment",
+        true,
         (order, keys) -> ItemReturns.addKeys(order.items(), keys),
-        order -> order.shipping().voidShipment(shipmentId));
+        update ->
+            update.decide(update.order().shipping().voidShipment(shipmentId, update.writeOffs())));
   }
 
   public static OrderOperation<Order> changeShipmentReference(long id, @Nullable String reference) {
@@ -237,6 +247,18 @@ public record OrderOperation<T>(
         update -> update.decideRefund(update.order().refunds().refund(amount)),
         new Idempotency<>(
             fingerprint -> fingerprint.number(amount.amount()), OrderOperation::readRefund));
+  }
+
+  /** Returns the operation that waives an amount, or all that is due if it is null. */
+  public static OrderOperation<Refund> waive(@Nullable Money amount) {
+    return new OrderOperation<>(
+        "waive",
+        false,
+        OrderOperation::addRefundKeys,
+        update -> update.decideRefund(update.order().refunds().waive(amount)),
+        new Idempotency<>(
+            fingerprint -> fingerprint.number(amount == null ? 0 : amount.amount()),
+            OrderOperation::readRefund));
   }
 
   /**

@@ -62,6 +62,10 @@ public sealed class OrderRowFacts permits OrderFacts {
     return rows.order().id();
   }
 
+  public boolean hasShippedUnits() {
+    return units.items().stream().anyMatch(item -> item.unitsShipped(units.shippedAt()) > 0);
+  }
+
   boolean isShippedUnpaid() {
     return status() == OrderStatus.PLACED && units.shippedAt() != null;
   }
@@ -78,15 +82,16 @@ public sealed class OrderRowFacts permits OrderFacts {
   }
 
   /**
-   * Returns whether the shop waived the whole price before the order was paid or shipped. The
-   * stored payment status keeps that decision, so an order that was stored as refunded stays so.
+   * Returns whether the shop waived the whole price before the order was paid; a refund counts as a
+   * waiver only before shipment. The stored payment status keeps that decision, so an order that
+   * was stored as refunded stays so.
    */
   private boolean isWaived() {
     PaymentStatus stored = rows.payment().status();
     return money.payable() == 0
         && money.otherRefunds() > 0
         && (stored == PaymentStatus.PENDING
-            ? units.shippedAt() == null
+            ? units.shippedAt() == null || money.isWaiving()
             : stored != PaymentStatus.REFUNDED);
   }
 

@@ -2,6 +2,7 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.order.NotRefundable;
+import io.orderingengine.order.NotWaivable;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.value.Money;
@@ -44,6 +45,17 @@ record RefundOperations(
     return null;
   }
 
+  /** Lowers the amount due of an unpaid order: by {@code amount}, or to zero if that is null. */
+  @Nullable Rejection waive(@Nullable Money amount) {
+    long waivable = order.unpaidPrice();
+    if (waivable == 0 || (amount != null && amount.amount() > waivable)) {
+      return new NotWaivable(aggregate.id(), Money.of(waivable));
+    }
+    order.money().waive(amount == null ? waivable : amount.amount());
+    grantRefund();
+    return null;
+  }
+
   /**
    * Sets the order's change type to {@code REFUNDED}. If the order is still unpaid, the refund
    * first reduces the amount due. An order that has no units and no money left was never a sale, so
@@ -51,9 +63,7 @@ record RefundOperations(
    */
   private void grantRefund() {
     if (order.status() == OrderStatus.PLACED) {
-      long due =
-          Math.min(
-              aggregate.factsBefore().amountDue(), aggregate.factsBefore().money().providerPart());
+      long due = aggregate.factsBefore().unpaidPrice();
       order.money().deduct(Math.min(aggregate.newlyRefunded(), due));
       if (order.isUndone()) {
         new OrderCouponEditor(order, context).release();

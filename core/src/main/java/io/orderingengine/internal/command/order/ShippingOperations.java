@@ -1,12 +1,14 @@
 package io.orderingengine.internal.command.order;
 
+import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotShippable;
 import io.orderingengine.value.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that ship an order, or correct a shipment. */
-record ShippingOperations(OrderAggregate aggregate, OrderFacts order, OrderShipments shipments) {
+record ShippingOperations(
+    OrderAggregate aggregate, OrderFacts order, OrderShipments shipments, DecisionContext context) {
   /** Ships all remaining units. */
   @Nullable Rejection ship() {
     if (order.units().shippedAt() != null) {
@@ -43,9 +45,10 @@ record ShippingOperations(OrderAggregate aggregate, OrderFacts order, OrderShipm
         && order.units().unreturnedUnits() > 0;
   }
 
-  @Nullable Rejection voidShipment(long shipmentId) {
+  @Nullable Rejection voidShipment(long shipmentId, WriteOffs writeOffs) {
     Rejection rejection = shipments.voidShipment(shipmentId);
     if (!shipments.changed().isEmpty()) {
+      writeOffs.end(order, context);
       aggregate.changed(OrderChangeType.SHIPMENT_VOIDED);
     }
     return rejection;

@@ -1,0 +1,186 @@
+package io.orderingengine.internal.history;
+
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderRowFacts;
+import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Totals;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * Derives what one order adds to the totals, and when, from its history. Single-use; not
+ * thread-safe.
+ *
+ * <p>The money that an order holds counts once the order is paid or written off. Before that, only
+ * a negative amount counts. The sale of a written-off invoice is the most that it has held.
+ */
+final class OrderRevenue {
+  private static final Set<OrderHistoryType> REFUNDS =
+      EnumSet.of(
+          OrderHistoryType.REFUNDED,
+          OrderHistoryType.REFUND_SENT,
+          OrderHistoryType.REFUND_PAID_MANUALLY,
+          OrderHistoryType.REFUND_FAILED,
+          OrderHistoryType.CANCELLED,
+          OrderHistoryType.EXPIRED,
+          OrderHistoryType.UNEXPLAINED);
+
+  private final HistoryRows rows;
+  private final List<OrderHistoryEntry> history;
+  private final OrderRowFacts order;
+  private Totals total = Totals.ZERO;
+  private Amounts held = Amounts.ZERO;
+  private boolean isPaid;
+  private boolean isWrittenOffInvoice;
+
+  OrderRevenue(HistoryRows rows, List<OrderHistoryEntry> history) {
+    this.rows = rows;
+    this.history = history;
+    order = new OrderRowFacts(rows.rows());
+  }
+
+  OrderAccount account() {
+    history.forEach(this::apply);
+    OrderFacts facts = rows.prefetched().facts();
+    Money due = Money.of(facts.amountDue());
+    return new OrderAccount(
+        OrderId.of(order.id()),
+        total.sales().total(),
+        total.refunds().total(),
+        total.chargebacks(),
+        total.recovered().total(),
+        total.net().total(),
+        Money.of(order.money().deducted()),
+        due,
+        rows.writeOffs().cover(facts) ? due : Money.ZERO);
+  }
+
+  /**
+   * Reports each change with its time, except the sale that {@link StoreQueries#paidSums} counts.
+   *
+   * <p>A change counts at the latest time by which the store can find the order, so that days
+   * always add up to their period. That is the entry's own time, unless a skewed clock or an import
+   * has moved the entry behind a step such as a shipment.
+   */
+  void afterSale(BiConsumer<Instant, Totals> changes) {
+    NavigableSet<Instant> times = rows.searchableTimes();
+    for (OrderHistoryEntry entry : history) {
+      Totals before = total;
+      apply(entry);
+      Totals change = minus(total, before);
+      if (entry.type() == OrderHistoryType.PAID) {
+        change = minus(change, sale(price()));
+      }
+      changes.accept(timeOf(entry, times), change);
+    }
+  }
+
+  private Instant timeOf(OrderHistoryEntry entry, NavigableSet<Instant> times) {
+    if (isWrittenOffInvoice) {
+      return entry.type() == OrderHistoryType.PAID
+          ? Objects.requireNonNull(rows.rows().payment().paidAt())
+          : Collections.min(List.of(entry.time(), rows.rows().order().modifiedAt()));
+    }
+    return times.isEmpty()
+        ? entry.time()
+        : Objects.requireNonNullElse(times.floor(entry.time()), times.first());
+  }
+
+  private void apply(OrderHistoryEntry entry) {
+    held = held.plus(new Amounts(entry.balanceChange(), entry.providerChange()));
+    isWrittenOffInvoice |= !isPaid && entry.type() == OrderHistoryType.WRITTEN_OFF;
+    if (entry.type() == OrderHistoryType.PAID) {
+      isPaid = true;
+      raiseSaleTo(price());
+    } else if (isWrittenOffInvoice && !isPaid && held.total().isPositive()) {
+      raiseSaleTo(held);
+    }
+    addRefundsAndChargebacks(entry);
+    if (entry.type() == OrderHistoryType.CANCELLED
+        && order.hasShippedUnits()
+        && OrderHistories.wasPaidByReturn(history)) {
+      undoSale();
+    }
+  }
+
+  private Amounts price() {
+    return new Amounts(
+        Money.of(order.money().balancePart()), Money.of(order.money().providerPart()));
+  }
+
+  private void raiseSaleTo(Amounts amount) {
+    if (amount.total().compareTo(total.sales().total()) >= 0) {
+      total =
+          sale(amount).plus(withoutSale(total.refunds(), total.chargebacks(), total.recovered()));
+    }
+  }
+
+  /**
+   * Takes back the sale of an invoice whose parcels were all refused, and the refunds of that sale.
+   */
+  private void undoSale() {
+    total =
+        withoutSale(total.refunds().minus(total.sales()), total.chargebacks(), total.recovered());
+  }
+
+  private void addRefundsAndChargebacks(OrderHistoryEntry entry) {
+    Amounts net =
+        isPaid || total.orders() > 0
+            ? held
+            : new Amounts(Money.ZERO, Money.of(Math.min(0, held.provider().amount())));
+    Amounts change = net.minus(total.net());
+    Money chargebacks =
+        switch (entry.type()) {
+          case CHARGED_BACK -> entry.amount();
+          case REINSTATED -> Money.ZERO.minus(entry.amount());
+          default -> Money.ZERO;
+        };
+    total =
+        total.plus(
+            REFUNDS.contains(entry.type())
+                ? withoutSale(Amounts.ZERO.minus(change), chargebacks, Amounts.ZERO)
+                : withoutSale(
+                    Amounts.ZERO, chargebacks, change.plus(new Amounts(Money.ZERO, chargebacks))));
+  }
+
+  private Totals sale(Amounts amount) {
+    OrderRow row = rows.rows().order();
+    long fee = Math.min(Objects.requireNonNullElse(row.feeAmount(), 0L), amount.total().amount());
+    return new Totals(
+        1,
+        amount,
+        Money.of(row.discountAmount()),
+        Money.of(fee),
+        Amounts.ZERO,
+        Money.ZERO,
+        Amounts.ZERO);
+  }
+
+  private static Totals withoutSale(Amounts refunds, Money chargebacks, Amounts recovered) {
+    return new Totals(0, Amounts.ZERO, Money.ZERO, Money.ZERO, refunds, chargebacks, recovered);
+  }
+
+  private static Totals minus(Totals one, Totals other) {
+    return new Totals(
+        one.orders() - other.orders(),
+        one.sales().minus(other.sales()),
+        one.discounts().minus(other.discounts()),
+        one.fees().minus(other.fees()),
+        one.refunds().minus(other.refunds()),
+        one.chargebacks().minus(other.chargebacks()),
+        one.recovered().minus(other.recovered()));
+  }
+}
