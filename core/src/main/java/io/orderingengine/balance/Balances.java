@@ -40,6 +40,21 @@ public interface Balances {
   Outcome<Balance> withdraw(UserId userId, Money amount, String key);
 
   /**
+   * Moves money from one user's balance to another's in one commit, and returns the sender's
+   * balance. The histories and the events show a withdrawal and a top-up.
+   *
+   * <p>Rejections: {@link KeyReused}, {@link UserNotFound}, {@link InsufficientBalance}, {@link
+   * AmountOutOfRange}. The sender is checked before the recipient.
+   *
+   * @param to a user other than {@code from}
+   * @param amount above zero
+   * @param key an idempotency key, scoped to the sender
+   */
+  default Outcome<Balance> transfer(UserId from, UserId to, Money amount, String key) {
+    throw new UnsupportedOperationException("these balances have no transfers");
+  }
+
+  /**
    * Returns a view of the balances that records a reason, such as {@code refund of ticket 4711}.
    * Each change made through the view stores the reason in the balance history.
    *

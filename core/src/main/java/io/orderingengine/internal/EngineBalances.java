@@ -5,9 +5,11 @@ import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.Balances;
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.check.Require;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.command.user.ChangeBalance;
 import io.orderingengine.internal.command.user.ChangeBalance.Direction;
+import io.orderingengine.internal.command.user.TransferBalance;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.query.BalanceStatementReader;
 import io.orderingengine.spi.Table;
@@ -55,6 +57,17 @@ public final class EngineBalances implements Balances {
   @Override
   public Outcome<Balance> withdraw(UserId userId, Money amount, String key) {
     return gateway.run(moveCommand(userId, amount, Direction.OUT), Require.key(key));
+  }
+
+  @Override
+  public Outcome<Balance> transfer(UserId from, UserId to, Money amount, String key) {
+    if (Require.present("from", from).equals(Require.present("to", to))) {
+      throw new InvalidArgumentException("to", to, "must differ from the sender");
+    }
+    var transfer =
+        new TransferBalance(
+            moveCommand(from, amount, Direction.OUT), moveCommand(to, amount, Direction.IN));
+    return gateway.run(transfer, Require.key(key));
   }
 
   private ChangeBalance moveCommand(UserId userId, Money amount, Direction direction) {

@@ -588,6 +588,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Transfers extends TransfersContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Accounts extends AccountsContract {
     @Override
     protected StoreFixture newFixture() {

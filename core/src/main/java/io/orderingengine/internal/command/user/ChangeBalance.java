@@ -18,6 +18,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -67,16 +68,24 @@ public record ChangeBalance(
 
   @Override
   public Decision<Balance> decide(DecisionContext context) {
+    Rejection rejection = apply(context);
+    return rejection == null
+        ? context.acceptAndRead(this, userId.value())
+        : Decision.reject(rejection);
+  }
+
+  /** Records the change and returns null, or returns the rejection. */
+  @Nullable Rejection apply(DecisionContext context) {
     BalanceRow balance = context.find(Table.BALANCES, userId.value());
     if (balance == null) {
-      return Decision.reject(new UserNotFound(userId));
+      return new UserNotFound(userId);
     }
     long moved = direction == Direction.IN ? amount.amount() : -amount.amount();
     if (moved < 0 && balance.balance() < -moved) {
-      return Decision.reject(new InsufficientBalance(userId, amount, Money.of(balance.balance())));
+      return new InsufficientBalance(userId, amount, Money.of(balance.balance()));
     }
     if (moved > 0 && balance.balance() > Long.MAX_VALUE - moved) {
-      return Decision.reject(new AmountOutOfRange("balance", amount));
+      return new AmountOutOfRange("balance", amount);
     }
     long id = balance.id();
     Instant now = context.now();
@@ -93,7 +102,7 @@ public record ChangeBalance(
             /* orderId= */ null,
             reason));
     context.emit(direction.event, id, id, amount.amount());
-    return context.acceptAndRead(this, id);
+    return null;
   }
 
   @Override
