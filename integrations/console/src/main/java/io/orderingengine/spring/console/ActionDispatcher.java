@@ -39,6 +39,7 @@ final class ActionDispatcher implements FormPage {
     var orders = new OrderActions(engine);
     add("cancel", Message.CANCEL_ORDER, orders::cancel);
     add("take-back", Message.RETURN_UNPAID, orders::returnUnpaid);
+    add("take-back-all", Message.RETURN_ALL, orders::returnAllUnpaid);
     add("accept", Message.ACCEPT_UNPAID, orders::acceptUnpaid);
     add("waive", Message.WAIVE, orders::waive);
     var refunds = new RefundActions(engine);

@@ -16,7 +16,6 @@ enum ActionResultType {
   REFUND_GRANTED(Message.REFUND_GRANTED),
   REFUND_CANCELLED(Message.REFUND_CANCELLED),
   WAIVED(Message.WAIVE_DONE),
-  ONLY_ACCEPTED(Message.ONLY_ACCEPTED),
   SHORTAGE(Message.SHORTAGE_DONE),
   CANCELLED(Message.CANCEL_DONE),
   SHIPPED(Message.SHIP_DONE),
@@ -75,9 +74,7 @@ enum ActionResultType {
         .map(
             result ->
                 Html.alert(
-                    result.isChange() && result != SHORTAGE && result != ONLY_ACCEPTED
-                        ? "good"
-                        : "notice",
+                    result.isChange() && result != SHORTAGE ? "good" : "notice",
                     new ActionResult(result, context.number(VALUE), "", notices, isRepeat)
                         .text(context)))
         .orElse(null);

@@ -9,6 +9,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A command that an operator can apply to many orders. */
 enum BulkCommand {
@@ -49,8 +50,8 @@ enum BulkCommand {
   boolean appliesTo(Order order) {
     return states().contains(order.state())
         && switch (this) {
-          case CANCEL -> OrderActions.canCancel(order);
-          case REFUND -> RefundActions.canRefund(order);
+          case CANCEL -> !ShipmentActions.hasShippedUnits(order);
+          case REFUND -> RefundActions.offersRefund(order);
           case SHIP -> ShipmentActions.canShip(order);
         };
   }
@@ -64,11 +65,17 @@ enum BulkCommand {
     };
   }
 
-  /** Returns the order's id and version, and the amount that this command would refund. */
+  /**
+   * Returns the order's id and version, and the amount that this command would refund. Uses the
+   * order's own amounts, because thousands of dry runs would take too long.
+   */
   DisplayedOrder toDisplayed(Order order) {
     Money refund =
         switch (this) {
-          case CANCEL -> OrderActions.refundOnCancel(order);
+          case CANCEL ->
+              Stream.of(order.heldFromBalance(), order.heldFromProviders())
+                  .filter(Money::isPositive)
+                  .reduce(Money.ZERO, Money::plus);
           case REFUND -> order.refundableAmount();
           case SHIP -> Money.ZERO;
         };

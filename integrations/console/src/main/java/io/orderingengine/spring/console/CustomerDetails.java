@@ -63,16 +63,17 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.REFUNDED,
                 Message.REFUND_PENDING,
                 Message.CREATED),
-            orders.items().stream().map(this::row).toList()),
+            OrderWithAccount.read(engine, orders.items()).map(this::row).toList()),
         html.nextPageLink(more, orders));
   }
 
-  private List<@Nullable Object> row(Order order) {
+  private List<@Nullable Object> row(OrderWithAccount listed) {
+    Order order = listed.order();
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-        OrderDetails.status(engine, html.context(), order),
+        OrderDetails.status(html.context(), order, listed.account()),
         order.paymentAmount(),
-        OrderDetails.nullIfZero(order.refundedAmount().minus(OrderDetails.reduced(engine, order))),
+        OrderDetails.nullIfZero(order.refundedAmount().minus(listed.account().deducted())),
         RefundsPage.pending(engine, order).stream()
             .map(refund -> html.context().format(refund.amount()))
             .collect(Collectors.joining(" + ")),

@@ -40,6 +40,7 @@ record LocalizedHtml(PageContext context) {
           Message.REFUND_ITEMS,
           Message.VOID_SHIPMENT,
           Message.RETURN_UNPAID,
+          Message.RETURN_ALL,
           Message.WRITE_OFF,
           Message.MARK_REFUNDED,
           Message.STOP_COUPON,

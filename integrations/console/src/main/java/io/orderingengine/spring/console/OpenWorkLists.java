@@ -3,10 +3,12 @@ package io.orderingengine.spring.console;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.report.Reports;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +119,32 @@ record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
         order.state(),
         OrdersPage.items(order),
         order.toPay(),
-        OrderDetails.of(engine, new LocalizedHtml(context), order).actions());
+        nextSteps(new LocalizedHtml(context), order));
+  }
+
+  /**
+   * Links to the usual next steps, without a query. Each form asks the engine whether its action is
+   * possible.
+   */
+  private static Html nextSteps(LocalizedHtml html, Order order) {
+    List<Html> links = new ArrayList<>();
+    if (ShipmentActions.canShip(order)) {
+      links.add(html.actionLink("ship", Message.SHIP, order, Map.of()));
+    }
+    if (ShipmentActions.canRecordLeft(order)) {
+      links.add(html.actionLink("already-left", Message.RECORD_LEFT, order, Map.of()));
+    }
+    if (order.toPay().isPositive()) {
+      links.add(html.actionLink("confirm", Message.RECORD_PAYMENT, order, Map.of()));
+    }
+    if (order.state() != OrderState.AWAITING_PAYMENT && !ShipmentActions.hasUnitsToShip(order)) {
+      links.add(html.actionLink("write-off", Message.WRITE_OFF, order, Map.of()));
+    } else if (ShipmentActions.hasShippedUnits(order)) {
+      links.add(html.actionLink("refund-items", Message.REFUND_ITEMS, order, Map.of()));
+    } else {
+      links.add(html.actionLink("cancel", Message.CANCEL_ORDER, order, Map.of()));
+    }
+    return Html.tag("p", Map.of("class", "links"), links);
   }
 
   private <T> Html show(

@@ -5,7 +5,7 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
@@ -20,20 +20,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Renders an order with its amounts, history and items.
- *
- * @param reduced the part of the refunds that only reduced the amount due of the unpaid order
- */
+/** Renders an order with its amounts, history and items. */
 record OrderDetails(
     OrderingEngine engine,
     LocalizedHtml html,
     Order order,
     List<PendingRefund> pending,
     List<String> openPayments,
-    Debt debt,
-    UnpaidReturn unpaidReturn,
-    Money reduced) {
+    OrderAccount account) {
   static OrderDetails of(OrderingEngine engine, LocalizedHtml html, Order order) {
     return new OrderDetails(
         engine,
@@ -41,17 +35,7 @@ record OrderDetails(
         order,
         RefundsPage.pending(engine, order),
         engine.payments().openPayments(order.id()),
-        Debt.of(engine, order),
-        UnpaidReturn.of(engine, order),
-        reduced(engine, order));
-  }
-
-  static Money reduced(OrderingEngine engine, Order order) {
-    return order.refundedAmount().isPositive()
-        ? OrderHistoryTable.reductions(engine.orders().history(order.id())).stream()
-            .map(OrderHistoryEntry::amount)
-            .reduce(Money.ZERO, Money::plus)
-        : Money.ZERO;
+        engine.orders().account(order.id()).orElseThrow());
   }
 
   static @Nullable Money nullIfZero(Money money) {
@@ -61,14 +45,14 @@ record OrderDetails(
   Html page() {
     return tag(
         "div",
-        html.section(Message.ORDER, facts(), advice(), actions()),
+        html.section(Message.ORDER, facts(), actions()),
         history(),
         html.section(Message.ITEMS, amounts(), items()),
         shipments());
   }
 
   Html history() {
-    return new OrderHistoryTable(engine, html, order, pending, openPayments, debt).section();
+    return new OrderHistoryTable(engine, html, order, pending, openPayments, account).section();
   }
 
   Html facts() {
@@ -76,7 +60,7 @@ record OrderDetails(
         Message.ID,
         "" + order.id(),
         Message.STATUS,
-        status(html.context(), order, debt),
+        status(html.context(), order, account),
         Message.CUSTOMER,
         customer(engine, order),
         Message.EXTERNAL_ID,
@@ -85,12 +69,12 @@ record OrderDetails(
         order.issuedCouponId() == null ? null : coupon(order.issuedCouponId()),
         Message.TOTAL,
         order.paymentAmount(),
-        debt.label(),
+        account.writtenOff().isPositive() ? OrderHistoryType.WRITTEN_OFF : Message.AMOUNT_DUE,
         nullIfZero(order.toPay()),
         Message.DUE_REDUCED,
-        nullIfZero(reduced),
+        nullIfZero(account.deducted()),
         Message.REFUNDED,
-        nullIfZero(order.refundedAmount().minus(reduced)),
+        nullIfZero(order.refundedAmount().minus(account.deducted())),
         Message.PAYMENT,
         paymentStatus(),
         Message.HELD_FROM_BALANCE,
@@ -100,31 +84,25 @@ record OrderDetails(
   }
 
   /** Returns the order's state, with a mark if its amount due is written off. */
-  static Object status(OrderingEngine engine, PageContext context, Order order) {
-    return status(context, order, Debt.of(engine, order));
-  }
-
-  private static Object status(PageContext context, Order order, Debt debt) {
-    return debt == Debt.WRITTEN_OFF
+  static Object status(PageContext context, Order order, OrderAccount account) {
+    return account.writtenOff().isPositive()
         ? tag(
             "span",
             StatusBadge.CLOSED.of(order.state(), context),
             " ",
-            StatusBadge.CLOSED.of(debt.label(), context))
+            StatusBadge.CLOSED.of(OrderHistoryType.WRITTEN_OFF, context))
         : order.state();
   }
 
-  private @Nullable Html advice() {
+  private @Nullable Html advice(boolean canReturnAll) {
     if (ShipmentActions.canRecordLeft(order)) {
       return Html.note("review", html.context().translate(Message.REVERSED_ADVICE));
     }
-    return unpaidReturn == UnpaidReturn.REFUND_ITEMS_FIRST
-        ? html.hint(Message.RETURN_PARCELS_HINT)
-        : null;
+    return canReturnAll ? html.hint(Message.RETURN_PARCELS_HINT) : null;
   }
 
   private boolean isOnlyReduced() {
-    return reduced.equals(order.refundedAmount());
+    return account.deducted().equals(order.refundedAmount());
   }
 
   /**
@@ -138,7 +116,7 @@ record OrderDetails(
     if (!openPayments.isEmpty() && order.toPay().isPositive()) {
       return Message.PAYMENT_OPEN;
     }
-    Money held = order.heldFromBalance().plus(order.heldFromProviders());
+    Money held = OrderPreview.held(order);
     if (order.status() == OrderStatus.PLACED) {
       return held.isPositive() ? Message.PARTLY_PAID : PaymentStatus.PENDING;
     }
@@ -146,7 +124,7 @@ record OrderDetails(
       return held.isPositive() ? Message.PARTLY_REVERSED : Message.FULLY_REVERSED;
     }
     if (order.status() == OrderStatus.PAID
-        && held.compareTo(order.paymentAmount().minus(reduced)) < 0) {
+        && held.compareTo(order.paymentAmount().minus(account.deducted())) < 0) {
       return held.isPositive() ? PaymentStatus.PARTLY_REFUNDED : PaymentStatus.REFUNDED;
     }
     return held.isPositive() ? PaymentStatus.PAID : order.payment().status();
@@ -162,21 +140,28 @@ record OrderDetails(
   }
 
   /** Renders links to the actions that the order's current state allows. */
-  Html actions() {
+  private List<@Nullable Html> actions() {
+    var preview = new OrderPreview(engine, order);
+    boolean canCancel = preview.cancel().isPresent();
+    boolean canReturn = !canCancel && preview.returnUnpaid().isPresent();
+    boolean canReturnAll = !canCancel && !canReturn && preview.returnAllUnpaid().isPresent();
     boolean expectsPayment = order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED;
-    return tag(
-        "p",
-        Map.of("class", "links"),
-        linkIf(ShipmentActions.canShip(order), "ship", Message.SHIP),
-        linkIf(ShipmentActions.canRecordLeft(order), "already-left", Message.RECORD_LEFT),
-        linkIf(expectsPayment, "confirm", Message.RECORD_PAYMENT),
-        linkIf(debt == Debt.OPEN, "write-off", Message.WRITE_OFF),
-        linkIf(OrderActions.canAccept(order), "accept", Message.ACCEPT_UNPAID),
-        linkIf(OrderActions.canWaive(order), "waive", Message.WAIVE),
-        linkIf(OrderActions.canCancel(order), "cancel", Message.CANCEL_ORDER),
-        linkIf(unpaidReturn == UnpaidReturn.POSSIBLE, "take-back", Message.RETURN_UNPAID),
-        linkIf(RefundActions.canRefund(order), "refund", Message.REFUND_ORDER),
-        linkIf(RefundActions.canRefundItems(order), "refund-items", Message.REFUND_ITEMS));
+    Html links =
+        tag(
+            "p",
+            Map.of("class", "links"),
+            linkIf(ShipmentActions.canShip(order), "ship", Message.SHIP),
+            linkIf(ShipmentActions.canRecordLeft(order), "already-left", Message.RECORD_LEFT),
+            linkIf(expectsPayment, "confirm", Message.RECORD_PAYMENT),
+            linkIf(preview.writeOff().isPresent(), "write-off", Message.WRITE_OFF),
+            linkIf(preview.acceptUnpaid().isPresent(), "accept", Message.ACCEPT_UNPAID),
+            linkIf(preview.waive().isPresent(), "waive", Message.WAIVE),
+            linkIf(canCancel, "cancel", Message.CANCEL_ORDER),
+            linkIf(canReturn, "take-back", Message.RETURN_UNPAID),
+            linkIf(canReturnAll, "take-back-all", Message.RETURN_ALL),
+            linkIf(RefundActions.offersRefund(order), "refund", Message.REFUND_ORDER),
+            linkIf(preview.refundAnItem().isPresent(), "refund-items", Message.REFUND_ITEMS));
+    return Arrays.asList(advice(canReturnAll), links);
   }
 
   private @Nullable Html linkIf(boolean isPossible, String code, Message text) {

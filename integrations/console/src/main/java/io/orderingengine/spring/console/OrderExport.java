@@ -2,10 +2,10 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
-import io.orderingengine.value.Money;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -57,17 +57,20 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
 
   private Stream<List<@Nullable Object>> rows(List<Order> batch) {
     Map<UserId, String> names = new HashMap<>();
-    return batch.stream()
-        .map(order -> row(order, names.computeIfAbsent(order.userId(), this::name)));
+    return OrderWithAccount.read(engine, batch)
+        .map(
+            each ->
+                row(
+                    each.order(),
+                    each.account(),
+                    names.computeIfAbsent(each.order().userId(), this::name)));
   }
 
   private String name(UserId customer) {
     return engine.users().find(customer).map(User::name).orElse("");
   }
 
-  private List<@Nullable Object> row(Order order, String customer) {
-    OrderRevenue revenue = OrderRevenue.of(engine, order);
-    Money writtenOff = Debt.of(engine, order) == Debt.WRITTEN_OFF ? order.toPay() : Money.ZERO;
+  private List<@Nullable Object> row(Order order, OrderAccount account, String customer) {
     return Arrays.asList(
         order.id().value(),
         order.externalId(),
@@ -79,12 +82,12 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
         order.discountAmount(),
         order.feeAmount(),
         order.paymentAmount(),
-        revenue.refunds(),
-        order.toPay(),
-        revenue.sales(),
-        revenue.chargebacks(),
-        revenue.recovered(),
-        revenue.net(),
-        writtenOff);
+        account.refunds(),
+        account.amountDue(),
+        account.sales(),
+        account.chargebacks(),
+        account.recovered(),
+        account.net(),
+        account.writtenOff());
   }
 }

@@ -25,6 +25,10 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
         engine, context, context.require(engine.orders().find(OrderId.of(context.id("id")))));
   }
 
+  OrderPreview preview() {
+    return new OrderPreview(engine, order);
+  }
+
   LocalizedHtml html() {
     return new LocalizedHtml(context);
   }

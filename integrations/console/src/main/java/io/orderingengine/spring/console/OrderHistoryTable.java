@@ -6,7 +6,9 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Events;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryEntry.OtherChange;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PendingRefund;
@@ -31,9 +33,7 @@ record OrderHistoryTable(
     Order order,
     List<PendingRefund> pending,
     List<String> openPayments,
-    Debt debt) {
-
-  private static final String DEADLINE = "deadline ";
+    OrderAccount account) {
 
   Html section() {
     List<List<@Nullable Object>> rows = new ArrayList<>();
@@ -58,7 +58,7 @@ record OrderHistoryTable(
   }
 
   /** Returns the refunds that moved no money, because they reduced an unpaid order's amount due. */
-  static List<OrderHistoryEntry> reductions(List<OrderHistoryEntry> history) {
+  private static List<OrderHistoryEntry> reductions(List<OrderHistoryEntry> history) {
     return history.stream()
         .takeWhile(entry -> entry.type() != OrderHistoryType.PAID)
         .filter(entry -> entry.type() == OrderHistoryType.REFUNDED)
@@ -67,8 +67,9 @@ record OrderHistoryTable(
   }
 
   private List<@Nullable Object> row(OrderHistoryEntry entry, Enum<?> label) {
-    if (entry.type() == OrderHistoryType.OTHER_CHANGE && entry.reference() != null) {
-      return otherChangeRow(entry, entry.reference());
+    Optional<OtherChange> change = entry.otherChange();
+    if (change.isPresent()) {
+      return otherChangeRow(entry, change.get());
     }
     String units =
         entry.units() == 0 ? null : html.context().translate(Message.UNIT_COUNT, entry.units());
@@ -82,15 +83,13 @@ record OrderHistoryTable(
         entry.reason());
   }
 
-  /** Translates the names that {@link OrderHistoryType#OTHER_CHANGE} documents. */
-  private List<@Nullable Object> otherChangeRow(OrderHistoryEntry entry, String name) {
-    Instant deadline =
-        name.startsWith(DEADLINE) ? Instant.parse(name.substring(DEADLINE.length())) : null;
-    Object label =
-        switch (name) {
-          case "shipment reference" -> Message.TRACKING_CHANGED;
-          case "refund retry" -> Message.REFUND_RETRY_REQUESTED;
-          default -> deadline == null ? name : Message.DEADLINE_CHANGED;
+  private List<@Nullable Object> otherChangeRow(OrderHistoryEntry entry, OtherChange change) {
+    Instant deadline = entry.newDeadline().orElse(null);
+    Message label =
+        switch (change) {
+          case DEADLINE -> Message.DEADLINE_CHANGED;
+          case SHIPMENT_REFERENCE -> Message.TRACKING_CHANGED;
+          case REFUND_RETRY -> Message.REFUND_RETRY_REQUESTED;
         };
     return Arrays.asList(
         entry.time(), label, null, null, null, time(Message.EXPIRES, deadline), entry.reason());
@@ -105,7 +104,7 @@ record OrderHistoryTable(
     List<List<@Nullable Object>> rows = new ArrayList<>();
     pending.forEach(refund -> rows.add(row(refund)));
     openPayments.forEach(id -> rows.add(currentStateRow(Message.PAYMENT_OPEN, null, id)));
-    if (order.toPay().isPositive() && debt != Debt.WRITTEN_OFF) {
+    if (account.outstanding().isPositive()) {
       Instant deadline =
           order.state() == OrderState.AWAITING_PAYMENT && openPayments.isEmpty()
               ? order.expiresAt()

@@ -71,7 +71,9 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
                     Message.STATUS,
                     Message.ITEMS,
                     Message.TOTAL),
-                found.orders().stream().map(order -> row(context, order)).toList()),
+                OrderWithAccount.read(engine, found.orders())
+                    .map(each -> row(context, each))
+                    .toList()),
         found.next() != null && found.orders().size() < PAGE_SIZE
             ? Html.note("notice", context.translate(Message.SEARCH_UNFINISHED))
             : null,
@@ -136,12 +138,13 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     return item.quantity() + " × " + OrderDetails.name(item);
   }
 
-  private List<Object> row(PageContext context, Order order) {
+  private List<Object> row(PageContext context, OrderWithAccount listed) {
+    Order order = listed.order();
     return List.of(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         order.createdAt(),
         OrderDetails.customer(engine, order),
-        OrderDetails.status(engine, context, order),
+        OrderDetails.status(context, order, listed.account()),
         items(order),
         order.paymentAmount());
   }

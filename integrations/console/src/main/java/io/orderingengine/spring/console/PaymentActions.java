@@ -46,7 +46,11 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
             .filter(
                 amount ->
                     isTracked && !reference.isEmpty() && amount.compareTo(alreadyRecorded) > 0)
-            .map(amount -> difference(context, order, alreadyRecorded, amount))
+            .flatMap(
+                amount ->
+                    form.preview()
+                        .receive(reference, amount)
+                        .map(after -> difference(form, after, alreadyRecorded, amount)))
             .orElse("");
     ActionResult repeat = ActionResult.of(ActionResultType.PAYMENT_KNOWN, alreadyRecorded.amount());
     return new PreparedAction(
@@ -103,9 +107,11 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
    * alreadyRecorded}.
    */
   private static String difference(
-      PageContext context, Order order, Money alreadyRecorded, Money amount) {
+      OrderForm form, Order after, Money alreadyRecorded, Money amount) {
+    PageContext context = form.context();
     Money added = amount.minus(alreadyRecorded);
-    Money excess = added.minus(order.toPay());
+    Money kept = OrderPreview.held(after).minus(OrderPreview.held(form.order()));
+    Money excess = added.minus(kept);
     var text = new StringJoiner(" ");
     if (alreadyRecorded.isPositive()) {
       text.add(context.translate(Message.PAYMENT_REPLACES, context.format(alreadyRecorded)));
@@ -113,12 +119,10 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
     if (excess.isPositive()) {
       text.add(
           context.translate(Message.PAYMENT_EXCESS, context.format(added), context.format(excess)));
-    } else if (excess.isNegative()) {
+    } else if (after.toPay().isPositive()) {
       text.add(
           context.translate(
-              Message.PAYMENT_SHORT,
-              context.format(added),
-              context.format(order.toPay().minus(added))));
+              Message.PAYMENT_SHORT, context.format(added), context.format(after.toPay())));
     }
     return text.toString();
   }
@@ -155,7 +159,7 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
             : Message.WRITE_OFF_HINT;
     return new PreparedAction(
         form.target(),
-        Debt.of(engine, order) == Debt.OPEN
+        form.preview().writeOff().isPresent()
             ? Html.note("review", context.translate(hint, due))
             : null,
         () ->

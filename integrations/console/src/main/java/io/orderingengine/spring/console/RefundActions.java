@@ -21,15 +21,13 @@ import org.jspecify.annotations.Nullable;
 /** Prepares the actions that refund an amount, or refund specific items of an order. */
 record RefundActions(OrderingEngine engine) {
 
-  static boolean canRefund(Order order) {
+  /**
+   * Returns whether to offer a refund. To only lower an amount due, operators waive it or write it
+   * off.
+   */
+  static boolean offersRefund(Order order) {
     return order.status() == OrderStatus.PAID
         && order.refundableAmount().compareTo(order.toPay()) > 0;
-  }
-
-  static boolean canRefundItems(Order order) {
-    boolean isAccepted = order.status() == OrderStatus.PLACED && order.expiresAt() == null;
-    return (order.status() == OrderStatus.PAID || isAccepted)
-        && order.items().stream().anyMatch(item -> item.refunded() < item.quantity());
   }
 
   PreparedAction refund(PageContext context) {
@@ -45,7 +43,7 @@ record RefundActions(OrderingEngine engine) {
             form.html().hint(Message.REFUND_HINT));
     return confirmation(
         form,
-        canRefund(order) ? inputs : null,
+        offersRefund(order) ? inputs : null,
         () ->
             form.keyedOrders()
                 .refund(order.id(), context.positiveAmount("amount"), context.keyOrNew()));
@@ -70,7 +68,7 @@ record RefundActions(OrderingEngine engine) {
             html.note());
     return confirmation(
         form,
-        canRefundItems(form.order()) ? inputs : null,
+        form.preview().refundAnItem().isPresent() ? inputs : null,
         () ->
             form.keyedOrders()
                 .withReason(context.reason(context.note()))
@@ -128,11 +126,12 @@ record RefundActions(OrderingEngine engine) {
       return Html.note(
           "review", context.translate(Message.REFUND_LOWERS_DUE, context.format(order.toPay())));
     }
-    Money held = OrderActions.refundOnCancel(order);
-    return held.compareTo(order.refundableAmount()) < 0
-        ? Html.note(
-            "review", context.translate(Message.REFUND_COVERS_RETURNED, context.format(held)))
-        : null;
+    return form.preview()
+        .refundRest()
+        .filter(refund -> refund.alreadyReturned().isPositive())
+        .map(refund -> context.format(refund.amount().minus(refund.alreadyReturned())))
+        .map(held -> Html.note("review", context.translate(Message.REFUND_COVERS_RETURNED, held)))
+        .orElse(null);
   }
 
   /**

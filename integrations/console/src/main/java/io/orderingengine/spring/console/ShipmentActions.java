@@ -42,6 +42,10 @@ record ShipmentActions(OrderingEngine engine) {
     return order.items().stream().anyMatch(item -> item.toShip() > 0);
   }
 
+  static boolean hasShippedUnits(Order order) {
+    return order.shippedAt() != null || order.items().stream().anyMatch(item -> item.shipped() > 0);
+  }
+
   static boolean canVoid(Order order, Shipment shipment) {
     return shipment.voidedAt() == null && order.status() != OrderStatus.CANCELLED;
   }

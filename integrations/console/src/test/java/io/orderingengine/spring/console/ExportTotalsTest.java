@@ -165,7 +165,7 @@ final class ExportTotalsTest {
         case SHIP_REST -> orders.ship(id);
         case TAKE_BACK -> orders.refundItems(id, List.of(ReturnedItem.toStock(mug, 1)));
         case REFUND -> orders.refund(id, amount);
-        case WAIVE -> orders.refund(id, due);
+        case WAIVE -> orders.waive(id, id + "-" + order.version());
         case REFUND_MANUALLY ->
             payments.recordManualRefund(
                 RefundsPage.pending(console.engine, order).stream()

@@ -135,7 +135,7 @@ final class OrderExportTest {
                   + tomcat.getConnector().getLocalPort()
                   + "/ordering-engine/orders.csv");
       var received = new ByteArrayOutputStream();
-      store.failQueriesAfter(2); // only the first batch and its customer query succeed
+      store.failQueriesAfter(3); // the first batch, its accounts and its customer
       try (InputStream body = address.toURL().openStream()) {
         assertThatThrownBy(() -> body.transferTo(received)).isInstanceOf(IOException.class);
       }

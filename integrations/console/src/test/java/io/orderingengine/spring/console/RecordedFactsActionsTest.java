@@ -7,6 +7,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
@@ -72,7 +74,7 @@ final class RecordedFactsActionsTest {
     assertThat(textOf(page(order))).contains("instead of cancelling").doesNotContain("|Ship|");
     assertThat(shop.text(linkOf(page(order), "Cancel order"))).contains("instead of cancelling");
     assertThat(script("ship", order)).isEqualTo(409);
-    assertThat(script("waive", order)).isEqualTo(400);
+    assertThat(script("waive", order)).isEqualTo(409);
     assertThat(shop.text("act?do=ship-orders&page=" + order.id())).contains("No eligible orders");
 
     assertThat(shop.performAction(linkOf(shop.page("reversed-orders"), "Parcel has already left")))
@@ -89,7 +91,7 @@ final class RecordedFactsActionsTest {
     assertThat(textOf(shop.overview())).contains("|Unpaid invoices|1|");
 
     String form = shop.page(linkOf(shop.page("unpaid-invoices"), "Write off"));
-    assertThat(form).contains("no sale is counted").doesNotContain("dispute");
+    assertThat(form).contains("counts as a sale").doesNotContain("dispute");
     assertThat(textOf(shop.submitForm(form)))
         .contains("|Written off|$10.00|", "|Record payment|")
         .doesNotContain("|Write off|", "Amount due");
@@ -151,24 +153,110 @@ final class RecordedFactsActionsTest {
   }
 
   @Test
-  void waiverThatFailsHalfwayDoesNotClaimThatNothingChanged() throws Exception {
+  void waiverIsOneCommitThatAnotherProcessReplays() throws Exception {
     Order order = orders.place(cart).orElseThrow();
+    String form = shop.page(linkOf(page(order), "Waive amount due"));
+    ConsoleFixture other = ConsoleFixture.inDollars(store);
     store.commitsLeft.set(1);
-    assertThat(perform(order, "Waive amount due")).contains("may have been saved");
 
-    store.commitsLeft.set(9);
-    assertThat(perform(order, "Waive amount due")).contains("Waived $10.00");
+    assertThat(textOf(shop.submitForm(form))).contains("Waived $10.00");
+    assertThat(textOf(other.submitForm(form))).contains("Waived $10.00", "only the first time");
   }
 
   @Test
-  void waiverStopsIfPaymentArrivesHalfway() throws Exception {
-    Order order = orders.place(cart).orElseThrow();
-    store.beforeNextCommit(
-        () ->
-            store.beforeNextCommit(
-                () -> record(order, PaymentEvent.received("pi", Money.of(1_000)))));
+  void restOfShippedInvoiceIsWaived() throws Exception {
+    Order order = orders.ship(accepted(cart).id()).orElseThrow();
+    record(order, PaymentEvent.received("wire", Money.of(980)));
 
-    assertThat(perform(order, "Waive amount due")).contains("nothing was waived");
+    assertThat(perform(order, "Waive amount due")).contains("Waived $0.20");
+    assertThat(shop.find(order).state()).isEqualTo(OrderState.SHIPPED);
+  }
+
+  @Test
+  void exportCountsWhatAWrittenOffInvoiceHasReceived() throws Exception {
+    Order order = orders.ship(accepted(cart).id()).orElseThrow();
+    record(order, PaymentEvent.received("wire", Money.of(980)));
+    perform(order, "Write off");
+
+    assertThat(shop.page("orders.csv")).endsWith(",0.20,9.80,0.00,0.00,9.80,0.20\r\n");
+  }
+
+  @Test
+  void invoiceThatIsShippedAgainIsDueAgain() throws Exception {
+    Order order = orders.ship(accepted(cart).id()).orElseThrow();
+    perform(order, "Write off");
+    perform(order, "Void shipment");
+    orders.ship(order.id()).orElseThrow();
+
+    assertThat(textOf(page(order))).contains("|Amount due|$10.00|", "|Write off|");
+    assertThat(shop.text("orders")).doesNotContain("Written off");
+  }
+
+  @Test
+  void refusedParcelThatIsNotRestockedLosesOnlyItsOwnUnit() throws Exception {
+    Order order = accepted(Checkout.by(shop.customer("Bob", 0)).item(mug, 3));
+    shipOne(order, "first");
+
+    assertThat(perform(order, "Cancel returned shipment", "restock", "false"))
+        .contains("The order was cancelled.");
+    assertThat(shop.engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(999);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0,All parcels came back,$4.00",
+    "1,All parcels came back,$4.00",
+    "2,Cancel returned shipment,$3.00"
+  })
+  void twoRefusedParcelsLeaveNoFeeAndNoSale(int refundedFirst, String action, String refund)
+      throws Exception {
+    var coupons = shop.engine.coupons();
+    var bob = shop.customer("Bob", 400);
+    var campaign = coupons.create(NewCoupon.of(Money.of(100), 1)).orElseThrow().id();
+    var coupon = coupons.issue(campaign, bob).orElseThrow().id();
+    Order order =
+        accepted(
+            Checkout.by(bob)
+                .item(mug, 2)
+                .coupon(coupon)
+                .addFee(Money.of(300))
+                .fromBalance(Money.of(400)));
+    shipOne(order, "first");
+    shipOne(order, "second");
+    assertThat(script("take-back", order)).isEqualTo(409);
+    if (refundedFirst > 0) {
+      takeBack(order, refundedFirst);
+    }
+    String form = shop.page(linkOf(page(order), action));
+
+    assertThat(form).contains("is refunded " + refund);
+    assertThat(textOf(shop.submitForm(form)))
+        .contains("The order was cancelled.")
+        .doesNotContain(action);
+    assertThat(shop.engine.balances().find(bob).orElseThrow().amount()).isEqualTo(Money.of(400));
+    assertThat(coupons.findIssued(coupon).orElseThrow().status())
+        .isEqualTo(IssuedCouponStatus.ISSUED);
+    assertThat(shop.engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(1_000);
+    assertThat(shop.page("orders.csv")).endsWith(",12.00" + ",0.00".repeat(7) + "\r\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100,$7.00", "600,$4.00"})
+  void bulkCancellationShowsTheRefundOfTheDryRun(long reversed, String refund) throws Exception {
+    Order order = shop.payByCard(cart.fromBalance(Money.of(400)), "pi");
+    record(order, PaymentEvent.refunded("pi", "re", Money.of(200)));
+    record(order, PaymentEvent.reversed("pi", "dp", Money.of(reversed)));
+
+    assertThat(shop.text(linkOf(page(order), "Cancel order"))).contains("is refunded " + refund);
+    assertThat(shop.text("act?do=cancel-orders&option=" + mug)).contains("|" + refund + "|");
+  }
+
+  @Test
+  void waiverStopsIfPaymentArrivesFirst() throws Exception {
+    Order order = orders.place(cart).orElseThrow();
+    store.beforeNextCommit(() -> record(order, PaymentEvent.received("pi", Money.of(400))));
+
+    assertThat(perform(order, "Waive amount due")).contains("out of date");
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.ZERO);
   }
 
