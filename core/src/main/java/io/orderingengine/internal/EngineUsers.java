@@ -51,7 +51,7 @@ public final class EngineUsers implements Users {
 
   @Override
   public Outcome<User> erase(UserId id) {
-    return gateway.run(new ChangeUser(Require.present("id", id), null, null));
+    return gateway.run(ChangeUser.erase(Require.present("id", id)));
   }
 
   @Override

@@ -62,6 +62,23 @@ public record OrderFilter(
     conditions = Set.copyOf(conditions);
   }
 
+  /** Returns a filter that every order meets. */
+  public static OrderFilter all() {
+    return of(/* status= */ null);
+  }
+
+  /** Returns a filter with only a status, which may be null, and conditions. */
+  public static OrderFilter of(@Nullable OrderStatus status, Condition... conditions) {
+    return new OrderFilter(
+        status,
+        Set.of(conditions),
+        /* userId= */ null,
+        /* optionId= */ null,
+        /* couponId= */ null,
+        /* since= */ null,
+        /* before= */ null);
+  }
+
   /**
    * Returns whether an order meets all criteria of this filter.
    *

@@ -134,6 +134,57 @@ public record RepaymentRow(
         null);
   }
 
+  /** Creates a row that is not done, and has neither attempts nor a provider's event. */
+  public static RepaymentRow pending(
+      long id,
+      long orderId,
+      String reason,
+      String reference,
+      long amount,
+      Instant at,
+      @Nullable String idempotencyKey) {
+    return unreported(
+        id, orderId, reason, reference, amount, /* doneAt= */ null, at, idempotencyKey);
+  }
+
+  /** Creates the row of a refund that another system completed at {@code at}. */
+  public static RepaymentRow imported(
+      long id, long orderId, String reason, String reference, long amount, Instant at) {
+    return unreported(
+        id, orderId, reason, reference, amount, /* doneAt= */ at, at, /* idempotencyKey= */ null);
+  }
+
+  private static RepaymentRow unreported(
+      long id,
+      long orderId,
+      String reason,
+      String reference,
+      long amount,
+      @Nullable Instant doneAt,
+      Instant at,
+      @Nullable String idempotencyKey) {
+    return new RepaymentRow(
+        id,
+        orderId,
+        reason,
+        /* cause= */ Long.toString(id),
+        reference,
+        amount,
+        doneAt,
+        at,
+        at,
+        idempotencyKey,
+        /* movement= */ null,
+        /* failedAt= */ null,
+        /* claimedUntil= */ null,
+        /* kind= */ null,
+        /* matchedAmount= */ null,
+        /* attempts= */ null,
+        /* attemptedAt= */ null,
+        /* retryAt= */ null,
+        /* lastError= */ null);
+  }
+
   /**
    * Creates a pending provider refund.
    *

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -457,9 +456,7 @@ public interface StoreQueries {
    * default implementation returns all paid orders that have not been shipped.
    */
   default List<OrderRows> refundedUnshippedOrders(Keyset keyset) {
-    var unshipped = Set.of(OrderFilter.Condition.NOT_SHIPPED);
-    return orders(
-        new OrderFilter(OrderStatus.PAID, unshipped, null, null, null, null, null), keyset);
+    return orders(OrderFilter.of(OrderStatus.PAID, OrderFilter.Condition.NOT_SHIPPED), keyset);
   }
 
   /**
@@ -502,7 +499,7 @@ public interface StoreQueries {
    * is 0.
    */
   default List<OrderRows> openReversedOrders(Keyset keyset) {
-    return reversedOrders(new OrderFilter(null, Set.of(), null, null, null, null, null), keyset);
+    return reversedOrders(OrderFilter.all(), keyset);
   }
 
   /**

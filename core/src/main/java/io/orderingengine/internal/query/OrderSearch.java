@@ -66,7 +66,7 @@ public record OrderSearch(OrderQuery query) {
 
   /** Finds the shipped, unpaid orders that are not written off. */
   public static List<OrderFacts> unpaidInvoices(StoreQueries queries, Keyset wanted) {
-    var filter = new OrderFilter(PLACED, Set.of(Condition.SHIPPED), null, null, null, null, null);
+    var filter = OrderFilter.of(PLACED, Condition.SHIPPED);
     return fillPage(
         wanted,
         next -> queries.orders(filter, next),

@@ -67,7 +67,7 @@ record OrderFilterSql(Function<Table<?>, String> names) {
         && extraCondition.isEmpty()) {
       var rest =
           new OrderFilter(
-              null,
+              /* status= */ null,
               Set.of(Condition.NOT_REFUNDED),
               filter.userId(),
               filter.optionId(),

@@ -62,8 +62,8 @@ final class OrderQueries {
         new OrderFilter(
             filter.status(),
             filter.conditions(),
-            null,
-            null,
+            /* userId= */ null,
+            /* optionId= */ null,
             filter.couponId(),
             filter.since(),
             filter.before());

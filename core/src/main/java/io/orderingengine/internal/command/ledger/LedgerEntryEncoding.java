@@ -153,26 +153,8 @@ public final class LedgerEntryEncoding {
 
   private static RepaymentRow newRow(
       LedgerEntryId id, long orderId, RepaymentReason reason, String paymentId, long amount) {
-    return new RepaymentRow(
-        id.value(),
-        orderId,
-        reason.name(),
-        Long.toString(id.value()),
-        paymentId,
-        amount,
-        null,
-        id.createdAt(),
-        id.createdAt(),
-        id.key(),
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
+    return RepaymentRow.pending(
+        id.value(), orderId, reason.name(), paymentId, amount, id.createdAt(), id.key());
   }
 
   /** Returns a copy of an entry's row, with the entry's current state. */

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record ChangeUser(UserId id, @Nullable String name, @Nullable String email)
     implements Command<User> {
+  public static ChangeUser erase(UserId id) {
+    return new ChangeUser(id, /* name= */ null, /* email= */ null);
+  }
+
   @Override
   public String kind() {
     return name == null ? "erase-user" : "change-user";

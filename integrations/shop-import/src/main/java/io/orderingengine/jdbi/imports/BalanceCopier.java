@@ -134,7 +134,7 @@ final class BalanceCopier {
       }
     }
     Instant at = old.time("created_at", "modified_at");
-    var entry = new BalanceHistoryRow(old.id(), userId, null, signed, type, at, null, null);
+    var entry = unlinkedEntry(old.id(), signed, type, at);
     if (type == BalanceEntryType.TOP_UP && order > 0) {
       old.report(ImportProblem.TOP_UP_OF_ORDER, signed, old.money(signed));
     }
@@ -221,8 +221,7 @@ final class BalanceCopier {
    */
   private BalanceHistoryRow createMissingEntry(long amount, Instant at) {
     sum -= amount;
-    return new BalanceHistoryRow(
-        ids.next(), userId, null, -amount, BalanceEntryType.USE, at, null, null);
+    return unlinkedEntry(ids.next(), -amount, BalanceEntryType.USE, at);
   }
 
   /**
@@ -280,7 +279,7 @@ final class BalanceCopier {
                             entry.transactionType(),
                             entry.createdAt(),
                             order,
-                            null))
+                            /* reason= */ null))
                 .toList();
   }
 
@@ -301,9 +300,22 @@ final class BalanceCopier {
     return all;
   }
 
+  /** Returns an entry of the current user that refers to no order or coupon. */
+  private BalanceHistoryRow unlinkedEntry(long id, long amount, BalanceEntryType type, Instant at) {
+    return new BalanceHistoryRow(
+        id,
+        userId,
+        /* issuedCouponId= */ null,
+        amount,
+        type,
+        at,
+        /* orderId= */ null,
+        /* reason= */ null);
+  }
+
   private BalanceHistoryRow with(
       long id, long amount, BalanceEntryType type, BalanceHistoryRow entry) {
-    return new BalanceHistoryRow(id, userId, null, amount, type, entry.createdAt(), null, null);
+    return unlinkedEntry(id, amount, type, entry.createdAt());
   }
 
   /**
@@ -335,9 +347,7 @@ final class BalanceCopier {
           userId,
           "difference = " + findings.money(missing),
           missing);
-      var entry =
-          new BalanceHistoryRow(
-              correctionId, userId, null, missing, BalanceEntryType.TOP_UP, opened, null, null);
+      var entry = unlinkedEntry(correctionId, missing, BalanceEntryType.TOP_UP, opened);
       writer.add(Table.BALANCE_HISTORIES, withoutOrder(entry));
     }
   }
@@ -350,7 +360,6 @@ final class BalanceCopier {
   private BalanceHistoryRow withoutOrder(BalanceHistoryRow entry) {
     BalanceEntryType type =
         entry.amount() < 0 ? BalanceEntryType.WITHDRAWAL : BalanceEntryType.TOP_UP;
-    return new BalanceHistoryRow(
-        entry.id(), userId, null, entry.amount(), type, entry.createdAt(), null, null);
+    return unlinkedEntry(entry.id(), entry.amount(), type, entry.createdAt());
   }
 }

@@ -57,7 +57,16 @@ final class OrderCopier {
     if (refunded > 0) {
       others.insert(
           Table.REFUNDS,
-          new RefundRow(ids.next(), id, refunded, paidAt(), null, null, null, null, null));
+          new RefundRow(
+              ids.next(),
+              id,
+              refunded,
+              paidAt(),
+              /* balanceAmount= */ null,
+              /* deductedAmount= */ null,
+              /* releasedAmount= */ null,
+              /* returnedAmount= */ null,
+              /* units= */ null));
     }
     OrderRow row = row(userId, coupon, coupons.couponOf(coupon), null);
     if (reference != null) {
@@ -153,23 +162,23 @@ final class OrderCopier {
         bill.payment(),
         old.text("external_id"),
         isPlaced ? order.expiresAt() : null,
-        1,
+        /* version= */ 1,
         old.time("created_at", "order_date"),
         old.time("modified_at", "created_at", "order_date"),
         order.shippedAt(),
         fee,
         fromBalance,
         refunds,
-        null,
+        /* moneyVersion= */ null,
         held,
-        false,
-        null,
-        null,
-        null,
-        null,
-        null,
+        /* isShared= */ false,
+        /* acceptedAt= */ null,
+        /* keptAmount= */ null,
+        /* chosenBalanceAmount= */ null,
+        /* deductedAmount= */ null,
+        /* settledAmount= */ null,
         couponId,
-        false,
+        /* isExpired= */ false,
         /* ownDiscount= */ null,
         /* openPayments= */ null);
   }

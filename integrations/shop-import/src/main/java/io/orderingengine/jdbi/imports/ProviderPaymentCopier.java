@@ -63,29 +63,9 @@ final class ProviderPaymentCopier {
           Table.OUTSIDE_PAYMENTS,
           new OutsidePaymentRow(ids.next(), id, name, part.kept + part.refunded, false, at, at));
       if (part.refunded > 0) {
-        long refund = ids.next();
         rows.insert(
             Table.REPAYMENTS,
-            new RepaymentRow(
-                refund,
-                id,
-                reason.name(),
-                Long.toString(refund),
-                name,
-                part.refunded,
-                at,
-                at,
-                at,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null));
+            RepaymentRow.imported(ids.next(), id, reason.name(), name, part.refunded, at));
       }
     }
     return parts.size() == 1 && parts.get(0).reference.equals(reference);
