@@ -7,6 +7,7 @@ import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StatementRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.WriteOffRow;
 import io.orderingengine.value.Position;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -100,6 +101,24 @@ record ReportQueries(SelectRunner runner) {
   private String inPeriod(Table<?> table, String time, String condition) {
     return "SELECT t.order_id FROM %s AS t WHERE t.%s >= ? AND t.%2$s < ? AND %s%s"
         .formatted(runner.name(table), time, condition, runner.syntax.noCacheCondition());
+  }
+
+  /**
+   * Implements {@link StoreQueries#writeOffsBefore}. Reads all write-offs, and each one's order by
+   * its primary key: write-offs are rare, and an index on the orders' {@code modified_at} would
+   * slow down every command. Unlike a join, the scalar subquery cannot become a scan of the orders.
+   */
+  List<WriteOffRow> writeOffsBefore(Instant before, Instant changedSince) {
+    String sql =
+        "SELECT %s WHERE t.created_at < ? AND (SELECT o.modified_at FROM %s AS o WHERE o.id = t.order_id) >= ?%s"
+            .formatted(
+                runner.columnsFrom(Table.WRITE_OFFS),
+                runner.name(Table.ORDERS),
+                runner.syntax.noCacheCondition());
+    return runner.search(
+        sql,
+        List.of(before, changedSince),
+        (row, context) -> runner.mapping(Table.WRITE_OFFS).read(row, 1));
   }
 
   StatementRows statement(long userId, Keyset keyset) {

@@ -19,6 +19,7 @@ import io.orderingengine.spi.OrderFactRow;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
+import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaidSums;
@@ -173,6 +174,13 @@ public final class SqlStoreQueries implements StoreQueries {
   public List<BalanceHistoryRow> balanceHistory(
       long userId, long orderId, Instant from, Instant until) {
     return rows(Table.BALANCE_HISTORIES, RowSelection.balanceEntries(userId, orderId, from, until));
+  }
+
+  @Override
+  public List<BalanceHistoryRow> balanceEntriesOf(List<OrderRow> orders, Instant from) {
+    return orders.size() > 1
+        ? rows(Table.BALANCE_HISTORIES, RowSelection.balanceEntries(orders, from))
+        : StoreQueries.super.balanceEntriesOf(orders, from);
   }
 
   @Override
@@ -361,6 +369,11 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public List<WriteOffRow> writeOffs(RowIds orderIds) {
     return batches.byOrder(runner.mapping(Table.WRITE_OFFS), orderIds);
+  }
+
+  @Override
+  public List<WriteOffRow> writeOffsBefore(Instant before, Instant changedSince) {
+    return reports.writeOffsBefore(before, changedSince);
   }
 
   @Override
