@@ -234,9 +234,17 @@ public abstract class CommitContract extends StoreContract {
         .record(order, PaymentEvent.reversed("card", "dp", Money.of(12)))
         .orElseThrow();
     engine.payments().writeOff(order).orElseThrow();
+    endWriteOff(engine.orders().place(cart(ada, option, 1)).orElseThrow().id());
     insertPendingRefund(order);
     delayEvents();
     return ada;
+  }
+
+  private void endWriteOff(OrderId invoice) {
+    engine.orders().acceptUnpaid(invoice).orElseThrow();
+    long parcel = engine.orders().ship(invoice, NewShipment.ofRest(), "invoice").orElseThrow().id();
+    engine.payments().writeOff(invoice).orElseThrow();
+    engine.orders().voidShipment(invoice, parcel).orElseThrow();
   }
 
   private <R extends Row> void assertFound(Table<R> table, RowKeys keys, Rows found) {

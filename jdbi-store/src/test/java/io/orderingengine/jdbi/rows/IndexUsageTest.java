@@ -103,6 +103,7 @@ class IndexUsageTest {
               + " created_at) SELECT x, x, x, x, x, 1, AT",
           "order_change (id, order_id, kind, amount, created_at) SELECT x, x, 'SHIPPED', 0, AT",
           "write_off (id, order_id, amount, reversals, created_at) SELECT x, x, 1, 1, AT",
+          "write_off_end (id, order_id, write_off_id, created_at) SELECT x, x, x, AT",
           "setting (id, name, created_at) SELECT x, 'unused', AT",
           "order_reason (id, order_id, version, kind, reason, created_at)"
               + " SELECT x, x, 1, 'PLACED', 'by phone', AT",
@@ -226,6 +227,8 @@ class IndexUsageTest {
     queries.refunds(RowIds.of(id));
     queries.orderChanges(RowIds.of(id, id + 1));
     queries.balanceHistory(id, id, START, START);
+    queries.balanceEntriesOf(queries.chunk(Table.ORDERS, id, 3), START);
+    queries.ofOrders(Table.WRITE_OFF_ENDS, RowIds.of(id, id + 1));
     queries.repayments(id);
     queries.repayments("x-" + id);
     for (Boolean down : List.of(true, false)) {

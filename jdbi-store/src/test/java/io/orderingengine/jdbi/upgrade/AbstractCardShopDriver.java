@@ -138,6 +138,13 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
   }
 
   @Override
+  public void voidLastShipment(long order) {
+    OrderId id = OrderId.of(order);
+    var shipments = engine.orders().shipments(id);
+    engine.orders().voidShipment(id, shipments.get(shipments.size() - 1).id()).orElseThrow();
+  }
+
+  @Override
   public List<String> history(long order) {
     List<?> entries = engine.orders().history(OrderId.of(order));
     return entries.stream().map(Object::toString).toList();

@@ -30,6 +30,9 @@ public interface CardShopDriver extends AutoCloseable {
 
   void ship(long order);
 
+  /** Voids an order's newest shipment; needs version 7 or later. */
+  void voidLastShipment(long order);
+
   /** Refunds one unit of an order, and restocks it. */
   void refundUnit(long order, long option);
 

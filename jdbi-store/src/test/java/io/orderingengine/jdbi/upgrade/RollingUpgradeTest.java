@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("everything")
 class RollingUpgradeTest {
-  private static final CompatibleRelease PREVIOUS = CompatibleRelease.VERSION_7;
+  private static final CompatibleRelease PREVIOUS = CompatibleRelease.LATER_VERSION_8;
   private static final int TABLE_DEFINITION_CHANGED = 1412;
 
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
@@ -158,8 +158,8 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void previousVersionWorksWithWriteOffAndChangedReference(DatabaseKind kind) throws Exception {
-    startOlder(PREVIOUS, kind);
+  void version7WorksWithWriteOffAndChangedReference(DatabaseKind kind) throws Exception {
+    startOlder(CompatibleRelease.VERSION_7, kind);
     long order = paidOrder(older);
     older.ship(order);
     Webhook chargeback = provider.chargeBack(order, PRICE);
@@ -180,8 +180,8 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase(H2)
-  void previousVersionIgnoresHistoryNotes(DatabaseKind kind) throws Exception {
-    startOlder(PREVIOUS, kind);
+  void version7IgnoresHistoryNotes(DatabaseKind kind) throws Exception {
+    startOlder(CompatibleRelease.VERSION_7, kind);
     long order = older.place();
     var shop = new PaymentsApiShopDriver(database, clock, true);
     newer = started(shop);
