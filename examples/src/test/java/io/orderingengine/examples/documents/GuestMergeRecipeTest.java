@@ -1,5 +1,6 @@
 package io.orderingengine.examples.documents;
 
+import static java.util.UUID.randomUUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -73,12 +74,9 @@ final class GuestMergeRecipeTest {
   void collectBalances(UserId account) {
     for (UserId guest : guestsOf(account)) {
       Money amount = engine.balances().find(guest).orElseThrow().amount();
-      jdbi.useTransaction(
-          handle -> {
-            if (amount.isPositive() && engine.balances().withdraw(guest, amount).isAccepted()) {
-              engine.balances().topUp(account, amount).orElseThrow();
-            }
-          });
+      if (amount.isPositive()) { // after a rejection, the next call collects what is left
+        var unused = engine.balances().transfer(guest, account, amount, "merge-" + randomUUID());
+      }
     }
   }
 
@@ -157,22 +155,17 @@ final class GuestMergeRecipeTest {
     collectAndAssertBooks(60, 60);
     assertThat(engine.orders().pay(order).isAccepted()).isFalse();
 
-    jdbi.useTransaction(
-        handle -> {
-          engine.balances().withdraw(ada.id(), due).orElseThrow();
-          engine.balances().topUp(visitor.id(), due).orElseThrow();
-          engine.orders().pay(order).orElseThrow();
-        });
+    engine.balances().transfer(ada.id(), visitor.id(), due, "due").orElseThrow();
+    engine.orders().pay(order).orElseThrow();
     collectAndAssertBooks(20, 60);
     card.reinstate(order, 40);
     collectAndAssertBooks(60, 100);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void crashAfterAnyCommandCanBeRetried(int commands) {
+  @Test
+  void crashAfterTheTransferCanBeRetried() {
     link(ada);
-    engine = CommandInterceptor.after(commands, engine, CommandInterceptor::crash);
+    engine = CommandInterceptor.after(1, engine, CommandInterceptor::crash);
 
     assertThatThrownBy(() -> collectBalances(ada.id())).hasMessage("crash");
     collectAndAssertBooks(60, 0);

@@ -94,6 +94,10 @@ final class OrdersPageTest {
     // end::query[]
     assertThat(oldest.items()).containsExactly(shown);
     assertThat(backlog).isEqualTo(1);
+    // tag::dryRun[]
+    boolean canCancel = engine.orders().dryRun().cancel(shown.id()).isAccepted();
+    // end::dryRun[]
+    assertThat(canCancel).isTrue();
     // tag::conditional[]
     Orders byKim = engine.orders().withReason("kim, ticket 4711");
     Outcome<Order> outcome = byKim.ifVersion(shown.version()).cancel(shown.id());
@@ -143,6 +147,17 @@ final class OrdersPageTest {
     assertThat(engine.orders().find(order.id()).orElseThrow().state())
         .isEqualTo(OrderState.SHIPPED);
     assertThat(engine.orders().shipments(order.id())).containsExactly(first);
+  }
+
+  @Test
+  void parcelOfACancelledOrderIsSubtractedOnce() {
+    ProductOption mug = shop.product("Mug", 4_000, 5);
+    Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow();
+    engine.orders().cancel(order.id()).orElseThrow();
+    for (int reports = 0; reports < 2; reports++) {
+      engine.catalog().adjustStock(mug.id(), -1, "parcel-1/" + mug.id()).orElseThrow();
+    }
+    assertThat(engine.catalog().stockLevel(mug.id()).orElseThrow().onHand()).isEqualTo(4);
   }
 
   @Test

@@ -14,8 +14,6 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderHistoryEntry;
-import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
@@ -185,9 +183,7 @@ final class RecipesPageTest {
     var newest = PageRequest.newestFirst(100);
     var own = OrderQuery.all().ofUser(customer);
     for (Order order : Page.stream(newest, page -> engine.orders().page(own, page)).toList()) {
-      List<OrderHistoryEntry> history = engine.orders().history(order.id());
-      boolean isWrittenOff = history.get(history.size() - 1).type() == OrderHistoryType.WRITTEN_OFF;
-      if ((order.toPay().isPositive() && !isWrittenOff)
+      if (engine.orders().account(order.id()).orElseThrow().outstanding().isPositive()
           || order.items().stream().anyMatch(item -> item.toShip() > 0)
           || !engine.payments().openPayments(order.id()).isEmpty()
           || !engine.payments().pendingRefunds(order.id()).isEmpty()) {
@@ -229,6 +225,10 @@ final class RecipesPageTest {
     engine.orders().acceptUnpaid(invoice.id()).orElseThrow();
     engine.orders().ship(invoice.id()).orElseThrow();
     engine.payments().writeOff(invoice.id()).orElseThrow();
+    engine
+        .payments()
+        .record(invoice.id(), PaymentEvent.received("late", Money.of(400)))
+        .orElseThrow();
     Order refunded = engine.orders().place(cart).orElseThrow();
     Money all = refunded.toPay();
     engine.payments().record(refunded.id(), PaymentEvent.received("pi", all)).orElseThrow();

@@ -236,8 +236,26 @@ final class RefundsPageTest {
   }
 
   @Test
+  void allRefusedParcelsAreReturnedWithThePoints() {
+    replaceOrder(threeMugs().addFee(Money.of(300)).fromBalance(Money.of(400)));
+    orders.acceptUnpaid(order).orElseThrow();
+    ship(1);
+    ship(2);
+    orders.returnAllUnpaid(order).orElseThrow();
+    assertThat(state()).isEqualTo(OrderState.CANCELLED);
+    assertThat(shop.balance(ada)).isEqualTo(5_000);
+  }
+
+  @Test
+  void paymentAfterAWaiverIsRefunded() {
+    orders.waive(order, Money.of(20), "k").orElseThrow();
+    receive("pi_1", 3_000);
+    assertThat(sent()).containsExactly(20L);
+  }
+
+  @Test
   void waivedOrderShips() {
-    orders.refund(order, orders.acceptUnpaid(order).orElseThrow().toPay()).orElseThrow();
+    orders.waive(order, "k").orElseThrow();
     ship(3);
     assertThat(state()).isEqualTo(OrderState.SHIPPED);
     assertThat(sent()).isEmpty();

@@ -7,6 +7,7 @@ import io.orderingengine.balance.StatementLine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
@@ -79,6 +80,15 @@ final class ReportsPageTest {
             history.stream()
                 .map(ReportsPageTest::row)
                 .collect(Collectors.joining("", "---|\n", "\n")));
+  }
+
+  @Test
+  void accountHasTheOrdersRevenue() {
+    // tag::account[]
+    OrderAccount account = engine.orders().account(order.id()).orElseThrow();
+    Money earned = account.net(); // 12,000 for the order above
+    // end::account[]
+    assertThat(earned).isEqualTo(Money.of(12_000));
   }
 
   @Test

@@ -11,14 +11,11 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.testing.ShopFixtures;
-import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Outcome;
 import io.orderingengine.value.RejectedException;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -108,44 +105,14 @@ final class TransactionRecipesTest {
     }
   }
 
-  // tag::transfer[]
-  /** Transfers money between two customers atomically. */
-  void transfer(UserId from, UserId to, Money amount, String key) {
-    String once = from + " to " + to + ": " + key; // one key for both commands
-    Supplier<Outcome<Balance>> taken = () -> engine.balances().withdraw(from, amount, once);
-    Supplier<Outcome<Balance>> given = () -> engine.balances().topUp(to, amount, once);
-    boolean isTakenFirst = from.value() < to.value(); // lock the lower id first
-    jdbi.useTransaction(
-        handle -> {
-          (isTakenFirst ? taken : given).get().orElseThrow();
-          (isTakenFirst ? given : taken).get().orElseThrow();
-        });
-  }
-
-  // end::transfer[]
-
   @Test
-  void concurrentTransfersInOppositeDirectionsAreAtomic() {
-    for (int i = 0; i < 30; i++) {
-      String key = "t" + i;
-      JdbiShop.runConcurrently(
-          () -> transfer(ada.id(), bob.id(), Money.of(300), key),
-          () -> transfer(bob.id(), ada.id(), Money.of(100), key));
-    }
-    assertThat(shop.balance(ada)).isEqualTo(4_000);
-    assertThat(shop.balance(bob)).isEqualTo(16_000);
-    assertThatThrownBy(() -> transfer(bob.id(), ada.id(), Money.of(16_001), "all"))
-        .isInstanceOf(RejectedException.class);
-    assertThat(shop.balance(ada)).isEqualTo(4_000);
-  }
-
-  @Test
-  void transferCreatesNoMoneyWhenKeyIsReusedForAnotherRecipient() {
-    User eve = engine.users().register(NewUser.named("Eve")).orElseThrow();
-    transfer(ada.id(), bob.id(), Money.of(300), "t");
-    transfer(ada.id(), bob.id(), Money.of(300), "t");
-    transfer(ada.id(), eve.id(), Money.of(300), "t");
-    assertThat(List.of(ada, bob, eve)).map(shop::balance).containsExactly(9_400L, 10_300L, 300L);
+  void transferReturnsTheSendersBalance() {
+    // tag::transfer[]
+    Money gift = Money.of(300);
+    Balance left = engine.balances().transfer(ada.id(), bob.id(), gift, "gift-1").orElseThrow();
+    // end::transfer[]
+    assertThat(left.amount()).isEqualTo(Money.of(9_700));
+    assertThat(shop.balance(bob)).isEqualTo(10_300);
   }
 
   // tag::redeem[]

@@ -16,6 +16,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.Refund;
@@ -129,12 +130,17 @@ final class JacksonModulesTest {
       Repayment due = engine.repayments().of(paid.id()).get(0);
       PendingRefund pending = engine.payments().pendingRefunds(paid.id()).get(0);
       RecordedPaymentEvent recorded = engine.payments().history(paid.id()).get(0);
+      Map<OrderId, OrderAccount> accounts = engine.orders().accounts(List.of(paid.id()));
       for (Mapper mapper : WITH_FOUND_MODULES) {
         assertThat(mapper.write(paid))
             .contains("\"feeAmount\":300", "\"balanceAmount\":500", "\"charge\":640");
         assertThat(mapper.write(due)).contains("\"reason\":\"REFUND\"", "\"status\":\"DUE\"");
         assertThat(mapper.write(refund)).contains("\"deducted\":0", "\"toReturn\":300");
-        for (Object value : List.of(paid, refund, due, pending, recorded)) {
+        assertThat(mapper.write(accounts))
+            .startsWith("{\"" + paid.id().value() + "\":{")
+            .contains("\"sales\":8940", "\"net\":8640", "\"writtenOff\":0");
+        for (Object value :
+            List.of(paid, refund, due, pending, recorded, accounts.get(paid.id()))) {
           assertThat(mapper.read(mapper.write(value), value.getClass())).isEqualTo(value);
         }
       }
