@@ -122,6 +122,62 @@ public abstract class InvoiceEndsContract extends AbstractInvoiceContract {
         .isEqualTo(instalment);
   }
 
+  @Test
+  void writtenOffInvoiceWhoseParcelsComeBackIsNoSale() {
+    IssuedCouponId coupon = shipTwoParcels(400);
+    writeOff();
+    engine.orders().returnAllUnpaid(order).orElseThrow();
+    assertNothingWasSold(coupon);
+  }
+
+  @Test
+  void saleThatIsTakenBackAfterAChargebackLeavesNoNegativeRefund() {
+    shipTwoParcels(0);
+    received("c", 900);
+    takeBackOne();
+    reversed("dp", 900);
+    engine.orders().returnAllUnpaid(order).orElseThrow();
+    assertThat(totals().refunds().total()).isEqualTo(Money.ZERO);
+    assertThat(totals().recovered().total()).isEqualTo(Money.of(900));
+  }
+
+  @Test
+  void pointsOfWrittenOffInvoiceCountDespiteALargerLoss() {
+    shipTwoParcels(10);
+    received("c", 500);
+    reversed("dp", 550);
+    writeOff();
+    assertThat(totals().sales().total()).isEqualTo(Money.of(10));
+    assertThat(totals().net().total()).isEqualTo(Money.of(-40));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"999, 1, true", "1000, 0, true", "999, 1, false", "1000, 0, false"})
+  void paymentOfCancelledOrderStaysOpenUntilItIsComplete(
+      long paid, int open, boolean isOpenedFirst) {
+    if (isOpenedFirst) {
+      engine.payments().open(order, "c").orElseThrow();
+    }
+    cancel();
+    received("c", paid);
+    engine.payments().open(order, "c").orElseThrow();
+    assertThat(engine.payments().openPayments(order)).hasSize(open);
+  }
+
+  @Test
+  void saleIsTakenBackOnTheDayOfTheCallEvenIfNoMoneyIsLeft() {
+    accept(cart(ada, mug, 2).fromBalance(Money.of(600)));
+    shipOne("first");
+    shipOne("second");
+    takeBackOne();
+    takeBackOne();
+    Totals closedDay = totals();
+    nextDay();
+    engine.orders().returnUnpaid(order).orElseThrow();
+    assertThat(totals()).isEqualTo(closedDay);
+    assertThat(totalsOfDay(1).plus(closedDay)).isEqualTo(Totals.ZERO);
+  }
+
   private IssuedCouponId shipTwoParcels(long points) {
     IssuedCouponId coupon = issued(ada, 100);
     accept(cart(ada, mug, 2).coupon(coupon).addFee(FEE).fromBalance(Money.of(points)));

@@ -43,6 +43,11 @@ final class OrderRevenue {
   private final OrderRowFacts order;
   private Totals total = Totals.ZERO;
   private Amounts held = Amounts.ZERO;
+
+  /** The order's totals if it had never counted as a sale. They apply if it ends unpaid. */
+  private Totals unsold = Totals.ZERO;
+
+  private boolean hasEndedUnpaid;
   private boolean isPaid;
   private boolean isWrittenOffInvoice;
 
@@ -105,15 +110,18 @@ final class OrderRevenue {
     if (entry.type() == OrderHistoryType.PAID) {
       isPaid = true;
       raiseSaleTo(price());
-    } else if (isWrittenOffInvoice && !isPaid && held.total().isPositive()) {
-      raiseSaleTo(held);
+    } else if (isWrittenOffInvoice && !isPaid && !held.equals(loss())) {
+      raiseSaleTo(held.minus(loss()));
     }
-    addRefundsAndChargebacks(entry);
-    if (entry.type() == OrderHistoryType.CANCELLED
-        && order.hasShippedUnits()
-        && OrderHistories.wasPaidByReturn(history)) {
-      undoSale();
-    }
+    hasEndedUnpaid |=
+        entry.type() == OrderHistoryType.CANCELLED
+            && (!isPaid || (order.hasShippedUnits() && OrderHistories.wasPaidByReturn(history)));
+    unsold = withNet(unsold, loss(), entry);
+    total = hasEndedUnpaid || total.orders() == 0 ? unsold : withNet(total, held, entry);
+  }
+
+  private Amounts loss() {
+    return new Amounts(Money.ZERO, Money.of(Math.min(0, held.provider().amount())));
   }
 
   private Amounts price() {
@@ -128,32 +136,20 @@ final class OrderRevenue {
     }
   }
 
-  /**
-   * Takes back the sale of an invoice whose parcels were all refused, and the refunds of that sale.
-   */
-  private void undoSale() {
-    total =
-        withoutSale(total.refunds().minus(total.sales()), total.chargebacks(), total.recovered());
-  }
-
-  private void addRefundsAndChargebacks(OrderHistoryEntry entry) {
-    Amounts net =
-        isPaid || total.orders() > 0
-            ? held
-            : new Amounts(Money.ZERO, Money.of(Math.min(0, held.provider().amount())));
-    Amounts change = net.minus(total.net());
+  /** Adds the refund, chargeback or recovery with which an entry leads to the given net revenue. */
+  private static Totals withNet(Totals before, Amounts net, OrderHistoryEntry entry) {
+    Amounts change = net.minus(before.net());
     Money chargebacks =
         switch (entry.type()) {
           case CHARGED_BACK -> entry.amount();
           case REINSTATED -> Money.ZERO.minus(entry.amount());
           default -> Money.ZERO;
         };
-    total =
-        total.plus(
-            REFUNDS.contains(entry.type())
-                ? withoutSale(Amounts.ZERO.minus(change), chargebacks, Amounts.ZERO)
-                : withoutSale(
-                    Amounts.ZERO, chargebacks, change.plus(new Amounts(Money.ZERO, chargebacks))));
+    return before.plus(
+        REFUNDS.contains(entry.type())
+            ? withoutSale(Amounts.ZERO.minus(change), chargebacks, Amounts.ZERO)
+            : withoutSale(
+                Amounts.ZERO, chargebacks, change.plus(new Amounts(Money.ZERO, chargebacks))));
   }
 
   private Totals sale(Amounts amount) {

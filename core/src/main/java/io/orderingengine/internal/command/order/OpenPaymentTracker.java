@@ -195,8 +195,11 @@ public final class OpenPaymentTracker {
   void onOrderChanged(OrderFacts before) {
     for (OpenPaymentRow row : List.copyOf(open.values())) {
       ProviderPayment payment = aggregate.ledger().payment(row.reference());
-      if ((payment.hasReceivedMore() && before.amountDue() > 0 && hasPaid(row.reference()))
-          || payment.firstReceiptCovers(before.amountDue())) {
+      boolean hasCoveredAmountDue =
+          before.amountDue() > 0
+              && ((payment.hasReceivedMore() && order.amountDue() == 0)
+                  || payment.firstReceiptCovers(before.amountDue()));
+      if (hasCoveredAmountDue || (payment.hasReceivedMore() && hasPaid(row.reference()))) {
         close(row.reference());
       } else if (!checkAt(before).equals(checkAt(order))) {
         schedule(row, checkAt(order));
@@ -204,9 +207,11 @@ public final class OpenPaymentTracker {
     }
   }
 
+  /** Returns whether a payment has paid the order, or has brought its whole price in vain. */
   private boolean hasPaid(String paymentId) {
+    long price = Math.max(1, order.money().payable() - order.money().chosenBalancePart());
     return paymentId.equals(order.lifecycle().paymentId())
-        || (order.amountDue() == 0 && aggregate.ledger().payment(paymentId).received() > 0);
+        || (order.amountDue() == 0 && aggregate.ledger().payment(paymentId).received() >= price);
   }
 
   /**

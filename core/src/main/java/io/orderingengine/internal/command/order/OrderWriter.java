@@ -269,7 +269,12 @@ final class OrderWriter {
 
   private PaymentRow savePayment() {
     PaymentRow row = before.rows().payment();
-    if (order.toPaymentRow(row.modifiedAt()).equals(row)) {
+    // The totals find the day on which a refused invoice's sale is taken back by this row's time.
+    boolean takesBackSale =
+        before.status() == OrderStatus.PAID
+            && order.status() == OrderStatus.CANCELLED
+            && order.hasShippedUnits();
+    if (!takesBackSale && order.toPaymentRow(row.modifiedAt()).equals(row)) {
       return row;
     }
     PaymentRow saved = order.toPaymentRow(later(row.modifiedAt()));
