@@ -17,6 +17,7 @@ final class Bill {
 
   boolean isCancelled;
   boolean isWrittenOff;
+  boolean wasEverWrittenOff;
 
   Bill(Cart cart) {
     this.cart = cart;
@@ -38,6 +39,7 @@ final class Bill {
   }
 
   List<Object> state() {
-    return List.of(cart, units, hasCouponDiscount, goodwill, isCancelled, isWrittenOff);
+    return List.of(
+        cart, units, hasCouponDiscount, goodwill, isCancelled, isWrittenOff, wasEverWrittenOff);
   }
 }

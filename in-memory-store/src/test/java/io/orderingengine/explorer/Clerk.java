@@ -36,6 +36,9 @@ final class Clerk {
 
   private boolean mustCount;
 
+  /** Whether a refused parcel made the order paid, because earlier payments covered the rest. */
+  private boolean isPaidByRefusal;
+
   Clerk(SmallShop shop, Orders orders) {
     this.shop = shop;
     this.orders = orders;
@@ -53,7 +56,7 @@ final class Clerk {
   }
 
   private void record(PaymentEvent event) {
-    shop.watch(() -> shop.engine.payments().record(shop.id, event).orElseThrow());
+    shop.watch(() -> shop.payments.record(shop.id, event).orElseThrow());
     shop.require(
         shop.engine.payments().record(shop.id, event).wasReplayed(),
         "a duplicate webhook changes nothing");
@@ -158,27 +161,49 @@ final class Clerk {
 
   private void recordRefusal(long units) {
     long parcels = shop.shipments().size();
+    if (parcels > 1 && units == delivered && (isUnpaid() || isPaidByRefusal) && shop.hasSchema(9)) {
+      endUnpaid(orders.returnAllUnpaid(shop.id));
+      return;
+    }
+    boolean wasUnpaid = isUnpaid();
     boolean isOnlyParcel = parcels == 1 && units == delivered;
     if (!isOnlyParcel || !isUnpaid()) {
       recordReturn(units);
+      isPaidByRefusal |= wasUnpaid && shop.order().status() == OrderStatus.PAID;
     }
     if (parcels > 0 && (isOnlyParcel || delivered == 0) && isUnpaid()) {
       returnUnpaid();
     }
   }
 
+  void recordLostParcels() {
+    shop.warehouse.parcels.clear();
+    shop.watch(() -> endUnpaid(orders.withoutRestocking().returnAllUnpaid(shop.id)));
+  }
+
   void returnUnpaid() {
-    if (shop.mustAccept(orders.returnUnpaid(shop.id), "refused parcels end an unpaid order")) {
+    endUnpaid(orders.returnUnpaid(shop.id));
+  }
+
+  private void endUnpaid(Outcome<?> outcome) {
+    if (shop.mustAccept(outcome, "refused parcels end an unpaid order")) {
       delivered = 0;
       shop.cancelled();
     }
   }
 
-  private boolean isUnpaid() {
+  boolean hasRecordedAllParcels() {
+    return delivered > 0
+        && shop.warehouse.withCustomer() == delivered
+        && shop.warehouse.unrecorded.isEmpty();
+  }
+
+  boolean isUnpaid() {
     return shop.order().status() == OrderStatus.PLACED;
   }
 
   List<Object> state() {
-    return List.of(delivered, invoices.stream().map(invoice -> invoice.units).toList());
+    return List.of(
+        delivered, isPaidByRefusal, invoices.stream().map(invoice -> invoice.units).toList());
   }
 }

@@ -90,12 +90,15 @@ final class Explorer {
   private void visit(Path path, int depth, List<Node> frontier) {
     var shop = new SmallShop(path.cart(), stores.get());
     try (shop.engine) {
+      int left = path.steps().size();
       for (Step step : path.steps()) {
+        shop.rehearses = --left == 0;
         if (depth == 0 && !step.isPossible(shop)) {
           return;
         }
         shop.perform(step);
       }
+      shop.rehearses = false;
       if (seen.add(UUID.nameUUIDFromBytes(shop.state().getBytes(UTF_8)))) {
         frontier.add(
             new Node(path, Step.ALL.stream().filter(step -> step.isPossible(shop)).toList()));

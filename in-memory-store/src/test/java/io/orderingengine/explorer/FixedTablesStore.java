@@ -45,7 +45,12 @@ final class FixedTablesStore extends ForwardingStore {
 
   private void requireKnown(Object argument) {
     Object named = argument instanceof UniqueKey<?> key ? key.table() : argument;
-    Table<?> newest = version == 6 ? Table.ORDER_REASONS : Table.ORDER_CHANGES;
+    Table<?> newest =
+        switch (version) {
+          case 6 -> Table.ORDER_REASONS;
+          case 7 -> Table.ORDER_CHANGES;
+          default -> Table.ALL.get(Table.WRITE_OFF_ENDS.ordinal() - 1);
+        };
     if (named instanceof Table<?> table
         && table != Table.COMMAND_KEYS
         && table.ordinal() > newest.ordinal()) {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.spi.Table;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that a released call needs no table or column that is newer than the call. */
 class FixedTablesStoreTest {
   @ParameterizedTest
-  @ValueSource(ints = {6, 7})
+  @ValueSource(ints = {6, 7, 8})
   void releasedCallsKeepTheShopkeepersRules(int version) {
     var explorer = new Explorer(() -> new FixedTablesStore(version));
     assertThat(explorer.explore(Integer.getInteger("explorer.depth", 2), Duration.ofDays(1)))
@@ -39,6 +40,19 @@ class FixedTablesStoreTest {
     Stream.of(PAY_BY_CARD, SHIP_REST, RETURN_ONE, RETURN_ONE, RETURN_COUPON).forEach(shop::perform);
     assertThat(shop.order().issuedCouponId()).isNull();
     assertThat(history(shop).contains(OrderHistoryType.COUPON_RETURNED)).isEqualTo(version == 7);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, 9})
+  void onlyOlderStoreKeepsWriteOffAfterVoidedShipment(int version) {
+    var shop =
+        new SmallShop(
+            Cart.CARD_ONLY, version == 8 ? new FixedTablesStore(8) : InMemoryStore.create());
+    Stream.of(SHIP_REST, ShopAction.WRITE_OFF, ShopAction.VOID_LAST_SHIPMENT, SHIP_REST)
+        .forEach(shop::perform);
+    assertThat(shop.brokenRules).isEmpty();
+    assertThat(shop.engine.reports().unpaidInvoices(SmallShop.PAGE).items())
+        .hasSize(version == 8 ? 0 : 1);
   }
 
   @Test

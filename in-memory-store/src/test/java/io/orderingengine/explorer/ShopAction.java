@@ -30,6 +30,8 @@ enum ShopAction {
   SHIP_REST(Source.WAREHOUSE),
   RETURN_ONE(Source.WAREHOUSE),
   LAST_PARCEL_REFUSED(Source.WAREHOUSE),
+  ALL_PARCELS_REFUSED(Source.WAREHOUSE),
+  ALL_PARCELS_LOST(Source.CLERK),
   RECORD_WEBHOOKS(Source.CLERK),
   RECORD_PARCELS(Source.CLERK),
   COUNT(Source.CLERK),
@@ -51,6 +53,8 @@ enum ShopAction {
   RETURN_COUPON,
   REFUND_SOME,
   REFUND_ALL,
+  WAIVE_SOME,
+  WAIVE_REST,
   WRITE_OFF,
   MAINTENANCE,
   PROVIDER_REFUSES;
@@ -96,6 +100,9 @@ enum ShopAction {
           warehouse.canSend(warehouse.toPack)
               && (shop.hasSchema(7) || shop.order().state() != OrderState.PAYMENT_REVERSED);
       case RETURN_ONE, LAST_PARCEL_REFUSED -> warehouse.withCustomer() > 0;
+      case ALL_PARCELS_REFUSED -> warehouse.parcels.size() > 1;
+      case ALL_PARCELS_LOST -> shop.clerk.hasRecordedAllParcels() && shop.clerk.isUnpaid();
+      case WAIVE_SOME, WAIVE_REST -> shop.hasSchema(9) && isDue(shop);
       case RECORD_WEBHOOKS -> !provider.unrecorded.isEmpty();
       case RECORD_PARCELS -> !warehouse.unrecorded.isEmpty();
       case COUNT_FINDS_TWO_MISSING -> warehouse.shelf >= 2 && warehouse.lateCount == null;
@@ -129,6 +136,8 @@ enum ShopAction {
       case SHIP_REST -> warehouse.send(warehouse.toPack);
       case RETURN_ONE -> warehouse.receiveOneUnit();
       case LAST_PARCEL_REFUSED -> warehouse.receiveLastParcel();
+      case ALL_PARCELS_REFUSED -> warehouse.receiveAllParcels();
+      case ALL_PARCELS_LOST -> shop.clerk.recordLostParcels();
       case RECORD_WEBHOOKS -> shop.clerk.recordWebhooks();
       case RECORD_PARCELS -> shop.clerk.recordParcels();
       case COUNT -> shop.clerk.count();
@@ -152,6 +161,7 @@ enum ShopAction {
       case RETURN_COUPON -> attempt(orders.returnCoupon(shop.id));
       case REFUND_SOME -> grant(shop, SOME);
       case REFUND_ALL -> refundAll(shop);
+      case WAIVE_SOME, WAIVE_REST -> waive(shop, this == WAIVE_REST);
       case WRITE_OFF -> writeOff(shop);
       case MAINTENANCE, PROVIDER_REFUSES -> runMaintenance(shop, this == PROVIDER_REFUSES);
     }
@@ -172,7 +182,7 @@ enum ShopAction {
     shop.provider.wasOpened = true;
     shop.provider.open = shop.order().toPay().amount();
     shop.provider.isProcessing = isProcessing;
-    shop.engine.payments().open(shop.id, Provider.CARD).orElseThrow();
+    shop.payments.open(shop.id, Provider.CARD).orElseThrow();
   }
 
   private static void dispute(SmallShop shop, long amount) {
@@ -188,9 +198,7 @@ enum ShopAction {
   /** Returns whether the last parcel can turn out to have stayed in the warehouse. */
   private static boolean mayNotHaveLeft(SmallShop shop) {
     Warehouse warehouse = shop.warehouse;
-    if (shop.clerk.delivered == 0
-        || warehouse.withCustomer() != shop.clerk.delivered
-        || !warehouse.unrecorded.isEmpty()) {
+    if (!shop.clerk.hasRecordedAllParcels()) {
       return false;
     }
     Shipment last = lastShipment(shop);
@@ -263,9 +271,28 @@ enum ShopAction {
     }
   }
 
+  private static void waive(SmallShop shop, boolean isWhole) {
+    List<Long> money = List.of(shop.pointsSpent(), shop.owed());
+    boolean wasUnpaid = shop.clerk.isUnpaid();
+    long due = shop.order().toPay().amount();
+    var waiver =
+        isWhole
+            ? shop.orders.waive(shop.id, shop.newId())
+            : shop.orders.waive(shop.id, Money.of(SOME), shop.newId());
+    long waived =
+        waiver.fold(refund -> isWhole ? refund.deducted().amount() : SOME, rejection -> 0L);
+    shop.bill.goodwill += waived;
+    shop.require(waived <= (wasUnpaid ? due : 0), "only an unpaid price is waived");
+    shop.require(!isWhole || !shop.clerk.isUnpaid(), "a whole waiver leaves no invoice");
+    shop.require(money.equals(List.of(shop.pointsSpent(), shop.owed())), "a waiver moves no money");
+  }
+
   private static void writeOff(SmallShop shop) {
     List<Long> money = List.of(shop.pointsSpent(), shop.owed());
-    shop.bill.isWrittenOff |= shop.engine.payments().writeOff(shop.id).isAccepted();
+    if (shop.payments.writeOff(shop.id).isAccepted()) {
+      shop.bill.isWrittenOff = true;
+      shop.bill.wasEverWrittenOff = true;
+    }
     shop.require(
         money.equals(List.of(shop.pointsSpent(), shop.owed())), "a write-off moves no money");
   }

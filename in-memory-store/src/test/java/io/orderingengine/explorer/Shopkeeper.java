@@ -4,6 +4,7 @@ import static io.orderingengine.explorer.SmallShop.PAGE;
 
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
@@ -106,12 +107,25 @@ record Shopkeeper(SmallShop shop) {
   void checkRevenue() {
     Totals period = totals(SmallShop.FIRST_DAY, today());
     long transfers = shop.clerk.invoices.stream().mapToLong(invoice -> invoice.paid).sum();
-    shop.require(period.orders() == shop.paidEvents.size(), "each sale has one ORDER_PAID");
+    OrderAccount account = shop.orders.account(shop.id).orElseThrow();
+    boolean isCancelled = shop.order().status() == OrderStatus.CANCELLED;
+    boolean isPaid =
+        shop.paidEvents.contains(shop.id) && (!isCancelled || shop.shipments().isEmpty());
+    boolean countsReceipts = shop.bill.wasEverWrittenOff && shop.clerk.isUnpaid();
+    long others = shop.paidEvents.stream().filter(id -> !id.equals(shop.id)).count();
+    shop.require(
+        period.orders() == others + (isPaid || account.sales().isPositive() ? 1 : 0),
+        "each sale counts once");
+    shop.require(shop.paidEvents.size() <= others + 1, "an order has at most one ORDER_PAID");
+    shop.require(period.fees().amount() <= account.sales().amount(), "fees never exceed sales");
+    shop.require(
+        account.net().amount() + transfers == period.net().total().amount(),
+        "the accounts add up to the totals");
     shop.require(
         shop.clerk.invoices.stream()
             .allMatch(invoice -> shop.paidEvents.contains(invoice.id) == (invoice.paid > 0)),
         "ORDER_PAID needs money, or goods that are free");
-    if (!shop.paidEvents.contains(shop.id)) {
+    if (!isPaid && !countsReceipts) {
       shop.require(
           period.sales().total().amount() == transfers && !period.fees().isPositive(),
           "an order that was never paid adds no revenue");

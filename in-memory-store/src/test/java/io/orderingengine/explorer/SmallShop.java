@@ -13,6 +13,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Shipment;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
@@ -49,6 +50,7 @@ final class SmallShop {
 
   final OrderingEngine engine;
   final Orders orders;
+  final Payments payments;
   final UserId user;
   final ProductOptionId mug;
   final OrderId id;
@@ -67,6 +69,11 @@ final class SmallShop {
   /** Since when a refund has been pending without any change of the amount, or null. */
   Instant owedSince;
 
+  /** Whether each command is compared with its dry run. */
+  boolean rehearses;
+
+  int commits;
+
   private final int schemaVersion;
   private int ids;
 
@@ -81,7 +88,8 @@ final class SmallShop {
             .events(true)
             .refundHandler(provider);
     engine = (hasSchema(7) ? builder.paymentCloser(provider) : builder).build();
-    orders = engine.orders();
+    orders = Rehearsal.of(Orders.class, engine.orders(), Orders::dryRun, this);
+    payments = Rehearsal.of(Payments.class, engine.payments(), Payments::dryRun, this);
     clerk = new Clerk(this, orders);
     NewUser ada = NewUser.named("Ada").openingBalance(Money.of(OPENING_POINTS));
     user = engine.users().register(ada).orElseThrow().id();
@@ -175,7 +183,7 @@ final class SmallShop {
   }
 
   Order order() {
-    return orders.find(id).orElseThrow();
+    return engine.orders().find(id).orElseThrow();
   }
 
   StockLevel stock() {
@@ -259,6 +267,7 @@ final class SmallShop {
 
     @Override
     public void commit(Changes changes) {
+      commits++;
       super.commit(changes);
       changes.inserts(Table.EVENTS).stream()
           .filter(event -> event.type() == EventType.ORDER_PAID)

@@ -64,6 +64,12 @@ final class Warehouse {
     unrecorded.add(new Movement(Direction.REFUSED, shelveLastParcel()));
   }
 
+  void receiveAllParcels() {
+    shelf += withCustomer();
+    unrecorded.add(new Movement(Direction.REFUSED, withCustomer()));
+    parcels.clear();
+  }
+
   long lastParcel() {
     return parcels.get(parcels.size() - 1);
   }

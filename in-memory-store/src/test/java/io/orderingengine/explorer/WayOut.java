@@ -115,9 +115,8 @@ record WayOut(SmallShop shop) {
     if (shop.bill.units == 0 && shop.order().status() != OrderStatus.CANCELLED) {
       closeEmptyOrder();
     }
-    // Maintenance does not call the closer for an invoice, or for a partly paid payment.
-    boolean isPartlyPaid = shop.provider.open > 0 && shop.provider.received > 0;
-    if (shop.provider.wasOpened && (isUnpaid() || isPartlyPaid)) {
+    // Maintenance does not call the closer for an invoice.
+    if (shop.provider.wasOpened && isUnpaid()) {
       shop.provider.open = 0;
       shop.engine.payments().close(shop.id, Provider.CARD).orElseThrow();
     }

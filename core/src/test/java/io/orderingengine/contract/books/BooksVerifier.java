@@ -7,9 +7,11 @@ import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.contract.books.ExpectedBooks.Change;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.DayTotals;
 import io.orderingengine.report.PeriodTotals;
@@ -27,6 +29,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -51,6 +54,7 @@ public final class BooksVerifier {
   /** Runs all comparisons. */
   public void run() {
     books.orders.forEach(this::checkOrder);
+    books.orders.forEach(this::checkAccount);
     checkTotals();
     checkReversedOrders();
     books.users().forEach(this::checkStatement);
@@ -75,6 +79,55 @@ public final class BooksVerifier {
           .as("entries of order=%s,", id)
           .isEqualTo(inAnyOrder(book.journal.entries));
     }
+  }
+
+  private void checkAccount(ExpectedOrder book) {
+    OrderAccount account = engine.orders().account(OrderId.of(book.id)).orElseThrow();
+    Totals expected = book.journal.revenue.total();
+    assertThat(
+            List.of(account.net(), account.deducted(), account.amountDue(), account.writtenOff()))
+        .as("net, deducted, due and written off of order=%s,", book.id)
+        .isEqualTo(
+            List.of(
+                expected.net().total(),
+                Money.of(book.money.deducted),
+                Money.of(book.money.due()),
+                Money.of(book.writtenOff())));
+    if (isExact || !book.saleDependsOnSequence()) {
+      assertThat(account.sales())
+          .as("sales of order=%s,", book.id)
+          .isEqualTo(expected.sales().total());
+    }
+  }
+
+  /** Asserts that the accounts of all orders add up to the totals of the shop's whole life. */
+  static void assertAccountsAddUp(OrderingEngine engine, Totals total) {
+    List<OrderId> ids =
+        engine
+            .orders()
+            .page(OrderQuery.all(), PageRequest.oldestFirst(PageRequest.MAX_SIZE))
+            .items()
+            .stream()
+            .map(Order::id)
+            .toList();
+    var accounts = engine.orders().accounts(ids).values();
+    List<Function<OrderAccount, Money>> columns =
+        List.of(
+            OrderAccount::sales,
+            OrderAccount::refunds,
+            OrderAccount::chargebacks,
+            OrderAccount::recovered,
+            OrderAccount::net);
+    assertThat(
+            columns.stream()
+                .map(column -> accounts.stream().map(column).reduce(Money.ZERO, Money::plus)))
+        .as("sums of the accounts")
+        .containsExactly(
+            total.sales().total(),
+            total.refunds().total(),
+            total.chargebacks(),
+            total.recovered().total(),
+            total.net().total());
   }
 
   /**
@@ -110,8 +163,11 @@ public final class BooksVerifier {
             .map(day -> books.totals(day, activity.zone))
             .reduce(Totals.ZERO, Totals::plus);
     assertThat(total.net()).as("net").isEqualTo(expected.net());
-    assertThat(sales(total)).as("orders, sales, discounts and fees").isEqualTo(sales(expected));
+    if (isExact || books.orders.stream().noneMatch(ExpectedOrder::saleDependsOnSequence)) {
+      assertThat(sales(total)).as("orders, sales, discounts and fees").isEqualTo(sales(expected));
+    }
     assertDaysAddUp(engine, first, last, activity.zone);
+    assertAccountsAddUp(engine, total);
   }
 
   private static List<?> sales(Totals totals) {

@@ -25,8 +25,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Random calls on a few orders, with a day or more between calls and a clock that sometimes goes
@@ -38,6 +40,7 @@ public final class DailyActivity {
 
   private final ContractClock clock = new ContractClock(noon(0));
   private final Random random;
+  private final Set<OrderId> writtenOff = new HashSet<>();
 
   public DailyActivity(long seed) {
     random = new Random(seed);
@@ -49,7 +52,7 @@ public final class DailyActivity {
 
   /**
    * Changes the store's orders and {@code count} new ones, and asserts that the days add up to the
-   * period, and the period to the money that the paid orders hold.
+   * period, and the period to the money that the paid and written-off orders hold.
    */
   public PeriodTotals run(OrderingStore store, int count) {
     try (OrderingEngine engine =
@@ -64,10 +67,14 @@ public final class DailyActivity {
       Checkout cart =
           Checkout.by(user)
               .item(engine.catalog().add(mug).orElseThrow().option("red").id(), 2)
+              .addFee(Money.of(100))
               .payWithin(Duration.ofDays(99));
       List<Order> orders = new ArrayList<>(all(engine));
       for (int i = 0; i < count; i++) {
         orders.add(engine.orders().place(cart.fromBalance(Money.of(i % 3 * 50L))).orElseThrow());
+        if (i % 2 == 0) {
+          shipUnpaid(engine.orders(), orders.get(orders.size() - 1).id());
+        }
       }
       for (Order order : orders) {
         for (int day = 1; day < DAYS; day++) {
@@ -78,7 +85,8 @@ public final class DailyActivity {
       PeriodTotals period =
           BooksVerifier.assertDaysAddUp(engine, FIRST, FIRST.plusDays(DAYS), ZoneOffset.UTC);
       assertThat(period.total().net().total().amount())
-          .isEqualTo(all(engine).stream().mapToLong(DailyActivity::revenue).sum());
+          .isEqualTo(all(engine).stream().mapToLong(this::revenue).sum());
+      BooksVerifier.assertAccountsAddUp(engine, period.total());
       return period;
     }
   }
@@ -87,9 +95,9 @@ public final class DailyActivity {
     return engine.orders().page(OrderQuery.all(), PageRequest.oldestFirst(1_000)).items();
   }
 
-  private static long revenue(Order order) {
+  private long revenue(Order order) {
     long byCard = order.heldFromProviders().amount();
-    return order.payment().paidAt() == null
+    return order.payment().paidAt() == null && !writtenOff.contains(order.id())
         ? Math.min(0, byCard)
         : order.heldFromBalance().amount() + byCard;
   }
@@ -100,7 +108,7 @@ public final class DailyActivity {
     Money amount = Money.of(100L * random.nextInt(1, 4));
     Orders orders = engine.orders();
     Payments payments = engine.payments();
-    return switch (random.nextInt(15)) {
+    return switch (random.nextInt(21)) {
       case 0, 1, 2, 3 -> payments.record(id, PaymentEvent.received(payment, amount));
       case 4, 5 -> payments.record(id, PaymentEvent.reversed(payment, event, amount));
       case 6 -> payments.record(id, PaymentEvent.reinstated(payment, event, amount));
@@ -111,8 +119,24 @@ public final class DailyActivity {
       case 11 -> orders.cancel(id);
       case 12 -> orders.ship(id);
       case 13 -> orders.acceptUnpaid(id);
+      case 14, 15, 16 -> writeOff(payments, id);
+      case 17 -> orders.waive(id, amount, id + event);
+      case 18 -> orders.returnAllUnpaid(id);
       default ->
           orders.refundItems(id, List.of(ReturnedItem.toStock(order.items().get(0).optionId(), 1)));
     };
+  }
+
+  private static void shipUnpaid(Orders orders, OrderId id) {
+    orders.acceptUnpaid(id).orElseThrow();
+    orders.ship(id).orElseThrow();
+  }
+
+  private Outcome<?> writeOff(Payments payments, OrderId id) {
+    Outcome<?> outcome = payments.writeOff(id);
+    if (outcome.isAccepted()) {
+      writtenOff.add(id);
+    }
+    return outcome;
   }
 }

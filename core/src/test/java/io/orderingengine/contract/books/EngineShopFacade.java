@@ -116,6 +116,10 @@ public class EngineShopFacade implements ShopFacade {
           case CANCEL -> orders.cancel(id);
           case RETURN_UNPAID -> orders.returnUnpaid(id);
           case RETURN_COUPON -> orders.returnCoupon(id);
+          case RETURN_ALL_UNPAID -> orders.returnAllUnpaid(id);
+          case WAIVE -> orders.waive(id, call.reference());
+          case WAIVE_PART -> orders.waive(id, amount, call.reference());
+          case WRITE_OFF -> payments(call.reason()).writeOff(id);
         };
     return outcome.isAccepted();
   }

@@ -54,7 +54,11 @@ final class ExpectedBooks {
   /** Returns the paid or cancelled orders that have an amount due after a chargeback. */
   List<Long> reversedOrders() {
     return orders.stream()
-        .filter(order -> !order.isUnpaid() && order.money.due() > 0 && order.money.hasChargeback())
+        .filter(
+            order ->
+                !order.isUnpaid()
+                    && order.money.due() > order.writtenOff()
+                    && order.money.hasChargeback())
         .map(order -> order.id)
         .toList();
   }

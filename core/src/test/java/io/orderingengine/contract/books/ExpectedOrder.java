@@ -45,10 +45,13 @@ final class ExpectedOrder {
   final Instant placedAt;
   final ExpectedInvoice invoice;
   final ExpectedOrderAmounts money;
-  final ExpectedOrderHistory journal = new ExpectedOrderHistory();
+  final ExpectedOrderHistory journal;
   final List<Parcel> parcels = new ArrayList<>();
+  private final ExpectedWriteOff writeOff = new ExpectedWriteOff();
+  boolean isPaidByReturn;
   private Instant deadline;
   private boolean isAccepted;
+  private boolean wasWrittenOffUnpaid;
 
   /** A shipment. Its units are cleared when it is voided. */
   record Parcel(Map<Item, Long> units, String reference) {}
@@ -57,6 +60,7 @@ final class ExpectedOrder {
     this.id = id;
     placedAt = now;
     invoice = new ExpectedInvoice(cart);
+    journal = new ExpectedOrderHistory(new ExpectedRevenue(invoice));
     money = new ExpectedOrderAmounts(invoice, sharesRefunds, api);
     deadline = cart.payWithin() == null ? now : now.plus(cart.payWithin());
     journal.begin(now, cart.reason());
@@ -72,6 +76,20 @@ final class ExpectedOrder {
 
   boolean awaitsPayment() {
     return isUnpaid() && !isAccepted;
+  }
+
+  boolean hasUnitsToShip() {
+    return invoice.sum(item -> item.toShip) > 0;
+  }
+
+  /** Returns whether the sale is the most that the order has held, which a wrong clock can blur. */
+  boolean saleDependsOnSequence() {
+    return wasWrittenOffUnpaid
+        && money.payments.values().stream().anyMatch(payment -> !payment.events.isEmpty());
+  }
+
+  long writtenOff() {
+    return writeOff.covered(money.due(), isUnpaid());
   }
 
   List<Parcel> parcels(String reference) {
@@ -95,9 +113,11 @@ final class ExpectedOrder {
       case SHIP -> shipRest();
       case SHIP_PART -> ship(Map.of(invoice.item(call.subject()), call.units()), call.reference());
       case VOID_SHIPMENT -> voidShipment(parcels(call.reference()).get(0));
-      case REFUND -> refund(0, () -> invoice.refund(call.amount()));
+      case WRITE_OFF -> writeOff();
+      case WAIVE -> refund(0, () -> invoice.refund(Math.min(money.due(), money.expected())));
+      case REFUND, WAIVE_PART -> refund(0, () -> invoice.refund(call.amount()));
       case REFUND_ITEMS, REFUND_SHIPPED, REFUND_UNSHIPPED -> refundItems(call);
-      case CANCEL, RETURN_UNPAID -> cancel(CANCELLED);
+      case CANCEL, RETURN_UNPAID, RETURN_ALL_UNPAID -> cancel(CANCELLED);
       case RETURN_COUPON -> returnCoupon();
     }
     payIfCovered();
@@ -165,10 +185,7 @@ final class ExpectedOrder {
   private void sell() {
     money.wasPaid = true;
     Money byProviders = Money.of(invoice.amount() - money.deducted - money.paidFromBalance);
-    journal.sell(
-        new Amounts(Money.of(money.paidFromBalance), byProviders),
-        invoice.sum(item -> item.discount),
-        invoice.cart.fee());
+    journal.revenue.sell(new Amounts(Money.of(money.paidFromBalance), byProviders));
   }
 
   private void pay(long morePoints) {
@@ -217,6 +234,9 @@ final class ExpectedOrder {
     ExpectedPayment payment = money.payment(event.payment());
     if (event.verb() != Operation.REFUND_MANUALLY && payment.has(event.verb(), event.reference())) {
       return;
+    }
+    if (event.verb() == Operation.REVERSED) {
+      writeOff.noteReversal();
     }
     if (payment.received == 0) {
       payment.early.add(event);
@@ -267,6 +287,17 @@ final class ExpectedOrder {
     }
   }
 
+  private void writeOff() {
+    if (writtenOff() < money.due()) {
+      writeOff.begin(money.due());
+      if (isUnpaid()) {
+        wasWrittenOffUnpaid = true;
+        journal.revenue.countReceipts();
+      }
+      post(OrderHistoryType.WRITTEN_OFF, money.due(), 0);
+    }
+  }
+
   private void accept() {
     if (awaitsPayment()) {
       isAccepted = true;
@@ -275,7 +306,7 @@ final class ExpectedOrder {
   }
 
   private void shipRest() {
-    if (invoice.sum(item -> item.toShip) > 0) {
+    if (hasUnitsToShip()) {
       ship(
           invoice.items.stream().collect(Collectors.toMap(item -> item, item -> item.toShip)),
           null);
@@ -292,6 +323,7 @@ final class ExpectedOrder {
   private void voidShipment(Parcel parcel) {
     if (!parcel.units().isEmpty()) {
       parcel.units().forEach((item, count) -> item.toShip += count);
+      writeOff.end();
       post(SHIPMENT_VOIDED, parcel);
       parcel.units().clear();
     }
@@ -307,7 +339,9 @@ final class ExpectedOrder {
     if (call.verb() != Operation.REFUND_SHIPPED && item.toShip > 0) {
       item.toShip -= call.units();
     }
+    boolean wasUnpaid = isUnpaid();
     refund(call.units(), () -> invoice.refund(item, call.units(), call.amount()));
+    isPaidByReturn |= wasUnpaid && (money.wasPaid || isCovered());
   }
 
   private void refund(long units, Runnable grant) {
@@ -352,6 +386,9 @@ final class ExpectedOrder {
       return;
     }
     journal.isApproximate |= money.api.isVersion6() && invoice.refunded() == invoice.amount();
+    if (!money.wasPaid || parcels.stream().anyMatch(parcel -> !parcel.units().isEmpty())) {
+      journal.revenue.takeBack();
+    }
     money.isCancelled = true;
     money.release();
     post(type, journal.held().minus(money.held()).total().amount(), invoice.sum(Item::left));

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 final class ExpectedOrderHistory {
   final List<OrderHistoryEntry> entries = new ArrayList<>();
   final List<Posting> postings = new ArrayList<>();
+  final ExpectedRevenue revenue;
 
   /**
    * Whether the expected history is only approximate. This is the case if an entry was written
@@ -29,8 +30,6 @@ final class ExpectedOrderHistory {
   List<Instant> unstoredTimes = List.of();
 
   private Amounts held = Amounts.ZERO;
-  private Amounts counted = Amounts.ZERO;
-  private boolean isSale;
   private Instant now;
   private String reason;
 
@@ -42,6 +41,10 @@ final class ExpectedOrderHistory {
    * provider change.
    */
   record Step(OrderHistoryType type, long amount, long units, String payment, String reference) {}
+
+  ExpectedOrderHistory(ExpectedRevenue revenue) {
+    this.revenue = revenue;
+  }
 
   /**
    * Sets the time and the reason of the next engine call. If the call adds several history entries,
@@ -139,37 +142,6 @@ final class ExpectedOrderHistory {
             reason));
     held = newHeld;
     reason = null;
-    Amounts loss = new Amounts(Money.ZERO, Money.of(Math.min(0, held.provider().amount())));
-    Amounts counts = isSale ? held : loss;
-    postings.add(new Posting(now, totals(step, counts.minus(counted))));
-    counted = counts;
-  }
-
-  /** Adds the order to the sales totals. */
-  void sell(Amounts sales, long discounts, long fees) {
-    isSale = true;
-    counted = counted.plus(sales);
-    var sale =
-        new Totals(
-            1, sales, Money.of(discounts), Money.of(fees), Amounts.ZERO, Money.ZERO, Amounts.ZERO);
-    postings.add(new Posting(now, sale));
-  }
-
-  private static Totals totals(Step step, Amounts change) {
-    Money chargeback =
-        switch (step.type()) {
-          case CHARGED_BACK -> Money.of(step.amount());
-          case REINSTATED -> Money.of(-step.amount());
-          default -> Money.ZERO;
-        };
-    boolean isRefund =
-        switch (step.type()) {
-          case REFUNDED, CANCELLED, EXPIRED, REFUND_SENT, REFUND_PAID_MANUALLY, REFUND_FAILED ->
-              true;
-          default -> false;
-        };
-    Amounts refunds = isRefund ? Amounts.ZERO.minus(change) : Amounts.ZERO;
-    Amounts recovered = isRefund ? Amounts.ZERO : change.plus(new Amounts(Money.ZERO, chargeback));
-    return new Totals(0, Amounts.ZERO, Money.ZERO, Money.ZERO, refunds, chargeback, recovered);
+    postings.add(new Posting(now, revenue.post(step, held)));
   }
 }

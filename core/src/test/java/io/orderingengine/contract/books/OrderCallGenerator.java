@@ -15,11 +15,15 @@ import static io.orderingengine.contract.books.ShopFacade.Operation.REFUND_SHIPP
 import static io.orderingengine.contract.books.ShopFacade.Operation.REFUND_UNSHIPPED;
 import static io.orderingengine.contract.books.ShopFacade.Operation.REINSTATED;
 import static io.orderingengine.contract.books.ShopFacade.Operation.REMOVE_COUPON;
+import static io.orderingengine.contract.books.ShopFacade.Operation.RETURN_ALL_UNPAID;
 import static io.orderingengine.contract.books.ShopFacade.Operation.RETURN_COUPON;
 import static io.orderingengine.contract.books.ShopFacade.Operation.REVERSED;
 import static io.orderingengine.contract.books.ShopFacade.Operation.SHIP;
 import static io.orderingengine.contract.books.ShopFacade.Operation.SHIP_PART;
 import static io.orderingengine.contract.books.ShopFacade.Operation.VOID_SHIPMENT;
+import static io.orderingengine.contract.books.ShopFacade.Operation.WAIVE;
+import static io.orderingengine.contract.books.ShopFacade.Operation.WAIVE_PART;
+import static io.orderingengine.contract.books.ShopFacade.Operation.WRITE_OFF;
 
 import io.orderingengine.contract.books.ExpectedInvoice.Item;
 import io.orderingengine.contract.books.ShopFacade.Call;
@@ -45,6 +49,8 @@ final class OrderCallGenerator {
           REMOVE_COUPON,
           CHANGE_DEADLINE,
           ACCEPT_UNPAID,
+          ACCEPT_UNPAID,
+          ACCEPT_UNPAID,
           ACCEPT_UNPAID);
   private static final List<Operation> AFTER_PAYMENT =
       List.of(
@@ -62,7 +68,20 @@ final class OrderCallGenerator {
           REFUND_MANUALLY,
           RETURN_COUPON);
   private static final List<Operation> WHILE_DUE =
-      List.of(RECEIVED, PAY, PAY_FROM_BALANCE, REINSTATED);
+      List.of(RECEIVED, PAY, PAY_FROM_BALANCE, REINSTATED, WRITE_OFF);
+  private static final List<Operation> ON_INVOICE =
+      List.of(
+          RECEIVED,
+          RECEIVED,
+          RECEIVED,
+          WRITE_OFF,
+          WRITE_OFF,
+          WRITE_OFF,
+          REFUND_ITEMS,
+          REFUND_ITEMS,
+          REVERSED,
+          VOID_SHIPMENT,
+          WAIVE_PART);
   private static final List<Operation> ANY = List.of(Operation.values());
 
   private final Random random;
@@ -103,6 +122,10 @@ final class OrderCallGenerator {
       return oneOf(ANY);
     } else if (order.awaitsPayment()) {
       return oneOf(BEFORE_PAYMENT);
+    } else if (order.isUnpaid() && !oneIn(4)) {
+      return oneOf(order.hasUnitsToShip() ? List.of(SHIP, SHIP, SHIP_PART) : ON_INVOICE);
+    } else if (order.isPaidByReturn && oneIn(3)) {
+      return RETURN_ALL_UNPAID;
     }
     return oneOf(order.money.due() > 0 && oneIn(3) ? WHILE_DUE : AFTER_PAYMENT);
   }
@@ -119,6 +142,7 @@ final class OrderCallGenerator {
       case REFUNDED, REVERSED, REINSTATED -> event(verb, order);
       case REFUND_FAILED -> failure(order);
       case PAY_FROM_BALANCE, REFUND -> call(verb, order, 0, 0, amount(verb, order, price));
+      case WAIVE, WAIVE_PART -> event(verb, order, null, name("key "), upTo(order.money.due()));
       case CHANGE_DEADLINE -> call(verb, order, now.getEpochSecond() + upTo(200_000), 0, 0);
       case SHIP_PART ->
           new Call(
@@ -185,6 +209,9 @@ final class OrderCallGenerator {
     ExpectedPayment payment = payment(order, 2);
     long due = order.money.due() > 0 ? order.money.due() : order.invoice.amount();
     long more = oneOf(List.of(due, due, due, upTo(due), upTo(due), due + upTo(500), 0L));
+    if (order.isUnpaid() && !order.awaitsPayment() && oneIn(2)) {
+      more = upTo(due);
+    }
     return event(RECEIVED, order, payment.id, payment.id, Math.max(1, payment.received + more));
   }
 

@@ -67,9 +67,8 @@ public final class OrderHistoryInvariants {
           case PLACED, UNEXPLAINED -> false;
           case PAID, ACCEPTED, EXPIRED -> isOpen;
           case COUPON_CHANGED -> isOpen && !seen.contains(ACCEPTED);
-          case SHIPPED, REFUNDED ->
-              !isCancelled && (seen.contains(PAID) || seen.contains(ACCEPTED));
-          case CANCELLED, SHIPMENT_VOIDED -> !isCancelled;
+          case SHIPPED -> !isCancelled && (seen.contains(PAID) || seen.contains(ACCEPTED));
+          case CANCELLED, SHIPMENT_VOIDED, REFUNDED -> !isCancelled;
           case COUPON_RETURNED -> seen.contains(SHIPPED);
           case REFUND_FAILED -> seen.contains(REFUND_SENT);
           default -> true;

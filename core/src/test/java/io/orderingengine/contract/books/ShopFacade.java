@@ -35,7 +35,11 @@ public interface ShopFacade {
     REFUND_MANUALLY,
     CANCEL,
     RETURN_UNPAID,
-    RETURN_COUPON
+    RETURN_COUPON,
+    RETURN_ALL_UNPAID,
+    WAIVE,
+    WAIVE_PART,
+    WRITE_OFF
   }
 
   /**

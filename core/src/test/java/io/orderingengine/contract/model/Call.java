@@ -31,6 +31,8 @@ sealed interface Call {
 
   record Withdraw(long user, long amount, String key) implements Call {}
 
+  record Transfer(long from, long to, long amount, String key) implements Call {}
+
   record NewOption(long price, long stock, String externalId, Long perCustomer) {}
 
   record AddProduct(String externalId, List<NewOption> options, String key) implements Call {}
@@ -53,6 +55,10 @@ sealed interface Call {
    * null.
    */
   record Limit(List<Long> options, Long perCustomer) implements Call {}
+
+  /** Changes or clears the external id of a product, an option or a coupon. */
+  record ChangeExternalId(EntityNumbers.Kind kind, long number, String externalId)
+      implements Call {}
 
   record ChangeUser(long user, String name, String email) implements Call {}
 
@@ -237,6 +243,11 @@ sealed interface Call {
   record RefundMoney(long order, long amount, String key) implements OnOrder {}
 
   record Cancel(Long user, long order, String key) implements OnOrder {}
+
+  /** Waives an amount, or all that is due if {@code amount} is null. */
+  record Waive(long order, Long amount, String key) implements OnOrder {}
+
+  record ReturnAllUnpaid(long order) implements OnOrder {}
 
   record Ship(long order) implements OnOrder {}
 

@@ -54,6 +54,7 @@ final class CallDependencies {
         || call instanceof Rename
         || call instanceof Limit
         || call instanceof Erase
+        || call instanceof Call.ChangeExternalId
         || call instanceof Stop
         || call instanceof ChangeEnd
         || (call instanceof Call.Order c
@@ -69,6 +70,8 @@ final class CallDependencies {
       return numbers.isKnown(Kind.USER, c.user());
     } else if (call instanceof Withdraw c) {
       return numbers.isKnown(Kind.USER, c.user());
+    } else if (call instanceof Call.Transfer c) {
+      return numbers.isKnown(Kind.USER, c.from()) && numbers.isKnown(Kind.USER, c.to());
     } else if (call instanceof AddOption c) {
       return numbers.isKnown(Kind.PRODUCT, c.product());
     } else if (call instanceof ChangePrice c) {

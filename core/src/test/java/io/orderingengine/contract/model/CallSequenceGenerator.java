@@ -56,6 +56,7 @@ final class CallSequenceGenerator {
 
   private final Random random;
   private final PaymentEventGenerator payments;
+  private final CorrectionGenerator corrections;
 
   /** Whether most calls pay, refund and cancel the same few orders. */
   private final boolean isAboutMoney;
@@ -66,6 +67,7 @@ final class CallSequenceGenerator {
   private CallSequenceGenerator(long seed) {
     random = new Random(seed);
     payments = new PaymentEventGenerator(random);
+    corrections = new CorrectionGenerator(random);
     isAboutMoney = random.nextBoolean();
   }
 
@@ -123,9 +125,10 @@ final class CallSequenceGenerator {
     if (isAboutMoney) {
       calls.add(placed());
       calls.add(placed());
-      switch (random.nextInt(4)) {
+      switch (random.nextInt(5)) {
         case 0 -> calls.addAll(payments.chargeback());
         case 1 -> calls.add(new AcceptUnpaid(1));
+        case 2 -> calls.addAll(corrections.refusedInvoice(this::aboutMoney));
         default -> {}
       }
     }
@@ -138,7 +141,8 @@ final class CallSequenceGenerator {
   }
 
   private Call aboutMoney() {
-    return switch (random.nextInt(26)) {
+    return switch (random.nextInt(29)) {
+      case 26, 27, 28 -> corrections.ofOrder(order());
       case 19, 20, 21, 22, 23, 24 -> payments.event(order());
       case 25 -> payments.report(order());
       case 16, 18 -> payFromBalance();
@@ -156,7 +160,10 @@ final class CallSequenceGenerator {
   }
 
   private Call any() {
-    return switch (random.nextInt(51)) {
+    return switch (random.nextInt(57)) {
+      case 55, 56 -> corrections.transfer();
+      case 51, 52, 53 -> corrections.externalId();
+      case 54 -> corrections.ofOrder(order());
       case 49, 50 -> payments.event(order());
       case 48 -> new SetStock(option(3), isEdgeCase(-1, HUGE) ? edgeValue : oneOf(0, 2, 9), key());
       case 46 -> payFromBalance();

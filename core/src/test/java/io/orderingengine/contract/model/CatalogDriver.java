@@ -27,6 +27,14 @@ final class CatalogDriver {
     return engine.catalog().rename(product(c.product()), c.name());
   }
 
+  Outcome<Product> changeExternalId(Call.ChangeExternalId c) {
+    return engine.catalog().changeExternalId(product(c.number()), c.externalId());
+  }
+
+  Outcome<ProductOption> changeOptionExternalId(Call.ChangeExternalId c) {
+    return engine.catalog().changeOptionExternalId(option(c.number()), c.externalId());
+  }
+
   Outcome<Product> addProduct(Call.AddProduct c) {
     NewProduct product = NewProduct.of("Acme", "Mug");
     product = c.externalId() == null ? product : product.externalId(c.externalId());

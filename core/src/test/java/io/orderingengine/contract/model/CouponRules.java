@@ -48,6 +48,7 @@ final class CouponRules {
     Coupon coupon = new Coupon();
     coupon.id = model.rows.coupons.size() + 1L;
     coupon.made = c;
+    coupon.externalId = c.externalId();
     coupon.quantity = c.quantity();
     coupon.opening = c.quantity();
     coupon.openFrom = time(c.openFrom());

@@ -92,6 +92,10 @@ final class EngineDriver {
       return format(topUp(c), this::balance);
     } else if (call instanceof Call.Withdraw c) {
       return format(withdraw(c), this::balance);
+    } else if (call instanceof Call.Transfer c) {
+      return format(
+          engine.balances().transfer(user(c.from()), user(c.to()), Money.of(c.amount()), c.key()),
+          this::balance);
     } else if (call instanceof Call.AddProduct c) {
       return format(catalog.addProduct(c), this::product);
     } else if (call instanceof Call.AddOption c) {
@@ -142,6 +146,12 @@ final class EngineDriver {
       return format(orders.refund(c), this::refund);
     } else if (call instanceof Call.Cancel c) {
       return format(orders.cancel(c), this::order);
+    } else if (call instanceof Call.Waive c) {
+      return format(orders.waive(c), this::refund);
+    } else if (call instanceof Call.ReturnAllUnpaid c) {
+      return format(orders.returnAllUnpaid(c), this::order);
+    } else if (call instanceof Call.ChangeExternalId c) {
+      return changeExternalId(c);
     } else if (call instanceof Call.Ship c) {
       return format(orders.ship(c), this::order);
     } else if (call instanceof Call.ReturnCoupon c) {
@@ -312,6 +322,16 @@ final class EngineDriver {
         c.key(),
         () -> balances.withdraw(user, amount),
         key -> balances.withdraw(user, amount, key));
+  }
+
+  private Supplier<String> changeExternalId(Call.ChangeExternalId c) {
+    return switch (c.kind()) {
+      case PRODUCT -> format(catalog.changeExternalId(c), this::product);
+      case OPTION -> format(catalog.changeOptionExternalId(c), this::option);
+      default ->
+          format(
+              engine.coupons().changeExternalId(coupon(c.number()), c.externalId()), this::coupon);
+    };
   }
 
   private Outcome<Coupon> createCoupon(Call.CreateCoupon c) {

@@ -33,6 +33,7 @@ final class ModelComparison {
   private final Supplier<StoreFixture> stores;
   private final BiFunction<Instant, Duration, ReferenceModel> models;
   private final Consumer<String> onResult;
+  private final boolean canReplaceKeys;
 
   /**
    * Creates a comparison.
@@ -47,6 +48,16 @@ final class ModelComparison {
     this.stores = stores;
     this.models = models;
     this.onResult = onResult;
+    try (StoreFixture fixture = stores.get()) {
+      canReplaceKeys = fixture.open().canReplaceKeys();
+    }
+  }
+
+  /** Omits the calls that need an optional feature which the store lacks. */
+  private List<Call> supported(List<Call> calls) {
+    return calls.stream()
+        .filter(call -> canReplaceKeys || !(call instanceof Call.ChangeExternalId))
+        .toList();
   }
 
   /** Returns the model's results for the calls, without using an engine. */
@@ -70,7 +81,8 @@ final class ModelComparison {
    * Runs the calls one at a time, and describes the first difference between the engine and the
    * model. Returns empty if there is no difference.
    */
-  Optional<String> difference(List<Call> calls) {
+  Optional<String> difference(List<Call> sequence) {
+    List<Call> calls = supported(sequence);
     var clock = new ContractClock(START);
     try (StoreFixture fixture = stores.get();
         OrderingEngine engine =
@@ -82,7 +94,8 @@ final class ModelComparison {
   }
 
   /** Runs the calls, checks the closed marks after each, and returns the audit's findings. */
-  List<Drift> drifts(List<Call> calls) {
+  List<Drift> drifts(List<Call> sequence) {
+    List<Call> calls = supported(sequence);
     var clock = new ContractClock(START);
     try (StoreFixture fixture = stores.get()) {
       OrderingStore store = fixture.open();
@@ -102,7 +115,8 @@ final class ModelComparison {
    * Runs consecutive calls in one group commit where possible, and describes the first difference
    * between the engine and the model.
    */
-  Optional<String> differenceInGroups(List<Call> calls, UnaryOperator<Rows> rowsDecorator) {
+  Optional<String> differenceInGroups(List<Call> sequence, UnaryOperator<Rows> rowsDecorator) {
+    List<Call> calls = supported(sequence);
     var clock = new ContractClock(START);
     try (StoreFixture fixture = stores.get();
         GroupCommitHarness groups = grouped(fixture, clock, calls)) {

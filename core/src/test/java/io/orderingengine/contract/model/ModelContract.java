@@ -109,6 +109,7 @@ public abstract class ModelContract {
           "no NOT_REFUNDABLE",
           "no NOT_RETURNED",
           "no NOT_SHIPPABLE",
+          "no NOT_WAIVABLE",
           "no ORDER_NOT_FOUND",
           "no OUT_OF_STOCK",
           "no PAYMENT_OF_ANOTHER_ORDER",

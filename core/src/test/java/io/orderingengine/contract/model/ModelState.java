@@ -91,6 +91,7 @@ final class ModelState {
   static final class Coupon {
     long id;
     Call.CreateCoupon made;
+    String externalId;
     String name;
     long quantity;
     long opening;
@@ -231,8 +232,14 @@ final class ModelState {
 
     boolean hasRefunds;
 
-    /** Whether the whole price was waived before payment and shipment. */
+    /**
+     * Whether the whole price was waived before payment, by a waiver or by a refund before
+     * shipment.
+     */
     boolean isWaived;
+
+    /** Whether returned units made the order paid, because earlier payments covered the rest. */
+    boolean isPaidByReturn;
 
     final ModelRefundQueue pending = new ModelRefundQueue();
 
@@ -360,7 +367,7 @@ final class ModelState {
               c.openFrom,
               c.openUntil,
               c.usableUntil,
-              c.made.externalId(),
+              c.externalId,
               c.created,
               c.modified));
     }

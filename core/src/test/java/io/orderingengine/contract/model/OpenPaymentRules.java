@@ -92,15 +92,15 @@ final class OpenPaymentRules {
   }
 
   /**
-   * Updates the open payments to match their orders. A payment that has received money is closed
-   * once its order is fully paid. While an order still has an amount due, the {@code checkAt} time
-   * of its payments is reset.
+   * Updates the open payments to match their orders. A payment that is complete is closed once
+   * nothing is due. While an order still has an amount due, the {@code checkAt} time of its
+   * payments is reset.
    */
   void syncWithOrders() {
     for (OpenedPayment payment : opened.values()) {
       ModelPayment paid = model.rows.providerPayments.get(payment.reference);
       if (payments.due(payment.order) == 0 && paid != null && paid.order == payment.order) {
-        payment.isOpen &= paid.received == 0;
+        payment.isOpen &= !isComplete(paid);
       }
       if (!payment.order.awaitsPayment() || !payment.order.expires.equals(payment.deadline)) {
         payment.retryAt = null;
@@ -110,6 +110,14 @@ final class OpenPaymentRules {
         payment.checkAt = Instant.MIN;
       }
     }
+  }
+
+  /** Returns whether a payment has paid its order, or has brought the whole price. */
+  private static boolean isComplete(ModelPayment payment) {
+    Order order = payment.order;
+    return payment.received > 0
+        && (payment.reference.equals(order.reference)
+            || payment.received >= order.amount() - order.prepaid() - order.deducted);
   }
 
   private boolean needsMoney(Order order) {

@@ -125,6 +125,16 @@ final class OrderDriver {
     return EngineDriver.keyed(c.key(), () -> own.cancel(order), key -> own.cancel(order, key));
   }
 
+  Outcome<Refund> waive(Call.Waive c) {
+    return c.amount() == null
+        ? engine.orders().waive(id(c.order()), c.key())
+        : engine.orders().waive(id(c.order()), Money.of(c.amount()), c.key());
+  }
+
+  Outcome<Order> returnAllUnpaid(Call.ReturnAllUnpaid c) {
+    return engine.orders().returnAllUnpaid(id(c.order()));
+  }
+
   Outcome<Order> ship(Call.Ship c) {
     return engine.orders().ship(id(c.order()));
   }

@@ -107,7 +107,6 @@ final class OrderRules {
   }
 
   String cancel(Order order) {
-    boolean paid = order.status.equals("PAID");
     if (order.status.equals("CANCELLED")) {
       return model.isUndone(order)
           ? ResultFormat.line("order", order.id)
@@ -116,11 +115,27 @@ final class OrderRules {
     if (model.isShipped(order)) {
       return ResultFormat.rejection("ALREADY_SHIPPED", order.id, order.shippedAt);
     }
+    return cancelAndRefund(order);
+  }
+
+  String returnUnpaid(Order order) {
+    if (order.is("CANCELLED")) {
+      return cancel(order);
+    }
+    return order.is("PLACED") || (order.shippedAt != null && order.isPaidByReturn)
+        ? cancelAndRefund(order)
+        : ResultFormat.rejection("NOT_CANCELLABLE", order.id, order.status);
+  }
+
+  private String cancelAndRefund(Order order) {
     long rest = refunds.unrefundedBalancePart(order);
     if (RefundRules.overflowsBalance(order, rest)) {
       return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", rest);
     }
-    undo(order, paid ? "REFUNDED" : "CANCELLED");
+    undo(order, order.is("PAID") ? "REFUNDED" : "CANCELLED");
+    if (order.shippedAt != null) {
+      order.modified = model.modified(order.modified);
+    }
     model.write("ORDER_CANCELLED", order);
     return ResultFormat.line("order", order.id);
   }

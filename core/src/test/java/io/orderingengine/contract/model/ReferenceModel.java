@@ -78,6 +78,8 @@ class ReferenceModel {
       return userRules.topUp(c);
     } else if (call instanceof Call.Withdraw c) {
       return userRules.withdraw(c);
+    } else if (call instanceof Call.Transfer c) {
+      return userRules.transfer(c);
     } else if (call instanceof Call.AddProduct c) {
       return catalogRules.addProduct(c);
     } else if (call instanceof Call.AddOption c) {
@@ -132,6 +134,12 @@ class ReferenceModel {
       return refundRules.refund(c);
     } else if (call instanceof Call.Cancel c) {
       return onOrder("cancel", c.user(), c.order(), c.key(), orderRules::cancel);
+    } else if (call instanceof Call.Waive c) {
+      return refundRules.waive(c);
+    } else if (call instanceof Call.ReturnAllUnpaid c) {
+      return onOrder("return", null, c.order(), null, orderRules::returnUnpaid);
+    } else if (call instanceof Call.ChangeExternalId c) {
+      return new ExternalIdRules(this, c).apply();
     } else if (call instanceof Call.Ship c) {
       return onOrder("ship", null, c.order(), null, orderRules::ship);
     } else if (call instanceof Call.ReturnCoupon c) {

@@ -77,7 +77,10 @@ final class RefundRules {
     }
     units.forEach(
         (option, back) -> model.restock(order, model.rows.options.get(option), back.restocked()));
-    return grant(order, before, owed, deducted);
+    boolean wasUnpaid = order.is("PLACED");
+    String refund = grant(order, before, owed, deducted, false);
+    order.isPaidByReturn |= wasUnpaid && order.is("PAID");
+    return refund;
   }
 
   private boolean isRefundable(Order order) {
@@ -108,15 +111,33 @@ final class RefundRules {
             order -> refund(order, c.amount()));
   }
 
+  String waive(Call.Waive c) {
+    return c.amount() != null && c.amount() < 1
+        ? ResultFormat.INVALID_ARGUMENT
+        : model.onOrder("waive", null, c.order(), c.key(), c, order -> waive(order, c.amount()));
+  }
+
+  private String waive(Order order, Long part) {
+    long unpaid = deductible(order);
+    long amount = part == null ? unpaid : part;
+    return unpaid == 0 || amount > unpaid
+        ? ResultFormat.rejection("NOT_WAIVABLE", order.id, unpaid)
+        : grantAmount(order, amount, true);
+  }
+
   private String refund(Order order, long amount) {
     if (!isRefundable(order)) {
       return ResultFormat.rejection("NOT_REFUNDABLE", order.id, order.status);
     }
-    long before = model.totalRefunds(order);
-    long left = order.amount() - before;
+    long left = order.amount() - model.totalRefunds(order);
     if (amount > left) {
       return ResultFormat.rejection("TOO_MUCH_REFUNDED", order.id, amount, left);
     }
+    return grantAmount(order, amount, false);
+  }
+
+  private String grantAmount(Order order, long amount, boolean isWaiver) {
+    long before = model.totalRefunds(order);
     long owed = payments.surplus(order);
     long deductible = deductible(order);
     Long goodwill = order.goodwill;
@@ -134,7 +155,7 @@ final class RefundRules {
       order.goodwill = goodwill;
       return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
-    return grant(order, before, owed, deducted);
+    return grant(order, before, owed, deducted, isWaiver);
   }
 
   /**
@@ -170,7 +191,7 @@ final class RefundRules {
    * @param before the order's total refunded amount before this refund
    * @param owed the order's pending refund amount before this refund
    */
-  private String grant(Order order, long before, long owed, long deducted) {
+  private String grant(Order order, long before, long owed, long deducted, boolean isWaiver) {
     long amount = model.totalRefunds(order) - before;
     long toBalance = toBalance(order, before);
     long released = payments.releasable(order);
@@ -190,7 +211,9 @@ final class RefundRules {
       model.write("ORDER_CANCELLED", order);
     } else if (payments.isCovered(order)) {
       order.isWaived =
-          order.deducted == order.amount() && order.goodwill != null && order.shippedAt == null;
+          order.deducted == order.amount()
+              && order.goodwill != null
+              && (isWaiver || order.shippedAt == null);
       payments.paid(order, null);
     }
     String reference = deducted > 0 && deducted == amount ? null : order.reference;

@@ -69,7 +69,7 @@ final class UnpaidOrderRules {
       return notAwaitingPayment(order);
     } else if (model.isOver(order.expires)) {
       return ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
-    } else if (payments.held(order) > 0) {
+    } else if (payments.held(order) > 0 || order.deducted > 0) {
       return ResultFormat.rejection("COUPON_NOT_CHANGEABLE", order.id, "PARTLY_PAID");
     }
     long goods = Arrays.stream(CartRules.goods(order)).sum();

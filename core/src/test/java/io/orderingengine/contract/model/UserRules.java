@@ -115,4 +115,21 @@ final class UserRules {
     model.write("event", "BALANCE_WITHDRAWN", user.id, user.id, c.amount(), 0, model.now);
     return ResultFormat.line("user", user.id);
   }
+
+  String transfer(Call.Transfer c) {
+    return c.amount() < 1 || c.from() == c.to()
+        ? ResultFormat.INVALID_ARGUMENT
+        : model.keyed("transfer", c.from(), c.key(), c, () -> transferOnce(c));
+  }
+
+  private String transferOnce(Call.Transfer c) {
+    User sender = model.rows.users.get(c.from());
+    if (sender != null && sender.balance >= c.amount()) {
+      String credit = topUpOnce(new TopUp(c.to(), c.amount(), null));
+      if (!ResultFormat.isAccepted(credit)) {
+        return credit;
+      }
+    }
+    return withdrawOnce(new Withdraw(c.from(), c.amount(), null));
+  }
 }

@@ -1,0 +1,25 @@
+package io.orderingengine.contract.books;
+
+/** Whether the shop has stopped pursuing the amount that is due for one order. */
+final class ExpectedWriteOff {
+  private long limit;
+  private boolean hasLaterReversal;
+
+  /** Returns the amount due if it is written off, and otherwise zero. */
+  long covered(long due, boolean isInvoice) {
+    return due <= limit && (isInvoice || !hasLaterReversal) ? due : 0;
+  }
+
+  void begin(long due) {
+    limit = due;
+    hasLaterReversal = false;
+  }
+
+  void noteReversal() {
+    hasLaterReversal = true;
+  }
+
+  void end() {
+    limit = 0;
+  }
+}
