@@ -178,6 +178,14 @@ public abstract class InvoiceEndsContract extends AbstractInvoiceContract {
     assertThat(totalsOfDay(1).plus(closedDay)).isEqualTo(Totals.ZERO);
   }
 
+  @Test
+  void halfPaymentThatIsRecordedAfterAWaiverStaysOpen() {
+    engine.payments().open(order, "c").orElseThrow();
+    engine.orders().waive(order, "k").orElseThrow();
+    received("c", 500);
+    assertThat(engine.payments().openPayments(order)).containsExactly("c");
+  }
+
   private IssuedCouponId shipTwoParcels(long points) {
     IssuedCouponId coupon = issued(ada, 100);
     accept(cart(ada, mug, 2).coupon(coupon).addFee(FEE).fromBalance(Money.of(points)));

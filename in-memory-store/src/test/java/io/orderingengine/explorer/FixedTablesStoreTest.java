@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that a released call needs no table or column that is newer than the call. */
 class FixedTablesStoreTest {
   @ParameterizedTest
-  @ValueSource(ints = {6, 7, 8})
+  @ValueSource(ints = {6, 7})
   void releasedCallsKeepTheShopkeepersRules(int version) {
     var explorer = new Explorer(() -> new FixedTablesStore(version));
     assertThat(explorer.explore(Integer.getInteger("explorer.depth", 2), Duration.ofDays(1)))
@@ -40,6 +41,12 @@ class FixedTablesStoreTest {
     Stream.of(PAY_BY_CARD, SHIP_REST, RETURN_ONE, RETURN_ONE, RETURN_COUPON).forEach(shop::perform);
     assertThat(shop.order().issuedCouponId()).isNull();
     assertThat(history(shop).contains(OrderHistoryType.COUPON_RETURNED)).isEqualTo(version == 7);
+  }
+
+  @Test
+  @Tag("everything")
+  void releasedCallsNeedNoTableOfVersion9() {
+    releasedCallsKeepTheShopkeepersRules(8);
   }
 
   @ParameterizedTest

@@ -81,6 +81,12 @@ public final class BooksVerifier {
     }
   }
 
+  /** Returns whether the sale is the most that the order has held, which a wrong clock can blur. */
+  private static boolean saleDependsOnSequence(ExpectedOrder book) {
+    return book.journal.revenue.hasCountedReceipts
+        && book.money.payments.values().stream().anyMatch(payment -> !payment.events.isEmpty());
+  }
+
   private void checkAccount(ExpectedOrder book) {
     OrderAccount account = engine.orders().account(OrderId.of(book.id)).orElseThrow();
     Totals expected = book.journal.revenue.total();
@@ -93,7 +99,7 @@ public final class BooksVerifier {
                 Money.of(book.money.deducted),
                 Money.of(book.money.due()),
                 Money.of(book.writtenOff())));
-    if (isExact || !book.saleDependsOnSequence()) {
+    if (isExact || !saleDependsOnSequence(book)) {
       assertThat(account.sales())
           .as("sales of order=%s,", book.id)
           .isEqualTo(expected.sales().total());
@@ -163,7 +169,7 @@ public final class BooksVerifier {
             .map(day -> books.totals(day, activity.zone))
             .reduce(Totals.ZERO, Totals::plus);
     assertThat(total.net()).as("net").isEqualTo(expected.net());
-    if (isExact || books.orders.stream().noneMatch(ExpectedOrder::saleDependsOnSequence)) {
+    if (isExact || books.orders.stream().noneMatch(BooksVerifier::saleDependsOnSequence)) {
       assertThat(sales(total)).as("orders, sales, discounts and fees").isEqualTo(sales(expected));
     }
     assertDaysAddUp(engine, first, last, activity.zone);

@@ -51,7 +51,6 @@ final class ExpectedOrder {
   boolean isPaidByReturn;
   private Instant deadline;
   private boolean isAccepted;
-  private boolean wasWrittenOffUnpaid;
 
   /** A shipment. Its units are cleared when it is voided. */
   record Parcel(Map<Item, Long> units, String reference) {}
@@ -80,12 +79,6 @@ final class ExpectedOrder {
 
   boolean hasUnitsToShip() {
     return invoice.sum(item -> item.toShip) > 0;
-  }
-
-  /** Returns whether the sale is the most that the order has held, which a wrong clock can blur. */
-  boolean saleDependsOnSequence() {
-    return wasWrittenOffUnpaid
-        && money.payments.values().stream().anyMatch(payment -> !payment.events.isEmpty());
   }
 
   long writtenOff() {
@@ -291,7 +284,6 @@ final class ExpectedOrder {
     if (writtenOff() < money.due()) {
       writeOff.begin(money.due());
       if (isUnpaid()) {
-        wasWrittenOffUnpaid = true;
         journal.revenue.countReceipts();
       }
       post(OrderHistoryType.WRITTEN_OFF, money.due(), 0);

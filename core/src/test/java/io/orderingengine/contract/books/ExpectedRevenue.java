@@ -10,6 +10,7 @@ final class ExpectedRevenue {
   private final ExpectedInvoice invoice;
   private Totals total = Totals.ZERO;
   private boolean countsReceipts;
+  boolean hasCountedReceipts;
 
   /** The totals that the order would have if it had never counted. */
   private Totals unsold = Totals.ZERO;
@@ -34,6 +35,7 @@ final class ExpectedRevenue {
   /** Counts a written-off invoice with the most money that it holds from the next step on. */
   void countReceipts() {
     countsReceipts = true;
+    hasCountedReceipts = true;
   }
 
   /** Stops counting an order that ends unpaid. */

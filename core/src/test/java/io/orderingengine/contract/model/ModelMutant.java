@@ -31,9 +31,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
           new ModelMutant(
               "counts a refund that has failed", "MONEY_CHANGED", CountsFailedRefund::new),
           new ModelMutant(
-              "counts more as reinstated than was reversed",
-              "MONEY_CHANGED",
-              UncappedReinstatement::new),
+              "counts more as reinstated than was reversed", "owed", UncappedReinstatement::new),
           new ModelMutant(
               "counts a sent refund again when it is reported", "owed", CountsSentRefundTwice::new),
           new ModelMutant("keeps the points that covered a chargeback", "refund", KeepsPoints::new),

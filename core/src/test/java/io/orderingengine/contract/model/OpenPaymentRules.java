@@ -117,7 +117,7 @@ final class OpenPaymentRules {
     Order order = payment.order;
     return payment.received > 0
         && (payment.reference.equals(order.reference)
-            || payment.received >= order.amount() - order.prepaid() - order.deducted);
+            || payment.received >= order.amount() - order.prepaid());
   }
 
   private boolean needsMoney(Order order) {

@@ -195,11 +195,10 @@ public final class OpenPaymentTracker {
   void onOrderChanged(OrderFacts before) {
     for (OpenPaymentRow row : List.copyOf(open.values())) {
       ProviderPayment payment = aggregate.ledger().payment(row.reference());
-      boolean hasCoveredAmountDue =
-          before.amountDue() > 0
-              && ((payment.hasReceivedMore() && order.amountDue() == 0)
-                  || payment.firstReceiptCovers(before.amountDue()));
-      if (hasCoveredAmountDue || (payment.hasReceivedMore() && hasPaid(row.reference()))) {
+      boolean wasDue = before.amountDue() > 0;
+      boolean isComplete = (wasDue && order.amountDue() == 0) || hasPaid(row.reference());
+      if ((payment.hasReceivedMore() && isComplete)
+          || payment.firstReceiptCovers(wasDue ? before.amountDue() : wholePrice())) {
         close(row.reference());
       } else if (!checkAt(before).equals(checkAt(order))) {
         schedule(row, checkAt(order));
@@ -207,11 +206,16 @@ public final class OpenPaymentTracker {
     }
   }
 
-  /** Returns whether a payment has paid the order, or has brought its whole price in vain. */
+  /** Returns whether a payment has paid the order, or has brought its whole price as a surplus. */
   private boolean hasPaid(String paymentId) {
-    long price = Math.max(1, order.money().payable() - order.money().chosenBalancePart());
     return paymentId.equals(order.lifecycle().paymentId())
-        || (order.amountDue() == 0 && aggregate.ledger().payment(paymentId).received() >= price);
+        || (order.amountDue() == 0
+            && aggregate.ledger().payment(paymentId).received() >= wholePrice());
+  }
+
+  /** Ignores waivers and returns, because a payment may have been created before them. */
+  private long wholePrice() {
+    return Math.max(1, order.pricing().price() - order.money().chosenBalancePart());
   }
 
   /**
