@@ -115,8 +115,11 @@ record WayOut(SmallShop shop) {
     if (shop.bill.units == 0 && shop.order().status() != OrderStatus.CANCELLED) {
       closeEmptyOrder();
     }
-    // Maintenance does not call the closer for an invoice.
-    if (shop.provider.wasOpened && isUnpaid()) {
+    // Maintenance does not call the closer for an invoice, or for a payment that has covered the
+    // amount due: the engine cannot know that it was created for more.
+    boolean hasPaidWithAPart =
+        shop.provider.open > 0 && Provider.CARD.equals(shop.order().payment().reference());
+    if (shop.provider.wasOpened && (isUnpaid() || hasPaidWithAPart)) {
       shop.provider.open = 0;
       shop.engine.payments().close(shop.id, Provider.CARD).orElseThrow();
     }
