@@ -9,5 +9,7 @@ public enum BalanceEntryType {
   /** A paid order was cancelled or refunded, and the amount was credited to the balance. */
   REFUND,
   /** Money was withdrawn; the amount is negative. */
-  WITHDRAWAL
+  WITHDRAWAL,
+  /** Money that an order had received through a provider was refunded to the balance. */
+  STORE_CREDIT
 }

@@ -81,5 +81,10 @@ public enum EventType {
   /**
    * A shipment was voided, so its units are left to ship again; the amount is the shipment's id.
    */
-  ORDER_SHIPMENT_VOIDED
+  ORDER_SHIPMENT_VOIDED,
+  /**
+   * Units of an order were exchanged, so their replacement is left to ship; the amount is the
+   * number of units.
+   */
+  ORDER_EXCHANGED
 }

@@ -8,6 +8,7 @@ import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.query.OrderSearch;
+import io.orderingengine.order.Exchange;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -87,5 +88,9 @@ abstract class AbstractOrders {
     return calls.read(
         orderId,
         (order, queries) -> OrderHistories.accounts(RowIds.of(order.order().id()), queries).get(0));
+  }
+
+  public final List<Exchange> exchanges(OrderId orderId) {
+    return calls.read(orderId, OrderConverter::exchanges).orElse(List.of());
   }
 }

@@ -11,6 +11,7 @@ import io.orderingengine.internal.command.user.ChangeBalance;
 import io.orderingengine.internal.command.user.ChangeBalance.Direction;
 import io.orderingengine.internal.command.user.TransferBalance;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.query.BalanceEntries;
 import io.orderingengine.internal.query.BalanceStatementReader;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -18,6 +19,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Position;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -88,9 +90,10 @@ public final class EngineBalances implements Balances {
     Require.present("userId", userId);
     return gateway.page(
         request,
-        (queries, keyset) -> queries.balanceHistory(userId.value(), keyset),
-        CommandGateway::position,
-        RowConverter::balanceEntry);
+        (queries, keyset) ->
+            BalanceEntries.of(queries.balanceHistory(userId.value(), keyset), queries),
+        entry -> new Position(entry.createdAt(), entry.id()),
+        entry -> entry);
   }
 
   @Override

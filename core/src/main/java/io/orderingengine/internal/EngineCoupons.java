@@ -18,6 +18,7 @@ import io.orderingengine.internal.command.coupon.IssueCoupon;
 import io.orderingengine.internal.command.coupon.RenameCoupon;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.job.CouponEndDateUpdater;
+import io.orderingengine.internal.query.HeldCoupons;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.RowIds;
@@ -134,13 +135,15 @@ public final class EngineCoupons implements Coupons {
   @Override
   public Optional<IssuedCoupon> findIssued(IssuedCouponId id) {
     Require.present("id", id);
-    return gateway.find(queries -> queries.find(Table.ISSUED_COUPONS, id.value()), this::withTerms);
+    return gateway.find(
+        queries -> HeldCoupons.orNull(queries.find(Table.ISSUED_COUPONS, id.value()), queries),
+        this::withTerms);
   }
 
   @Override
   public Optional<IssuedCoupon> findIssued(CouponId couponId, UserId userId) {
     UniqueKey<IssuedCouponRow> key = issueCommand(couponId, userId).issuedCouponKey();
-    return gateway.find(queries -> queries.find(key), this::withTerms);
+    return gateway.find(queries -> HeldCoupons.orNull(queries.find(key), queries), this::withTerms);
   }
 
   @Override
@@ -159,7 +162,7 @@ public final class EngineCoupons implements Coupons {
     Require.present("userId", userId);
     return gateway.pageOf(
         request,
-        (queries, keyset) -> queries.issuedCoupons(userId.value(), keyset),
+        HeldCoupons.of((queries, keyset) -> queries.issuedCoupons(userId.value(), keyset)),
         CommandGateway::position,
         this::allWithTerms);
   }
@@ -177,7 +180,9 @@ public final class EngineCoupons implements Coupons {
     Instant until = status == IssuedCouponStatus.EXPIRED ? now : Require.LAST;
     return gateway.pageOf(
         request,
-        (queries, keyset) -> queries.issuedCoupons(userId.value(), stored, after, until, keyset),
+        HeldCoupons.of(
+            (queries, keyset) ->
+                queries.issuedCoupons(userId.value(), stored, after, until, keyset)),
         CommandGateway::position,
         this::allWithTerms);
   }
@@ -187,7 +192,7 @@ public final class EngineCoupons implements Coupons {
     Require.present("couponId", couponId);
     return gateway.pageOf(
         request,
-        (queries, keyset) -> queries.holders(couponId.value(), keyset),
+        HeldCoupons.of((queries, keyset) -> queries.holders(couponId.value(), keyset)),
         CommandGateway::position,
         this::allWithTerms);
   }

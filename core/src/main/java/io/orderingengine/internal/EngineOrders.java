@@ -1,6 +1,8 @@
 package io.orderingengine.internal;
 
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.check.Require;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PlaceOrder;
@@ -106,6 +108,9 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   private PlaceOrder placeCommand(Checkout checkout, @Nullable Duration unpaidFor) {
     Require.positive("items", Require.present("checkout", checkout).items().size());
     calls.options().requireUnconditional("a checkout");
+    if (checkout.claimedCouponId() != null) {
+      gateway.requireTable(Table.COUPON_CLAIMS);
+    }
     return new PlaceOrder(
         checkout, unpaidFor, sharesRefunds, calls.tracking(), calls.options().reason());
   }
@@ -148,6 +153,21 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   @Override
   public Outcome<Refund> refund(OrderId orderId, Money amount, String key) {
     return calls.run(orderId, OrderOperation.refund(positive(amount)), key);
+  }
+
+  @Override
+  public Outcome<Order> exchange(
+      OrderId orderId, ReturnedItem returned, ProductOptionId replacement, String key) {
+    if (Require.present("returned", returned).kept().isPositive()) {
+      throw new InvalidArgumentException(
+          "returned", returned, "must keep no money, because an exchange refunds none");
+    }
+    if (Require.present("replacement", replacement).equals(returned.optionId())) {
+      throw new InvalidArgumentException(
+          "replacement", replacement, "must be another option than the returned one");
+    }
+    gateway.requireTable(Table.ITEM_EXCHANGES);
+    return calls.run(orderId, OrderOperation.exchange(returned, replacement), key);
   }
 
   private static Money positive(Money amount) {
@@ -322,6 +342,11 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   @Override
   public Orders dryRun() {
     return with(calls.options().dryRun());
+  }
+
+  @Override
+  public Orders asStoreCredit() {
+    return with(calls.options().asStoreCredit());
   }
 
   private Orders with(OrderChangeOptions options) {

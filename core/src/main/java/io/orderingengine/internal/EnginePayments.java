@@ -6,6 +6,7 @@ import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PrefetchedOrder;
+import io.orderingengine.internal.command.order.StoreCredits;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.gateway.RefundTrackingResolver;
@@ -20,7 +21,6 @@ import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundNotPending;
 import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OptionalTables;
-import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
@@ -83,14 +83,15 @@ public final class EnginePayments implements Payments {
 
   @Override
   public List<RecordedPaymentEvent> history(OrderId orderId) {
-    long id = Require.present("orderId", orderId).value();
-    return gateway.read(
-        queries -> {
-          OrderRows order = queries.order(id);
-          return order == null
-              ? List.of()
-              : LedgerConverter.history(StoredLedger.read(order, queries));
-        });
+    return calls
+        .read(
+            orderId,
+            (order, queries) -> {
+              StoredLedger ledger = StoredLedger.read(order, queries);
+              return LedgerConverter.history(
+                  StoreCredits.among(ledger.entries(), queries).removeFrom(ledger));
+            })
+        .orElse(List.of());
   }
 
   @Override

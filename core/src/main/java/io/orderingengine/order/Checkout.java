@@ -3,6 +3,10 @@ package io.orderingengine.order;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.check.CopyOnWriteFields;
 import io.orderingengine.check.Require;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.CouponNotFound;
+import io.orderingengine.coupon.CouponNotOpen;
+import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.user.UserId;
@@ -42,6 +46,7 @@ public final class Checkout {
     final UserId userId;
     List<CheckoutItem> items = List.of();
     @Nullable IssuedCouponId issuedCouponId;
+    @Nullable CouponId claimedCouponId;
     Money discount = Money.ZERO;
     @Nullable Money expectedTotal;
     @Nullable String externalId;
@@ -98,12 +103,35 @@ public final class Checkout {
   }
 
   /**
-   * Applies a coupon that was issued to the user. An order can use only one coupon, so this call
-   * replaces any earlier coupon.
+   * Applies a coupon that was issued to the user. An order can use only one coupon, so a second
+   * call of this method or of {@link #claimCoupon} replaces the first.
    */
   public Checkout coupon(IssuedCouponId id) {
     Require.present("issuedCouponId", id);
-    return new Checkout(fields.with(next -> next.issuedCouponId = id));
+    return withCoupon(id, null);
+  }
+
+  /**
+   * Applies a coupon that the user need not hold yet, such as a typed code, in place of any earlier
+   * coupon. It is issued and used in the order's commit, so a rejected checkout takes nothing. If
+   * the order expires, is cancelled unpaid or drops the coupon, the coupon is available to
+   * everybody again; once the order is paid, it is the user's like any issued coupon. If the user
+   * already holds the coupon, this call is the same as {@link #coupon}.
+   *
+   * <p>The order may be rejected with {@link CouponNotFound}, {@link CouponNotOpen} or {@link
+   * CouponSoldOut}, before the other checks of a coupon.
+   */
+  public Checkout claimCoupon(CouponId id) {
+    return withCoupon(null, Require.present("couponId", id));
+  }
+
+  private Checkout withCoupon(@Nullable IssuedCouponId issued, @Nullable CouponId claimed) {
+    return new Checkout(
+        fields.with(
+            next -> {
+              next.issuedCouponId = issued;
+              next.claimedCouponId = claimed;
+            }));
   }
 
   /**
@@ -338,6 +366,11 @@ public final class Checkout {
     return fields.issuedCouponId;
   }
 
+  /** Returns the id of the coupon to {@linkplain #claimCoupon claim}, or null. */
+  public @Nullable CouponId claimedCouponId() {
+    return fields.claimedCouponId;
+  }
+
   /** Returns the order-level discount, which excludes item discounts and the coupon's discount. */
   public Money discount() {
     return fields.discount;
@@ -393,11 +426,12 @@ public final class Checkout {
 
   @Override
   public String toString() {
-    return "Checkout[userId=%s, items=%s, issuedCouponId=%s, discount=%s, expectedTotal=%s, externalId=%s, payWithin=%s, discounts=%s, charges=%s, fee=%s, fromBalance=%s, expectedPayment=%s]"
+    return "Checkout[userId=%s, items=%s, issuedCouponId=%s%s, discount=%s, expectedTotal=%s, externalId=%s, payWithin=%s, discounts=%s, charges=%s, fee=%s, fromBalance=%s, expectedPayment=%s]"
         .formatted(
             userId(),
             items(),
             issuedCouponId(),
+            claimedCouponId() == null ? "" : ", claimedCouponId=" + claimedCouponId(),
             discount(),
             expectedTotal(),
             externalId(),
@@ -424,6 +458,7 @@ public final class Checkout {
         fields.userId,
         fields.items,
         fields.issuedCouponId,
+        fields.claimedCouponId,
         fields.discount,
         fields.expectedTotal,
         fields.externalId,

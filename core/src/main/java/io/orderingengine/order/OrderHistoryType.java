@@ -81,5 +81,15 @@ public enum OrderHistoryType {
    */
   UNEXPLAINED,
   /** The shop wrote off the amount due after a reversal, or of an invoice. No money moves. */
-  WRITTEN_OFF
+  WRITTEN_OFF,
+  /**
+   * The provider money that the previous refund or cancellation owed was {@linkplain
+   * Orders#asStoreCredit credited to the balance}. The reference is the id of the balance's entry.
+   */
+  STORE_CREDIT,
+  /**
+   * Units were {@linkplain Orders#exchange exchanged}. The amount is their value, and the reference
+   * is the {@link Exchange#id}. No money moves.
+   */
+  EXCHANGED
 }

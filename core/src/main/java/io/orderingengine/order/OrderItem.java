@@ -6,15 +6,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line item of an order. An order has one item per product option. Immutable.
+ * A line item of an order. An order has one item per ordered product option, and one without a
+ * price per {@link Exchange}. Immutable.
  *
  * @param id the item's id, unique among the items of all orders
  * @param optionId the option that was ordered
  * @param unitPrice the price of one unit when the order was placed
  * @param quantity the number of units
  * @param discountShare the portion of {@link Order#discountAmount} that is allocated to this item
- * @param refunded the number of refunded units
- * @param refundedAmount the amount refunded for those units
+ * @param refunded the number of units that were refunded or exchanged
+ * @param refundedAmount the amount refunded for those units; exchanged units add nothing
  * @param name the brand, product name and option at the time of the order, such as {@code Acme Mug,
  *     red}; null if the order was placed by an earlier version that did not store names
  * @param charge the total extra charge on the item, such as tax

@@ -36,6 +36,8 @@ public record OrderReason(long version, Change change, String text, Instant crea
     /** The coupon of the unpaid order was applied, replaced or removed. */
     COUPON_CHANGED,
     /** A shipment was voided. */
-    SHIPMENT_VOIDED
+    SHIPMENT_VOIDED,
+    /** Units were exchanged. */
+    EXCHANGED
   }
 }

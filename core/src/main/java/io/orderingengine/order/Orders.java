@@ -4,6 +4,7 @@ import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.CustomerLimitReached;
 import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.OutOfStock;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.check.CanIgnoreReturnValue;
 import io.orderingengine.coupon.BelowMinimumOrder;
@@ -281,6 +282,35 @@ public interface Orders {
   Outcome<Refund> refund(OrderId orderId, Money amount, String key);
 
   /**
+   * Replaces units of an order with as many units of another option, before or after shipment. No
+   * money moves, whatever today's prices are. The order must be paid or {@linkplain #acceptUnpaid
+   * accepted unpaid}.
+   *
+   * <p>The replacement is reserved, and added as an item without a price. The order awaits shipment
+   * again, so {@code ORDER_SHIPPED} can be emitted again. Returning the replacement refunds what
+   * the old units were worth. If several items have one option, the latest replacement comes back
+   * first.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * NotExchangeable}, {@link TooManyReturned}, {@link AmbiguousReturn}, {@link
+   * ProductOptionNotFound}, {@link NotForSale}, {@link OutOfStock}, {@link CustomerLimitReached}.
+   *
+   * @param returned the old units, and whether they are restocked; it must keep no money
+   * @param replacement another option than that of the old units
+   * @param key an idempotency key
+   * @throws UnsupportedOperationException if the store lacks the table of exchanges
+   */
+  default Outcome<Order> exchange(
+      OrderId orderId, ReturnedItem returned, ProductOptionId replacement, String key) {
+    throw new UnsupportedOperationException("these orders have no exchanges");
+  }
+
+  /** Returns an order's exchanges, oldest first; empty if the order does not exist. */
+  default List<Exchange> exchanges(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no exchanges");
+  }
+
+  /**
    * Waives what is left to pay for an unpaid order, before or after shipment. The order becomes
    * paid, and its sale is what the customer has paid; money that arrives later is refunded. To keep
    * such money, call {@code payments().writeOff} instead. An order with neither units nor payments
@@ -554,6 +584,20 @@ public interface Orders {
    */
   default Orders withoutRestocking() {
     throw new UnsupportedOperationException("these orders always restock");
+  }
+
+  /**
+   * Returns a view in which {@link #cancel}, {@link #returnUnpaid}, {@link #refund} and {@link
+   * #refundItems} credit the user's balance instead of refunding through the provider. Refunds that
+   * are already pending still go to the provider. The credit counts as refunded, so a later
+   * chargeback of that money becomes an amount due.
+   *
+   * <p>The order's history and the balance's history each get a {@code STORE_CREDIT} entry. The
+   * view's commands throw an {@link UnsupportedOperationException} if the store lacks the table of
+   * store credits.
+   */
+  default Orders asStoreCredit() {
+    throw new UnsupportedOperationException("these orders have no store credit");
   }
 
   /**

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param reference the provider's id of the order's payment, or null if the order was paid from the
  *     balance or is not paid yet
  * @param createdAt when the refund was made
- * @param toBalance the part of the amount that was credited to the user's balance
+ * @param toBalance the part of the amount that was credited to the user's balance, including store
+ *     credit
  * @param deducted the part of the amount that reduced the amount due, because the order was not
  *     paid yet
  * @param toReturn deprecated: the part of the amount that is refunded through the provider. It can

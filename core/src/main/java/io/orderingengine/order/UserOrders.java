@@ -75,6 +75,14 @@ public interface UserOrders {
   }
 
   /**
+   * Returns an order's {@linkplain Orders#exchanges exchanges}; empty unless the order is the
+   * user's.
+   */
+  default List<Exchange> exchanges(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no exchanges");
+  }
+
+  /**
    * Returns an order's {@linkplain Orders#history history} without the operators' reasons; empty
    * unless the order is the user's.
    */

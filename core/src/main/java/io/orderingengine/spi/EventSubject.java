@@ -41,7 +41,8 @@ public final class EventSubject {
           ORDER_MONEY_CHANGED,
           ORDER_ACCEPTED,
           ORDER_PARTLY_SHIPPED,
-          ORDER_SHIPMENT_VOIDED ->
+          ORDER_SHIPMENT_VOIDED,
+          ORDER_EXCHANGED ->
           0;
     };
   }

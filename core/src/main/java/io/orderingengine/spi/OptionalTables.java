@@ -49,6 +49,22 @@ public final class OptionalTables {
     }
   }
 
+  /** Runs {@link StoreQueries#ofOrders}, unless there are no ids or the store lacks the table. */
+  public static <R extends OrderFactRow> List<R> ofOrders(
+      Table<R> table, RowIds orderIds, StoreQueries queries) {
+    return orderIds.isEmpty()
+        ? List.of()
+        : read(table, queries, () -> queries.ofOrders(table, orderIds));
+  }
+
+  /**
+   * Runs {@link StoreQueries#findByKeys}, unless there are no keys or the store lacks the table.
+   */
+  public static <R extends Row> List<R> findByKeys(
+      Table<R> table, RowIds keys, StoreQueries queries) {
+    return keys.isEmpty() ? List.of() : read(table, queries, () -> queries.findByKeys(table, keys));
+  }
+
   private static boolean isTransient(Throwable failure) {
     return failure instanceof StoreUnavailableException
         || failure instanceof StoreTimeoutException

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of {@code order_item}: one line of an order.
  *
- * @param refunded the number of refunded units
+ * @param refunded the number of refunded or exchanged units
  * @param restocked the number of refunded units that were restocked
  * @param name the brand, product name and option at the time of the order, or null for older rows
  * @param customerLimitId the id of the {@link CustomerLimitRow} from which the ordered units were
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param ownDiscount the application's discount on this item alone, or null if there is none or
  *     {@link OrderRow#ownDiscount} is null
  * @param shipped the units in the item's {@link ShipmentItemRow}s that are not voided, or null if
- *     it has no such rows
+ *     it has no such rows and is no part of an exchange
  * @param returned the refunded units that had been shipped, or null if that was never stored
  */
 public record OrderItemRow(

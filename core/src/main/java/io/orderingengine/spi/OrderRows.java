@@ -13,7 +13,7 @@ public record OrderRows(OrderRow order, List<OrderItemRow> items, PaymentRow pay
     return order.status() == OrderStatus.CANCELLED ? 0 : item.unitsToShip(order.shippedAt());
   }
 
-  /** Returns whether the order has rows in {@code shipment_item}. */
+  /** Returns whether the order may have rows in {@code shipment_item}. */
   public boolean hasShipmentItems() {
     return items.stream().anyMatch(item -> item.shipped() != null);
   }

@@ -41,6 +41,21 @@ public interface StoreQueries {
     return found;
   }
 
+  /**
+   * Returns the rows with these keys, in any order, from a table whose unique key is the id of
+   * another row. The default implementation runs one query per key.
+   */
+  default <R extends Row> List<R> findByKeys(Table<R> table, RowIds keys) {
+    List<R> found = new ArrayList<>();
+    for (long key : keys.toArray()) {
+      R row = find(table.key(key));
+      if (row != null) {
+        found.add(row);
+      }
+    }
+    return found;
+  }
+
   /** Returns a product with its options. */
   @Nullable ProductRows product(long id);
 

@@ -110,9 +110,21 @@ public final class Table<R> {
   public static final Table<WriteOffEndRow> WRITE_OFF_ENDS =
       new Table<>(25, "write_off_end", WriteOffEndRow.class);
 
+  /** The refunds of provider money that went to balances. */
+  public static final Table<StoreCreditRow> STORE_CREDITS =
+      new Table<>(26, "store_credit", StoreCreditRow.class);
+
+  /** The exchanged units of orders. */
+  public static final Table<ItemExchangeRow> ITEM_EXCHANGES =
+      new Table<>(27, "item_exchange", ItemExchangeRow.class);
+
+  /** The coupons that were issued together with unpaid orders. */
+  public static final Table<CouponClaimRow> COUPON_CLAIMS =
+      new Table<>(28, "coupon_claim", CouponClaimRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(26, "command_key", CommandKeyRow.class);
+      new Table<>(29, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -142,7 +154,10 @@ public final class Table<R> {
           SHIPMENT_ITEMS,
           ORDER_CHANGES,
           WRITE_OFFS,
-          WRITE_OFF_ENDS);
+          WRITE_OFF_ENDS,
+          STORE_CREDITS,
+          ITEM_EXCHANGES,
+          COUPON_CLAIMS);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

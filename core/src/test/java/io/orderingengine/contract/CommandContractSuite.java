@@ -604,6 +604,30 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class StoreCredit extends StoreCreditContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class Exchanges extends ExchangesContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class CouponClaims extends CouponClaimsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class HistoryOrder extends HistoryOrderContract {
     @Override
     protected StoreFixture newFixture() {

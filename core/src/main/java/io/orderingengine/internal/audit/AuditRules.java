@@ -2,11 +2,13 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.internal.command.order.OrderExchanges;
 import io.orderingengine.internal.command.order.OrderRowFacts;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.CustomerLimitRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -103,6 +105,13 @@ final class AuditRules {
     usedAt.expected(row.id(), used);
   }
 
+  /** A released coupon is back in the quantity, although its issued coupon stays used. */
+  void claim(CouponClaimRow row) {
+    long released = row.releasedAt() == null ? 0 : 1;
+    quantity.expected(row.couponId(), released);
+    uses.expected(row.issuedCouponId(), released);
+  }
+
   void limit(CustomerLimitRow row) {
     limits.actual(row.id(), row.unitsLeft());
     limits.expected(row.id(), row.mostUnits());
@@ -118,7 +127,7 @@ final class AuditRules {
     toBalance.actual(row.orderId(), row.balanceAmount() == null ? 0 : row.balanceAmount());
   }
 
-  void order(OrderRows rows) {
+  void order(OrderRows rows, OrderExchanges exchanges) {
     OrderRow order = rows.order();
     long id = order.id();
     boolean isLive = order.status() != OrderStatus.CANCELLED;
@@ -146,7 +155,9 @@ final class AuditRules {
     if (order.issuedCouponId() != null && isLive) {
       uses.expected(order.issuedCouponId(), 1);
     }
-    payment(rows, state.paymentStatus());
+    // A process of schema version 8 stores the status of an exchanged order as if it were a return.
+    boolean fits = rows.payment().status() == state.paymentStatus();
+    payment(rows, (fits ? state : new OrderRowFacts(rows, exchanges)).paymentStatus());
     openPayments.actual(id, Objects.requireNonNullElse(order.openPayments(), 0L));
     ownDiscounts(rows);
   }

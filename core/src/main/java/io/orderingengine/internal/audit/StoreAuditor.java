@@ -2,6 +2,7 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
+import io.orderingengine.internal.command.order.OrderExchanges;
 import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRow;
@@ -16,6 +17,7 @@ import io.orderingengine.spi.Table;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -33,7 +35,7 @@ public final class StoreAuditor {
   private static final int MAX_DRIFTS = 1_000;
 
   /** The number of table scans per pass. Order items and payments are read with their orders. */
-  private static final int SCANS_PER_PASS = 14;
+  private static final int SCANS_PER_PASS = 17;
 
   private final StoreQueries queries;
   private final long lastId;
@@ -44,6 +46,8 @@ public final class StoreAuditor {
   private final ShipmentAuditRules shipments = new ShipmentAuditRules(comparisons);
   private final LedgerAuditRules ledgers;
   private final ReturnAuditRules returns;
+  private final StoreCreditAuditRules credits;
+  private final ExchangeAuditRules exchanges = new ExchangeAuditRules(comparisons);
   private int completedScans;
   private long rows;
 
@@ -52,6 +56,7 @@ public final class StoreAuditor {
     this.lastId = lastId;
     this.progress = progress;
     ledgers = new LedgerAuditRules(comparisons, queries);
+    credits = new StoreCreditAuditRules(comparisons, queries);
     returns = new ReturnAuditRules(comparisons, queries);
   }
 
@@ -92,6 +97,9 @@ public final class StoreAuditor {
     eachRow(Table.REPAYMENTS, ledgers::entry);
     eachRow(Table.OPEN_PAYMENTS, rules::openPayment);
     eachRow(Table.SHIPMENT_ITEMS, shipments::shipmentItem);
+    eachRow(Table.COUPON_CLAIMS, rules::claim);
+    eachRow(Table.ITEM_EXCHANGES, exchanges::exchange);
+    each(Table.STORE_CREDITS, ORDER_CHUNK_SIZE, credits::credits);
     var shortages = new ShortageAuditRules(shortage);
     each(Table.STOCK_ADJUSTMENTS, ORDER_CHUNK_SIZE, chunk -> adjustments(chunk, shortages));
     each(Table.ORDERS, ORDER_CHUNK_SIZE, chunk -> orders(chunk, shortages));
@@ -121,7 +129,9 @@ public final class StoreAuditor {
   private void orders(List<OrderRow> chunk, ShortageAuditRules shortages) {
     chunk.forEach(order -> rules.completeOrders.expected(order.id(), 1));
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
-    whole.forEach(rules::order);
+    Function<OrderRows, OrderExchanges> exchanged = OrderExchanges.read(whole, queries);
+    whole.forEach(order -> rules.order(order, exchanged.apply(order)));
+    whole.forEach(order -> exchanges.order(order, exchanged.apply(order)));
     whole.forEach(shipments::order);
     whole.forEach(shortages::order);
     ledgers.orders(whole);
@@ -134,7 +144,7 @@ public final class StoreAuditor {
 
   private <R extends Row> void each(Table<R> table, int size, Consumer<List<R>> reader) {
     Supplier<List<R>> first = () -> queries.chunk(table, 0, size);
-    boolean isOptional = table == Table.OPEN_PAYMENTS || table == Table.SHIPMENT_ITEMS;
+    boolean isOptional = table.ordinal() >= Table.OPEN_PAYMENTS.ordinal();
     List<R> chunk = isOptional ? OptionalTables.read(table, queries, first) : first.get();
     while (!chunk.isEmpty()) {
       reader.accept(chunk);

@@ -71,6 +71,13 @@ public final class DecisionContext implements Rows {
     return row;
   }
 
+  /** Returns the row with this key, including any updates made through this context, or null. */
+  public <R extends Row> @Nullable R findUpdated(UniqueKey<R> key) {
+    R row = rows.find(key);
+    R updated = row == null ? null : changes.updated(key.table(), row.id());
+    return updated == null ? row : updated;
+  }
+
   public <R> void insert(Table<R> table, R row) {
     changes.insert(table, row);
   }

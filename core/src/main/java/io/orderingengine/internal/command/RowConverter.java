@@ -1,7 +1,6 @@
 package io.orderingengine.internal.command;
 
 import io.orderingengine.balance.Balance;
-import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
@@ -13,8 +12,6 @@ import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.order.OrderId;
-import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -47,17 +44,6 @@ public final class RowConverter {
   public static Balance balance(BalanceRow row) {
     return new Balance(
         UserId.of(row.userId()), Money.of(row.balance()), row.createdAt(), row.modifiedAt());
-  }
-
-  public static BalanceEntry balanceEntry(BalanceHistoryRow row) {
-    return new BalanceEntry(
-        row.id(),
-        row.transactionType(),
-        Money.of(row.amount()),
-        issuedCouponId(row.issuedCouponId()),
-        row.createdAt(),
-        row.orderId() == null ? null : OrderId.of(row.orderId()),
-        row.reason());
   }
 
   public static StockEntry stockEntry(StockAdjustmentRow row) {

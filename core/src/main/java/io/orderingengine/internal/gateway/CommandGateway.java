@@ -18,6 +18,7 @@ import io.orderingengine.internal.execution.ExecutionStrategy;
 import io.orderingengine.internal.execution.GroupedExecution;
 import io.orderingengine.internal.execution.MonitoredCommand;
 import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.StoreQueries;
@@ -30,8 +31,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -50,6 +53,7 @@ public final class CommandGateway {
   private final CompositeListener listeners;
   private final Duration timeout;
   private final OrderLookupBatcher lookups = new OrderLookupBatcher();
+  private final Set<Table<?>> knownTables = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates a gateway.
@@ -279,6 +283,20 @@ public final class CommandGateway {
   /** A query for one page. */
   public interface PageQuery<R> {
     List<R> rows(StoreQueries queries, Keyset keyset);
+  }
+
+  /**
+   * Throws if the store was written for an earlier version, and lacks a table that a call needs.
+   */
+  public void requireTable(Table<? extends Row> table) {
+    if (knownTables.contains(table)) {
+      return;
+    }
+    if (!read(queries -> OptionalTables.exists(table, queries))) {
+      throw new UnsupportedOperationException(
+          "this call needs the table " + table + ": add it to your store");
+    }
+    knownTables.add(table);
   }
 
   /** Returns whether the application has a transaction open on the calling thread. */

@@ -64,6 +64,9 @@ public record OrderGateway(
   }
 
   private <T> Outcome<T> run(CommandLookup<T> lookup) {
+    if (options.asCredit()) {
+      gateway.requireTable(Table.STORE_CREDITS);
+    }
     return options.isDryRun()
         ? gateway.read(queries -> DryRun.of(lookup, queries, gateway.now()))
         : gateway.run(lookup);
@@ -114,6 +117,7 @@ public record OrderGateway(
             new OrderNotFound(orderId),
             key == null ? null : Table.COMMAND_KEYS.key(scope(), operation.kind(), key));
       }
+      known = operation.mayReleaseCoupon(known.rows()) ? known.withClaim(queries) : known;
       var command = new OrderCommand<>(known, operation, scope(), tracking(), options);
       return key == null || options.isDryRun() ? command : new KeyedCommand<>(command, key);
     };

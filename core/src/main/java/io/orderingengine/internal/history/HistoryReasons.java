@@ -61,7 +61,7 @@ final class HistoryReasons {
 
   private static Stream<HistoryStep> candidates(OrderReasonRow reason, List<HistoryStep> steps) {
     return steps.stream()
-        .filter(each -> each.reason == null)
+        .filter(each -> each.reason == null && !each.is(OrderHistoryType.STORE_CREDIT))
         .filter(each -> each.time.equals(reason.createdAt()) && kindOf(each) == reason.kind());
   }
 
@@ -90,6 +90,7 @@ final class HistoryReasons {
       case ACCEPTED -> OrderReason.Change.ACCEPTED;
       case SHIPPED -> OrderReason.Change.SHIPPED;
       case SHIPMENT_VOIDED -> OrderReason.Change.SHIPMENT_VOIDED;
+      case EXCHANGED -> OrderReason.Change.EXCHANGED;
       case REFUNDED -> OrderReason.Change.REFUNDED;
       case CANCELLED, EXPIRED -> OrderReason.Change.CANCELLED;
       default -> OrderReason.Change.PAYMENT;

@@ -174,7 +174,9 @@ final class HistoryReplay {
             Money.of(step.balanceChange),
             Money.of(providerChange),
             step.units,
-            step.is(REFUND_PAID_MANUALLY) ? null : step.paymentId,
+            step.is(REFUND_PAID_MANUALLY) || step.is(OrderHistoryType.STORE_CREDIT)
+                ? null
+                : step.paymentId,
             step.reference,
             step.reason));
   }

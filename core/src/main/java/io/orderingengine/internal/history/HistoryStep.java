@@ -98,7 +98,7 @@ final class HistoryStep {
           is(SHIPPED) || (is(REFUNDED) && (units > 0 || followsPayment)) || isCancellation();
       case SHIPPED ->
           (is(SHIPMENT_VOIDED) && id == other.id) || is(COUPON_RETURNED) || isCancellation();
-      case SHIPMENT_VOIDED, REFUNDED -> isCancellation();
+      case SHIPMENT_VOIDED, REFUNDED, EXCHANGED -> isCancellation();
       case REFUND_SENT -> is(REFUND_FAILED) && id == other.id;
       default -> false;
     };

@@ -20,6 +20,7 @@ import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
+import io.orderingengine.spi.StoreCreditRow;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -114,10 +115,7 @@ final class LedgerHistorySteps {
       return;
     }
     payment.sentWhenOwed += refund.match().amount();
-    HistoryStep sent =
-        refund.isManual()
-            ? add(REFUND_PAID_MANUALLY, sentAt, refund, null)
-            : add(REFUND_SENT, sentAt, refund, refund.providerId());
+    HistoryStep sent = addSent(refund, sentAt);
     sent.sent = refund.amount() - refund.match().amount();
     sent.wasOwed = refund.reason() != RepaymentReason.RETURNED_ELSEWHERE;
     Instant failedAt = refund.progress().voidedAt();
@@ -125,6 +123,20 @@ final class LedgerHistorySteps {
       HistoryStep failed = add(REFUND_FAILED, failedAt, refund, refund.providerId());
       failed.sent = -refund.amount();
     }
+  }
+
+  private HistoryStep addSent(ProviderRefund refund, Instant sentAt) {
+    if (!refund.isManual()) {
+      return add(REFUND_SENT, sentAt, refund, refund.providerId());
+    }
+    StoreCreditRow credit = source.prefetched().credits().ofLedgerEntry(refund.id()).orElse(null);
+    return credit == null
+        ? add(REFUND_PAID_MANUALLY, sentAt, refund, null)
+        : add(
+            OrderHistoryType.STORE_CREDIT,
+            sentAt,
+            refund,
+            Long.toString(credit.balanceHistoryId()));
   }
 
   @CanIgnoreReturnValue

@@ -37,6 +37,7 @@ record OrderHistorySteps(HistoryRows source, OrderRowFacts facts) {
             accepted(),
             shipments(),
             refunds(),
+            exchanges(),
             cancellation(),
             writeOffs())
         .flatMap(steps -> steps);
@@ -62,7 +63,7 @@ record OrderHistorySteps(HistoryRows source, OrderRowFacts facts) {
                 .changes(OrderChangeRow.Kind.COUPON_CHANGED)
                 .mapToLong(OrderChangeRow::amount)
                 .sum();
-    return step.amount(step.priceChange).units(sum(OrderItemRow::quantity));
+    return step.amount(step.priceChange).units(sum(OrderItemRow::quantity) - exchangedUnits());
   }
 
   private long sum(ToLongFunction<OrderItemRow> units) {
@@ -92,6 +93,21 @@ record OrderHistorySteps(HistoryRows source, OrderRowFacts facts) {
             row ->
                 new HistoryStep(OrderHistoryType.WRITTEN_OFF, row.createdAt(), row.id())
                     .amount(row.amount()));
+  }
+
+  private Stream<HistoryStep> exchanges() {
+    return source.prefetched().exchanges().rows().stream()
+        .map(
+            row -> {
+              var step = new HistoryStep(OrderHistoryType.EXCHANGED, row.createdAt(), row.id());
+              step.reference = Long.toString(row.id());
+              step.followsPayment = order().acceptedAt() == null;
+              return step.amount(row.amount()).units(row.quantity());
+            });
+  }
+
+  private long exchangedUnits() {
+    return source.prefetched().exchanges().units();
   }
 
   private Stream<HistoryStep> accepted() {
@@ -166,7 +182,9 @@ record OrderHistorySteps(HistoryRows source, OrderRowFacts facts) {
     List<Long> known =
         source.refunds().stream().map(RefundRow::units).filter(Objects::nonNull).toList();
     return known.size() == source.refunds().size() - 1
-        ? sum(OrderItemRow::refunded) - known.stream().mapToLong(units -> units).sum()
+        ? sum(OrderItemRow::refunded)
+            - exchangedUnits()
+            - known.stream().mapToLong(units -> units).sum()
         : 0;
   }
 

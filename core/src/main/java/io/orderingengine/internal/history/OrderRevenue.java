@@ -33,6 +33,7 @@ final class OrderRevenue {
           OrderHistoryType.REFUNDED,
           OrderHistoryType.REFUND_SENT,
           OrderHistoryType.REFUND_PAID_MANUALLY,
+          OrderHistoryType.STORE_CREDIT,
           OrderHistoryType.REFUND_FAILED,
           OrderHistoryType.CANCELLED,
           OrderHistoryType.EXPIRED,
@@ -48,6 +49,7 @@ final class OrderRevenue {
   private Totals unsold = Totals.ZERO;
 
   private boolean hasEndedUnpaid;
+  private Money storeCredit = Money.ZERO;
   private boolean isPaid;
   private boolean isWrittenOffInvoice;
 
@@ -65,6 +67,7 @@ final class OrderRevenue {
         OrderId.of(order.id()),
         total.sales().total(),
         total.refunds().total(),
+        storeCredit,
         total.chargebacks(),
         total.recovered().total(),
         total.net().total(),
@@ -106,6 +109,15 @@ final class OrderRevenue {
 
   private void apply(OrderHistoryEntry entry) {
     held = held.plus(new Amounts(entry.balanceChange(), entry.providerChange()));
+    if (entry.type() == OrderHistoryType.STORE_CREDIT) {
+      // The shop keeps the provider's money, and owes it on the balance instead.
+      held =
+          held.plus(
+              total.orders() > 0
+                  ? new Amounts(Money.ZERO.minus(entry.amount()), entry.amount())
+                  : Amounts.ZERO);
+      storeCredit = storeCredit.plus(entry.amount());
+    }
     isWrittenOffInvoice |= !isPaid && entry.type() == OrderHistoryType.WRITTEN_OFF;
     if (entry.type() == OrderHistoryType.PAID) {
       isPaid = true;

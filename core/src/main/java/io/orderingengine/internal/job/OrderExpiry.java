@@ -178,7 +178,7 @@ public final class OrderExpiry {
       if (open.stream().anyMatch(row -> period.beginsUnasked(row, deadline, now))
           || open.stream().anyMatch(row -> period.extendsUnasked(row, deadline, now))
           || open.stream().allMatch(row -> period.isGivenUp(row, deadline, now))) {
-        found.add(PrefetchedOrder.of(rows, false, queries));
+        found.add(PrefetchedOrder.of(rows, false, queries).withClaim(queries));
       }
     }
     return found;
@@ -189,7 +189,7 @@ public final class OrderExpiry {
     return queries.expiredOrders(gateway.now(), Instant.EPOCH, limit + failedIds.size()).stream()
         .filter(order -> !failedIds.contains(order.order().id()))
         .limit(limit)
-        .map(order -> PrefetchedOrder.of(order, false, queries))
+        .map(order -> PrefetchedOrder.of(order, false, queries).withClaim(queries))
         .toList();
   }
 

@@ -1,7 +1,7 @@
 package io.orderingengine.internal.query;
 
+import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.StatementLine;
-import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Keyset;
@@ -37,7 +37,7 @@ public record BalanceStatementReader(CommandGateway gateway) {
         gateway.page(
             request,
             (queries, keyset) ->
-                lines(read(userId, request, keyset, queries), keyset.newestFirst()),
+                lines(read(userId, request, keyset, queries), keyset.newestFirst(), queries),
             line -> new Position(line.entry().createdAt(), line.entry().id()),
             line -> line);
     return new Page<>(page.items(), page.next().map(next -> carry(next, page.items(), settled)));
@@ -60,13 +60,14 @@ public record BalanceStatementReader(CommandGateway gateway) {
     return entry != null && entry.balanceId() == userId;
   }
 
-  private static List<StatementLine> lines(StatementRows rows, boolean newestFirst) {
+  private static List<StatementLine> lines(
+      StatementRows rows, boolean newestFirst, StoreQueries queries) {
     List<StatementLine> lines = new ArrayList<>();
     long balance = rows.start();
-    for (BalanceHistoryRow entry : rows.entries()) {
-      balance += newestFirst ? 0 : entry.amount();
-      lines.add(new StatementLine(RowConverter.balanceEntry(entry), Money.of(balance)));
-      balance -= newestFirst ? entry.amount() : 0;
+    for (BalanceEntry entry : BalanceEntries.of(rows.entries(), queries)) {
+      balance += newestFirst ? 0 : entry.amount().amount();
+      lines.add(new StatementLine(entry, Money.of(balance)));
+      balance -= newestFirst ? entry.amount().amount() : 0;
     }
     return lines;
   }

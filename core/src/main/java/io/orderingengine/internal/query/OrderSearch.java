@@ -9,7 +9,6 @@ import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.internal.command.order.OrderRowFacts;
 import io.orderingengine.internal.command.order.PaymentGracePeriod;
 import io.orderingengine.internal.command.order.WriteOffs;
-import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
@@ -22,10 +21,7 @@ import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.value.PageRequest;
-import io.orderingengine.value.Position;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -130,17 +126,7 @@ public record OrderSearch(OrderQuery query) {
       Keyset wanted,
       Function<Keyset, List<OrderRows>> source,
       Function<List<OrderRows>, Stream<OrderFacts>> matching) {
-    List<OrderFacts> found = new ArrayList<>();
-    Keyset next = wanted;
-    while (true) {
-      List<OrderRows> candidates = source.apply(next);
-      matching.apply(candidates).limit(wanted.limit() - found.size()).forEach(found::add);
-      if (found.size() == wanted.limit() || candidates.size() < next.limit()) {
-        return found;
-      }
-      Position last = CommandGateway.position(candidates.get(candidates.size() - 1).order());
-      next = new Keyset(next.newestFirst(), last, Math.min(4 * next.limit(), PageRequest.MAX_SIZE));
-    }
+    return FilteredPage.fill(wanted, source, OrderRows::order, matching);
   }
 
   /**

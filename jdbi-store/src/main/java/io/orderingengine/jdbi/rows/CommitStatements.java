@@ -48,7 +48,10 @@ public final class CommitStatements {
           Table.SHIPMENT_ITEMS,
           Table.ORDER_CHANGES,
           Table.WRITE_OFFS,
-          Table.WRITE_OFF_ENDS);
+          Table.WRITE_OFF_ENDS,
+          Table.STORE_CREDITS,
+          Table.ITEM_EXCHANGES,
+          Table.COUPON_CLAIMS);
 
   /**
    * The tables with a unique key that concurrent commands compete for. Their rows never reference a

@@ -3,29 +3,38 @@ package io.orderingengine.internal.command.coupon;
 import io.orderingengine.coupon.CouponAlreadyIssued;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
-import io.orderingengine.coupon.CouponNotOpen;
-import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCoupon;
-import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
+import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
-/** Issues a coupon to a user. Each user can receive a coupon only once. */
-public record IssueCoupon(CouponId couponId, UserId userId)
+/**
+ * Issues a coupon to a user. Each user can hold a coupon only once.
+ *
+ * @param claimId the claim of the user's used coupon: empty if it has none, and null until it is
+ *     looked up
+ */
+public record IssueCoupon(CouponId couponId, UserId userId, @Nullable RowIds claimId)
     implements IdempotentCommand<IssuedCoupon> {
+  public IssueCoupon(CouponId couponId, UserId userId) {
+    this(couponId, userId, null);
+  }
+
   @Override
   public String kind() {
     return "issue";
@@ -43,8 +52,11 @@ public record IssueCoupon(CouponId couponId, UserId userId)
 
   @Override
   public RowKeys keys() {
-    return RowKeys.builder()
-        .row(Table.COUPONS, couponId.value())
+    RowKeys.Builder keys = RowKeys.builder();
+    if (claimId != null && !claimId.isEmpty()) {
+      keys.rows(Table.COUPON_CLAIMS, claimId);
+    }
+    return keys.row(Table.COUPONS, couponId.value())
         .row(Table.USERS, userId.value())
         .row(issuedCouponKey())
         .build();
@@ -64,41 +76,35 @@ public record IssueCoupon(CouponId couponId, UserId userId)
     if (context.find(Table.USERS, userId.value()) == null) {
       return Decision.reject(new UserNotFound(userId));
     }
-    Instant now = context.now();
-    IssuedCouponRow held = context.find(issuedCouponKey());
-    if (held != null) {
-      return Decision.reject(new CouponAlreadyIssued(RowConverter.issuedCoupon(held, coupon, now)));
+    IssuedCouponRow earlier = context.find(issuedCouponKey());
+    if (claimId == null && earlier != null && CouponIssuer.mayBeReleased(earlier)) {
+      return new Decision.NeedsRows<>(queries -> with(CouponIssuer.claimOf(earlier.id(), queries)));
     }
-    if (!isOpen(coupon, now)) {
-      return Decision.reject(new CouponNotOpen(couponId, coupon.issueFrom(), coupon.issueUntil()));
-    }
-    if (coupon.quantity() == 0) {
-      return Decision.reject(new CouponSoldOut(couponId));
-    }
-    return issue(coupon, context);
+    CouponClaimRow claim =
+        claimId == null || claimId.isEmpty()
+            ? null
+            : context.find(Table.COUPON_CLAIMS, claimId.toArray()[0]);
+    return issue(new CouponIssuer(coupon, userId.value(), earlier, claim, context), context);
   }
 
-  private static boolean isOpen(CouponRow coupon, Instant now) {
-    Instant from = coupon.issueFrom();
-    Instant until = coupon.issueUntil();
-    return (from == null || !now.isBefore(from)) && (until == null || now.isBefore(until));
+  private IssueCoupon with(@Nullable CouponClaimRow claim) {
+    return new IssueCoupon(couponId, userId, claim == null ? RowIds.of() : RowIds.of(claim.id()));
   }
 
-  private Decision<IssuedCoupon> issue(CouponRow coupon, DecisionContext context) {
-    Instant now = context.now();
-    var issued =
-        new IssuedCouponRow(
-            context.nextId(),
-            userId.value(),
-            coupon.id(),
-            IssuedCouponStatus.ISSUED,
-            null,
-            RowConverter.effectiveExpiry(now.plus(coupon.validity()), coupon),
-            now);
-    context.update(Table.COUPONS, coupon, coupon.plus(-1, now));
-    context.insert(Table.ISSUED_COUPONS, issued);
-    context.emit(EventType.COUPON_ISSUED, issued.id(), issued.userId(), 0);
-    return context.accept(RowConverter.issuedCoupon(issued, coupon, now), issued.id());
+  private static Decision<IssuedCoupon> issue(CouponIssuer issuer, DecisionContext context) {
+    IssuedCouponRow held = issuer.held();
+    Rejection rejection =
+        held == null
+            ? issuer.checkAvailable()
+            : new CouponAlreadyIssued(
+                RowConverter.issuedCoupon(held, issuer.coupon(), context.now()));
+    if (rejection != null) {
+      return Decision.reject(rejection);
+    }
+    IssuedCouponRow issued = issuer.draft();
+    issuer.issue(issued, null);
+    return context.accept(
+        RowConverter.issuedCoupon(issued, issuer.coupon(), context.now()), issued.id());
   }
 
   @Override

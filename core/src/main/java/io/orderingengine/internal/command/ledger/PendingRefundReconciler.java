@@ -1,6 +1,7 @@
 package io.orderingengine.internal.command.ledger;
 
 import io.orderingengine.order.RepaymentReason;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,28 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
       addPendingRefund(payment, amount, reason);
       missing -= amount;
     }
+  }
+
+  /**
+   * Settles up to {@code most} without the provider, and returns the new entries. The part of
+   * {@code owed} that is already pending stays pending.
+   */
+  public List<ProviderRefund> settleAsCredit(long owed, long most, RepaymentReason reason) {
+    long pending =
+        ledger.payments().stream()
+            .filter(payment -> !payment.isRefused())
+            .mapToLong(ProviderPayment::pending)
+            .sum();
+    List<ProviderRefund> credits = new ArrayList<>();
+    for (long rest = Math.min(most, owed - pending); rest > 0; ) {
+      ProviderPayment payment = ledger.largestPayment();
+      ProviderRefund credit =
+          ledger.addRefund(payment.id(), Math.min(rest, payment.available()), reason);
+      credit.markPaidWithoutProvider(ledger.now());
+      credits.add(credit);
+      rest -= credit.amount();
+    }
+    return credits;
   }
 
   private ProviderPayment paymentToRefund(@Nullable String preferred) {

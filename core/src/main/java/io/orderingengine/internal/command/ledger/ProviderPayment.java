@@ -165,7 +165,7 @@ public final class ProviderPayment {
         .map(type::cast);
   }
 
-  static long sum(Stream<? extends LedgerEntry> entries) {
+  public static long sum(Stream<? extends LedgerEntry> entries) {
     return entries.mapToLong(LedgerEntry::amount).reduce(0, Math::addExact);
   }
 }

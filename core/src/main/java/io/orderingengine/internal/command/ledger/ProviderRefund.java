@@ -186,6 +186,11 @@ public final class ProviderRefund implements LedgerEntry {
     attempts.resolve();
   }
 
+  void markPaidWithoutProvider(Instant now) {
+    markSent(manualId(), now);
+    attempts.markAttempted();
+  }
+
   /** Moves the refund to a state in which it is neither pending nor sent. */
   void end(State state, Instant now) {
     progress =

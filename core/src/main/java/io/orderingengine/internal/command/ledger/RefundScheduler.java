@@ -233,8 +233,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
     }
     Rejection rejection = checkOperatorAction(refund);
     if (rejection == null) {
-      refund.markSent(refund.manualId(), ledger.now());
-      refund.attempts().markAttempted();
+      refund.markPaidWithoutProvider(ledger.now());
     }
     return rejection;
   }

@@ -1,7 +1,6 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.order.NotAwaitingPayment;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.NotReturned;
@@ -11,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that change or restore an order's coupon. */
-record CouponOperations(OrderAggregate aggregate, OrderFacts order, DecisionContext context) {
+record CouponOperations(OrderAggregate aggregate, OrderFacts order) {
   @Nullable Rejection applyCoupon(IssuedCouponId coupon) {
     boolean isRepeat =
         order.status() != OrderStatus.CANCELLED
@@ -33,7 +32,7 @@ record CouponOperations(OrderAggregate aggregate, OrderFacts order, DecisionCont
       return new NotPayable(aggregate.id(), order.status());
     }
     aggregate.changed(OrderChangeType.COUPON_CHANGED);
-    return new OrderCouponEditor(order, context).replace(coupon);
+    return aggregate.couponEditor().replace(coupon);
   }
 
   /**
@@ -47,7 +46,7 @@ record CouponOperations(OrderAggregate aggregate, OrderFacts order, DecisionCont
           aggregate.id(), order.units().shippedAt(), order.units().unreturnedUnits());
     }
     if (order.pricing().issuedCouponId() != null && order.status() != OrderStatus.CANCELLED) {
-      new OrderCouponEditor(order, context).release();
+      aggregate.couponEditor().restoreToCustomer();
       order.pricing().returnCoupon();
       aggregate.changed(OrderChangeType.COUPON_RETURNED);
     }

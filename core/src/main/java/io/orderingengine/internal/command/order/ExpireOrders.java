@@ -34,8 +34,7 @@ public record ExpireOrders(
   public RowKeys keys() {
     RowKeys.Builder keys = RowKeys.builder();
     orders.forEach(
-        prefetched ->
-            OrderOperation.addCancellationKeys(prefetched.rows(), prefetched.addKeys(keys)));
+        prefetched -> OrderKeys.addCancellationKeys(prefetched.rows(), prefetched.addKeys(keys)));
     return keys.build();
   }
 

@@ -142,17 +142,14 @@ final class ItemReturns {
   }
 
   private static long available(OrderFacts order, long option, Origin origin) {
-    return itemsOf(order, option).stream().mapToLong(item -> available(order, item, origin)).sum();
+    return order.units().itemsOf(option).stream()
+        .mapToLong(item -> available(order, item, origin))
+        .sum();
   }
 
   private static long available(OrderFacts order, OrderItemRow item, Origin origin) {
     long toShip = item.unitsToShip(order.units().shippedAt());
     return origin == Origin.NEVER_SHIPPED ? toShip : OrderUnits.unrefundedUnits(item) - toShip;
-  }
-
-  /** Returns the order's items for an option. An imported order may have more than one. */
-  private static List<OrderItemRow> itemsOf(OrderFacts order, long option) {
-    return order.units().items().stream().filter(item -> item.productDetailId() == option).toList();
   }
 
   /**
@@ -163,7 +160,7 @@ final class ItemReturns {
       OrderFacts order, Group group, Units wanted, DecisionContext context) {
     Origin origin = Objects.requireNonNull(group.origin);
     Units rest = wanted;
-    for (OrderItemRow item : itemsOf(order, group.option)) {
+    for (OrderItemRow item : order.units().itemsOf(group.option)) {
       Units units = rest.atMost(available(order, item, origin));
       if (units.all > 0) {
         rest = rest.minus(units);
@@ -185,31 +182,27 @@ final class ItemReturns {
    * Returns the amount that the shop withholds from the refund. For each returned line, the shop
    * withholds at most the value of the returned units.
    */
-  long withheldAmount(List<OrderItemRow> items) {
+  long withheldAmount(OrderUnits before, OrderUnits after) {
     Map<ProductOptionId, Long> counted = new HashMap<>();
     long kept = 0;
     for (ReturnedItem line : lines) {
       long units = counted.merge(line.optionId(), line.quantity(), Long::sum);
       long worth =
-          refundValue(items, line.optionId(), units)
-              - refundValue(items, line.optionId(), units - line.quantity());
+          refundValue(before, after, line.optionId(), units)
+              - refundValue(before, after, line.optionId(), units - line.quantity());
       kept += Math.min(worth, line.kept().amount());
     }
     return kept;
   }
 
-  /**
-   * Returns the amount to refund if the given number of additional units of an option is returned.
-   */
-  private static long refundValue(List<OrderItemRow> items, ProductOptionId option, long units) {
+  /** Returns the value of the first units of an option that the command has taken back. */
+  private static long refundValue(
+      OrderUnits before, OrderUnits after, ProductOptionId option, long units) {
     long worth = 0;
     long rest = units;
-    for (OrderItemRow item : items) {
-      long taken =
-          item.productDetailId() == option.value()
-              ? Math.min(rest, OrderUnits.unrefundedUnits(item))
-              : 0;
-      worth += item.refundFor(item.refunded() + taken) - item.refundFor(item.refunded());
+    for (OrderItemRow item : before.itemsOf(option.value())) {
+      long taken = Math.min(rest, after.item(item.id()).refunded() - item.refunded());
+      worth += before.exchanges().valueOfNext(item, taken);
       rest -= taken;
     }
     return worth;

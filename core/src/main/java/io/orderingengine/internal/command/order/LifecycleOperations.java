@@ -100,7 +100,7 @@ record LifecycleOperations(
 
   private void close(OrderChangeType cause) {
     ItemReturns.releaseAll(order, aggregate.options(), context);
-    new OrderCouponEditor(order, context).release();
+    aggregate.couponEditor().release();
     order.lifecycle().cancel();
     aggregate.changed(cause);
   }

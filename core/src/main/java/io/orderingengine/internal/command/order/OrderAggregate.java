@@ -29,6 +29,7 @@ public final class OrderAggregate {
   private final OrderFacts order;
   private final PaymentLedger ledger;
   private final OrderShipments shipments;
+  private final OrderCouponEditor couponEditor;
   private OrderChangeType change = OrderChangeType.MONEY;
 
   /** The id of the payment whose event is being recorded, or null. */
@@ -40,15 +41,17 @@ public final class OrderAggregate {
   OrderAggregate(
       OrderRows rows,
       PaymentLedger ledger,
-      List<ShipmentItemRow> shipped,
+      PrefetchedOrder prefetched,
       OrderChangeOptions options,
       DecisionContext context) {
     this.ledger = ledger;
     this.options = options;
     this.context = context;
-    before = new OrderFacts(rows, ledger);
-    order = new OrderFacts(rows, ledger);
-    shipments = new OrderShipments(order, shipped, context);
+    before = new OrderFacts(rows, prefetched.exchanges(), ledger);
+    order = new OrderFacts(rows, prefetched.exchanges(), ledger);
+    shipments =
+        new OrderShipments(order, rows.shipmentItems(id -> prefetched.shipmentItems()), context);
+    couponEditor = new OrderCouponEditor(order, prefetched.claim(), context);
   }
 
   PaymentOperations payment() {
@@ -56,7 +59,7 @@ public final class OrderAggregate {
   }
 
   CouponOperations coupon() {
-    return new CouponOperations(this, order, context);
+    return new CouponOperations(this, order);
   }
 
   LifecycleOperations lifecycle() {
@@ -69,6 +72,14 @@ public final class OrderAggregate {
 
   RefundOperations refunds() {
     return new RefundOperations(this, order, shipments, context);
+  }
+
+  ExchangeOperation exchange() {
+    return new ExchangeOperation(this, order, shipments, context);
+  }
+
+  OrderCouponEditor couponEditor() {
+    return couponEditor;
   }
 
   /** Records which kind of change the operation has made. */

@@ -2,8 +2,10 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.StoreCreditRow;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,27 @@ record OrderBalanceWriter(BalanceRow balance, long orderId, DecisionContext cont
 
   void credit(long amount) {
     move(amount, BalanceEntryType.REFUND, null);
+  }
+
+  /** Writes the balance's side of a {@link StoreCreditRow}, and that row. */
+  void grantStoreCredit(ProviderRefund credit, @Nullable Long refundId) {
+    Instant now = context.now();
+    var entry =
+        new BalanceHistoryRow(
+            context.nextId(),
+            balance.id(),
+            /* issuedCouponId= */ null,
+            credit.amount(),
+            BalanceEntryType.TOP_UP,
+            now,
+            /* orderId= */ null,
+            /* reason= */ null);
+    context.update(Table.BALANCES, balance, balance.plus(credit.amount(), now));
+    context.insert(Table.BALANCE_HISTORIES, entry);
+    context.insert(
+        Table.STORE_CREDITS,
+        new StoreCreditRow(
+            context.nextId(), orderId, entry.id(), credit.id(), refundId, credit.amount(), now));
   }
 
   private void move(long amount, BalanceEntryType type, @Nullable Long issuedCouponId) {

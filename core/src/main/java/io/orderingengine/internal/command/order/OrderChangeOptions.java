@@ -10,19 +10,25 @@ import org.jspecify.annotations.Nullable;
  * @param reason the caller's explanation of the change, or null
  * @param restocks whether a cancellation puts the units back into stock
  * @param isDryRun whether the command only decides, and stores nothing
+ * @param asCredit whether a refund or a cancellation credits provider money to the balance
  */
 public record OrderChangeOptions(
-    @Nullable Long version, @Nullable String reason, boolean restocks, boolean isDryRun) {
-  public static final OrderChangeOptions NONE = new OrderChangeOptions(null, null, true, false);
+    @Nullable Long version,
+    @Nullable String reason,
+    boolean restocks,
+    boolean isDryRun,
+    boolean asCredit) {
+  public static final OrderChangeOptions NONE =
+      new OrderChangeOptions(null, null, true, false, false);
 
   public OrderChangeOptions ifVersion(long required) {
     return new OrderChangeOptions(
-        Require.positive("version", required), reason, restocks, isDryRun);
+        Require.positive("version", required), reason, restocks, isDryRun, asCredit);
   }
 
   public OrderChangeOptions withReason(String text) {
     return new OrderChangeOptions(
-        version, Require.text("reason", text, Require.TEXT), restocks, isDryRun);
+        version, Require.text("reason", text, Require.TEXT), restocks, isDryRun, asCredit);
   }
 
   /**
@@ -39,10 +45,14 @@ public record OrderChangeOptions(
   }
 
   public OrderChangeOptions withoutRestocking() {
-    return new OrderChangeOptions(version, reason, false, isDryRun);
+    return new OrderChangeOptions(version, reason, false, isDryRun, asCredit);
   }
 
   public OrderChangeOptions dryRun() {
-    return new OrderChangeOptions(version, reason, restocks, true);
+    return new OrderChangeOptions(version, reason, restocks, true, asCredit);
+  }
+
+  public OrderChangeOptions asStoreCredit() {
+    return new OrderChangeOptions(version, reason, restocks, isDryRun, true);
   }
 }

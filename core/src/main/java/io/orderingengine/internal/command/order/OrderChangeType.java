@@ -35,6 +35,7 @@ enum OrderChangeType {
   REFUNDED(EventType.ORDER_REFUNDED, null, OrderReason.Change.REFUNDED),
   COUPON_RETURNED(
       EventType.ORDER_REFUNDED, EventSubtype.COUPON_RETURNED, OrderReason.Change.COUPON_RETURNED),
+  EXCHANGED(EventType.ORDER_EXCHANGED, null, OrderReason.Change.EXCHANGED),
   CANCELLED(EventType.ORDER_CANCELLED, null, OrderReason.Change.CANCELLED),
   EXPIRED(EventType.ORDER_EXPIRED, null, OrderReason.Change.CANCELLED);
 

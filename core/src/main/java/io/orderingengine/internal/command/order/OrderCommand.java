@@ -14,6 +14,7 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A command that applies an {@link OrderOperation} to a prefetched order.
@@ -41,6 +42,9 @@ public record OrderCommand<T>(
     if (!options.restocks() && kind().equals(OrderOperation.CANCEL)) {
       fingerprint.text("without restocking");
     }
+    if (options.asCredit() && OrderOperation.REFUNDING.contains(kind())) {
+      fingerprint.text("as store credit");
+    }
   }
 
   @Override
@@ -57,6 +61,11 @@ public record OrderCommand<T>(
           queries ->
               new OrderCommand<>(
                   prefetched.readAgain(queries), operation, scope, tracking, options));
+    }
+    Optional<OrderOperation<T>> next = operation.successor().apply(context);
+    if (next.isPresent()) {
+      return Decision.continueWith(
+          new OrderCommand<>(prefetched, next.get(), scope, tracking, options));
     }
     OrderRow row = context.get(Table.ORDERS, prefetched.rows().order().id());
     if (options.version() != null && options.version() != row.version()) {

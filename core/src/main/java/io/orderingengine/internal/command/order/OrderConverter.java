@@ -2,6 +2,7 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.order.Exchange;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +43,17 @@ public final class OrderConverter {
         stored.stream().anyMatch(order -> toReturn(order) > 0)
             ? tracking.hiddenSince(queries)
             : Instant.MAX;
+    Predicate<OrderFacts> isUntracked =
+        order -> toReturn(order) > 0 && order.rows().payment().modifiedAt().isBefore(since);
+    StoreCredits credits =
+        StoreCredits.read(
+            stored.stream().filter(isUntracked).map(OrderFacts::rows).toList(), queries);
     return stored.stream()
-        .map(order -> order(order, !order.rows().payment().modifiedAt().isBefore(since)))
+        .map(
+            order ->
+                order(
+                    order,
+                    !isUntracked.test(order) || credits.of(order.id()).includeCancellation()))
         .toList();
   }
 
@@ -104,11 +115,25 @@ public final class OrderConverter {
         row.quantity(),
         Money.of(row.discountShare()),
         row.refunded(),
-        Money.of(row.refundFor(row.refunded())),
+        Money.of(order.units().exchanges().refundedValue(row)),
         row.name(),
         money(row.charge()),
         row.unitsShipped(order.units().shippedAt()),
         order.rows().reserved(row));
+  }
+
+  public static List<Exchange> exchanges(OrderRows order, StoreQueries queries) {
+    return OrderExchanges.read(order, queries).rows().stream()
+        .map(
+            row ->
+                new Exchange(
+                    row.id(),
+                    row.returnedItemId(),
+                    row.replacementItemId(),
+                    row.quantity(),
+                    Money.of(row.amount()),
+                    row.createdAt()))
+        .toList();
   }
 
   /** Groups shipment item rows into shipments, oldest first. */
@@ -139,12 +164,13 @@ public final class OrderConverter {
         first.voidedAt());
   }
 
-  static Refund refund(RefundRow row, PaymentRow payment, boolean hidesToReturn) {
+  static Refund refund(RefundRow row, PaymentRow payment, long storeCredit, boolean hidesToReturn) {
     Money deducted = money(row.deductedAmount());
     Money paidBack = Money.of(row.amount()).minus(deducted);
     String paymentId = deducted.isPositive() && !paidBack.isPositive() ? null : payment.reference();
     // Can exceed the refund: what version 6 collected for a dashboard refund is released in full.
-    Money credited = money(row.balanceAmount()).plus(money(row.releasedAmount()));
+    Money credited =
+        money(row.balanceAmount()).plus(money(row.releasedAmount())).plus(Money.of(storeCredit));
     Money toBalance = paymentId == null || credited.compareTo(paidBack) > 0 ? paidBack : credited;
     return new Refund(
         row.id(),
@@ -154,7 +180,7 @@ public final class OrderConverter {
         row.createdAt(),
         toBalance,
         deducted,
-        hidesToReturn ? Money.ZERO : paidBack.minus(toBalance),
+        hidesToReturn || storeCredit > 0 ? Money.ZERO : paidBack.minus(toBalance),
         money(row.returnedAmount()));
   }
 

@@ -5,18 +5,39 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.command.coupon.CouponIssuer;
 import io.orderingengine.order.CouponNotChangeable;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the coupon of an existing order and recalculates the order's discounts. */
-record OrderCouponEditor(OrderFacts order, DecisionContext context) {
-  /** Makes the order's coupon usable again. */
+record OrderCouponEditor(
+    OrderFacts order, @Nullable CouponClaimRow claim, DecisionContext context) {
+  /**
+   * Gives up the order's coupon: to everybody if this order claimed it and was no sale, and
+   * otherwise to the customer. A paid order with shipments is cancelled only if its parcels were
+   * refused.
+   */
   void release() {
+    CouponClaimRow current = claim == null ? null : context.get(Table.COUPON_CLAIMS, claim.id());
+    boolean wasSale = order.lifecycle().wasPaid() && !order.hasShippedUnits();
+    if (current != null
+        && !wasSale
+        && Objects.equals(current.orderId(), order.id())
+        && Objects.equals(order.pricing().issuedCouponId(), current.issuedCouponId())) {
+      CouponIssuer.release(current, context);
+    } else {
+      restoreToCustomer();
+    }
+  }
+
+  void restoreToCustomer() {
     if (order.pricing().issuedCouponId() != null) {
       IssuedCouponRow coupon = context.get(Table.ISSUED_COUPONS, order.pricing().issuedCouponId());
       context.update(Table.ISSUED_COUPONS, coupon, coupon.with(IssuedCouponStatus.ISSUED, null));

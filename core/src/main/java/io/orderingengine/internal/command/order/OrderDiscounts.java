@@ -80,12 +80,17 @@ final class OrderDiscounts {
     if (issued == null || issued.userId() != userId) {
       return new IssuedCouponNotFound(id);
     }
+    return applyCoupon(issued, context.get(Table.COUPONS, issued.couponId()), context.now());
+  }
+
+  @Nullable Rejection applyCoupon(IssuedCouponRow issued, CouponRow coupon, Instant now) {
+    IssuedCouponId id = IssuedCouponId.of(issued.id());
     if (issued.status() == IssuedCouponStatus.USED) {
       return new CouponAlreadyUsed(id);
     }
-    CouponRow coupon = context.get(Table.COUPONS, issued.couponId());
+
     Instant end = RowConverter.effectiveExpiry(issued.expiredAt(), coupon);
-    if (RowConverter.isReached(end, context.now())) {
+    if (RowConverter.isReached(end, now)) {
       return new CouponExpired(id, end);
     }
     CouponTerms terms = RowConverter.terms(coupon);

@@ -4,8 +4,6 @@ import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionNotFound;
-import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
@@ -19,6 +17,7 @@ import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RemainderUnpaid;
 import io.orderingengine.order.TotalChanged;
 import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
@@ -28,6 +27,7 @@ import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
@@ -50,12 +50,13 @@ final class OrderDraft {
   private final Instant now;
   private final ProductOptionRow[] options;
   private final OrderDiscounts discounts;
+  private final CheckoutCoupon coupon;
 
   /** The price of the goods plus charges and the fee, before discounts. */
   private long total;
 
   private @Nullable BalanceRow balance;
-  private @Nullable IssuedCouponRow coupon;
+
   private long fromBalance;
 
   OrderDraft(PlaceOrder command, DecisionContext context) {
@@ -63,6 +64,7 @@ final class OrderDraft {
     this.context = context;
     checkout = command.checkout();
     now = context.now();
+    coupon = new CheckoutCoupon(checkout, context);
     options = new ProductOptionRow[checkout.items().size()];
     discounts = new OrderDiscounts(options.length);
   }
@@ -79,7 +81,7 @@ final class OrderDraft {
     Rejection rejection = PurchaseLimits.check(checkout, options, context);
     rejection = rejection == null ? calculateTotal() : rejection;
     rejection = rejection == null ? checkExpectedTotal() : rejection;
-    rejection = rejection == null ? applyCoupon() : rejection;
+    rejection = rejection == null ? coupon.applyTo(discounts) : rejection;
     rejection = rejection == null ? checkPayment() : rejection;
     return rejection == null ? checkBalance() : rejection;
   }
@@ -95,30 +97,41 @@ final class OrderDraft {
     for (int i = 0; i < options.length; i++) {
       CheckoutItem item = checkout.items().get(i);
       ProductOptionRow option = context.find(Table.PRODUCT_OPTIONS, item.optionId().value());
-      if (option == null) {
-        return new ProductOptionNotFound(item.optionId());
+      Rejection rejection = checkStock(item, option);
+      if (rejection != null) {
+        return rejection;
       }
-      if (!option.onSale()) {
-        return new NotForSale(item.optionId());
-      }
-      if (option.stock() < item.quantity()) {
-        return new OutOfStock(item.optionId(), item.quantity(), option.stock());
-      }
-      options[i] = option;
+      options[i] = Objects.requireNonNull(option);
     }
     return null;
   }
 
-  /** Returns the keys of the customer's purchase limit counters for the ordered options. */
-  RowKeys purchaseLimitKeys() {
-    RowKeys.Builder limits = null;
+  static @Nullable Rejection checkStock(CheckoutItem item, @Nullable ProductOptionRow option) {
+    if (option == null) {
+      return new ProductOptionNotFound(item.optionId());
+    }
+    if (!option.onSale()) {
+      return new NotForSale(item.optionId());
+    }
+    return option.stock() < item.quantity()
+        ? new OutOfStock(item.optionId(), item.quantity(), option.stock())
+        : null;
+  }
+
+  /**
+   * Returns the keys that only the first read can tell: purchase limit counters, and an earlier
+   * claim.
+   */
+  RowKeys laterKeys() {
+    UniqueKey<CouponClaimRow> claim = coupon.claimKey();
+    RowKeys.Builder keys = claim == null ? null : RowKeys.builder().row(claim);
     for (ProductOptionRow option : options) {
       if (option.perCustomer() != null) {
-        limits = limits == null ? RowKeys.builder() : limits;
-        PurchaseLimits.addKeys(checkout.userId(), option, limits);
+        keys = keys == null ? RowKeys.builder() : keys;
+        PurchaseLimits.addKeys(checkout.userId(), option.limitCounterId(), keys);
       }
     }
-    return limits == null ? PlaceOrder.NO_LIMITS : limits.build();
+    return keys == null ? PlaceOrder.NO_KEYS : keys.build();
   }
 
   private @Nullable Rejection calculateTotal() {
@@ -147,15 +160,6 @@ final class OrderDraft {
     return expected == null || expected.amount() == total
         ? null
         : new TotalChanged(expected, Money.of(total));
-  }
-
-  private @Nullable Rejection applyCoupon() {
-    IssuedCouponId id = checkout.issuedCouponId();
-    if (id == null) {
-      return null;
-    }
-    coupon = context.find(Table.ISSUED_COUPONS, id.value());
-    return discounts.applyCoupon(id, checkout.userId().value(), context);
   }
 
   /**
@@ -208,9 +212,7 @@ final class OrderDraft {
             now);
     context.insert(Table.ORDERS, order);
     context.insert(Table.PAYMENTS, payment);
-    if (coupon != null) {
-      context.update(Table.ISSUED_COUPONS, coupon, coupon.with(IssuedCouponStatus.USED, now));
-    }
+    coupon.useFor(orderId, paid);
     if (balance != null) {
       new OrderBalanceWriter(balance, orderId, context).debit(fromBalance, order.issuedCouponId());
     }
@@ -262,10 +264,11 @@ final class OrderDraft {
   }
 
   private OrderRow order(long id, boolean paid) {
+    IssuedCouponRow issued = coupon.issued();
     return new OrderRow(
         id,
         checkout.userId().value(),
-        /* issuedCouponId= */ coupon == null ? null : coupon.id(),
+        /* issuedCouponId= */ issued == null ? null : issued.id(),
         /* orderDate= */ now,
         paid ? OrderStatus.PAID : OrderStatus.PLACED,
         /* totalAmount= */ total,
@@ -288,7 +291,7 @@ final class OrderDraft {
         /* chosenBalanceAmount= */ null,
         /* deductedAmount= */ null,
         /* settledAmount= */ null,
-        /* couponId= */ coupon == null ? 0 : coupon.couponId(),
+        /* couponId= */ issued == null ? 0 : issued.couponId(),
         /* isExpired= */ false,
         /* ownDiscount= */ paid ? null : discounts.ofOrder(),
         /* openPayments= */ null);

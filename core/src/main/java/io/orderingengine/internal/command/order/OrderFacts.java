@@ -26,14 +26,15 @@ public final class OrderFacts extends OrderRowFacts {
   /** The number of reversals before the current command, or 0 if the ledger was not read. */
   private final long reversals;
 
-  OrderFacts(OrderRows rows, PaymentLedger ledger) {
-    super(rows);
+  OrderFacts(OrderRows rows, OrderExchanges exchanges, PaymentLedger ledger) {
+    super(rows, exchanges);
     reversals = ledger.reversals();
     updateMaxDueAgain(ledger);
   }
 
   /**
-   * Creates facts that must not leave this class if they {@linkplain #needsLedger need the ledger}.
+   * Creates facts that must not leave this class if they {@linkplain #needsMoreRows need more
+   * rows}.
    */
   private OrderFacts(OrderRows rows) {
     super(rows);
@@ -48,14 +49,14 @@ public final class OrderFacts extends OrderRowFacts {
   /** Returns the facts of a stored order. Reads the ledger only if the amount due depends on it. */
   public static OrderFacts read(OrderRows rows, StoreQueries queries) {
     var facts = new OrderFacts(rows);
-    return facts.needsLedger() ? PrefetchedOrder.of(rows, true, queries).facts() : facts;
+    return facts.needsMoreRows() ? PrefetchedOrder.of(rows, true, queries).facts() : facts;
   }
 
   /** Returns the facts of several stored orders, reading the required ledgers in one batch. */
   public static List<OrderFacts> read(List<OrderRows> orders, StoreQueries queries) {
     List<OrderFacts> plain = orders.stream().map(OrderFacts::new).toList();
     List<OrderRows> unsure =
-        plain.stream().filter(OrderFacts::needsLedger).map(OrderFacts::rows).toList();
+        plain.stream().filter(OrderFacts::needsMoreRows).map(OrderFacts::rows).toList();
     Map<Long, OrderFacts> exact =
         PrefetchedOrder.withLedgers(unsure, queries).stream()
             .map(PrefetchedOrder::facts)
@@ -63,8 +64,9 @@ public final class OrderFacts extends OrderRowFacts {
     return plain.stream().map(facts -> exact.getOrDefault(facts.id(), facts)).toList();
   }
 
-  private boolean needsLedger() {
-    return (lifecycle().wasPaid() || status() == OrderStatus.CANCELLED) && money().shortfall() > 0;
+  private boolean needsMoreRows() {
+    return ((lifecycle().wasPaid() || status() == OrderStatus.CANCELLED) && money().shortfall() > 0)
+        || OrderExchanges.arePossible(rows());
   }
 
   private void updateMaxDueAgain(PaymentLedger ledger) {

@@ -5,6 +5,7 @@ import static io.orderingengine.internal.command.order.NullableAmounts.zeroIfNul
 
 import io.orderingengine.check.RowEdit;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spi.ItemExchangeRow;
 import io.orderingengine.spi.OrderRow;
 import java.math.BigInteger;
 
@@ -55,7 +56,12 @@ public final class OrderMoney {
     this.units = units;
     this.pricing = pricing;
     otherRefunds = zeroIfNull(row.otherRefunds());
-    withheld = zeroIfNull(row.keptAmount());
+    withheld = zeroIfNull(row.keptAmount()) - keptForReplacements();
+    if (withheld < 0 && keptForReplacements() > 0) {
+      // A process of schema version 8 has paid a money-only refund out of the kept amount.
+      otherRefunds -= withheld;
+      withheld = 0;
+    }
     deducted = zeroIfNull(row.deductedAmount());
     settled = zeroIfNull(row.settledAmount());
     balancePart = lifecycle.isPaidFromBalance() ? payable() : chosenBalancePart();
@@ -220,10 +226,22 @@ public final class OrderMoney {
     return lifecycle.status() == OrderStatus.PAID ? entitled() : 0;
   }
 
+  /**
+   * Returns the part of {@code kept_amount} that offsets the exchanged units; see {@link
+   * ItemExchangeRow}.
+   */
+  private long keptForReplacements() {
+    long most = pricing.price() - otherRefunds;
+    return units.exchanges().rows().isEmpty()
+        ? 0
+        : Math.min(most, units.priceOfReturnedUnits())
+            - Math.min(most, units.valueOfReturnedUnits());
+  }
+
   void writeTo(RowEdit<OrderRow> row) {
     row.set(OrderRow::outsideAmount).to(held);
     row.set(OrderRow::otherRefunds).to(nullIfZero(otherRefunds));
-    row.set(OrderRow::keptAmount).to(nullIfZero(withheld));
+    row.set(OrderRow::keptAmount).to(nullIfZero(withheld + keptForReplacements()));
     row.set(OrderRow::deductedAmount).to(nullIfZero(deducted));
     row.set(OrderRow::settledAmount).to(nullIfZero(settled));
     boolean keepsChoice = lifecycle.isPaidFromBalance() && chosenBalancePart() <= pricing.price();

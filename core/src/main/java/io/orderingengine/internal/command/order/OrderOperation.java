@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.order;
 
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
@@ -7,22 +8,24 @@ import io.orderingengine.internal.command.ledger.FailedAttemptRecorder;
 import io.orderingengine.internal.command.ledger.RefundScheduler;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderRows;
-import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.ShipmentItemRow;
+import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -38,14 +41,19 @@ import org.jspecify.annotations.Nullable;
  * @param needsLedger whether to read the ledger even if the order has no provider payments
  * @param rows adds the keys of the rows that the operation needs besides the order's own rows
  * @param idempotency the support for idempotency keys, or null if the operation takes no key
+ * @param successor returns an operation with more keys, if the rows show that this one lacks some
  */
 public record OrderOperation<T>(
     String kind,
     boolean needsLedger,
     BiConsumer<OrderRows, RowKeys.Builder> rows,
     Function<OrderUpdate, Decision<T>> body,
-    @Nullable Idempotency<T> idempotency) {
+    @Nullable Idempotency<T> idempotency,
+    Function<Rows, Optional<OrderOperation<T>>> successor) {
   static final String CANCEL = "cancel";
+
+  /** The kinds of command whose refunds can become store credit. */
+  static final Set<String> REFUNDING = Set.of(CANCEL, "refund", "refund money");
 
   /**
    * The functions that are required for an operation to support idempotency keys.
@@ -69,6 +77,25 @@ public record OrderOperation<T>(
     @Nullable Rejection apply(OrderAggregate order);
   }
 
+  private OrderOperation(
+      String kind,
+      boolean needsLedger,
+      BiConsumer<OrderRows, RowKeys.Builder> rows,
+      Function<OrderUpdate, Decision<T>> body,
+      @Nullable Idempotency<T> idempotency) {
+    this(kind, needsLedger, rows, body, idempotency, read -> Optional.empty());
+  }
+
+  /** Returns whether the operation reads the order's coupon, and so may give it up. */
+  public boolean mayReleaseCoupon(OrderRows order) {
+    if (order.order().issuedCouponId() == null) {
+      return false;
+    }
+    RowKeys.Builder keys = RowKeys.builder();
+    rows.accept(order, keys);
+    return keys.build().tables().contains(Table.ISSUED_COUPONS);
+  }
+
   Idempotency<T> requireIdempotency() {
     return Objects.requireNonNull(idempotency, () -> kind + " takes no idempotency key");
   }
@@ -79,22 +106,21 @@ public record OrderOperation<T>(
   }
 
   public static OrderOperation<Order> pay() {
-    return of("pay", OrderOperation::addBalanceKey, order -> order.payment().pay())
-        .acceptingKey(fingerprint -> {}, OrderOperation::readOrder);
+    return of("pay", OrderKeys::addBalanceKey, order -> order.payment().pay())
+        .acceptingKey(fingerprint -> {}, OrderResults::readOrder);
   }
 
   public static OrderOperation<Order> payFromBalance(Money part) {
-    return of("pay", OrderOperation::addBalanceKey, order -> order.payment().payFromBalance(part));
+    return of("pay", OrderKeys::addBalanceKey, order -> order.payment().payFromBalance(part));
   }
 
   public static OrderOperation<Order> cancel() {
-    return of(CANCEL, OrderOperation::addCancellationKeys, order -> order.lifecycle().cancel())
-        .acceptingKey(fingerprint -> {}, OrderOperation::readOrder);
+    return of(CANCEL, OrderKeys::addCancellationKeys, order -> order.lifecycle().cancel())
+        .acceptingKey(fingerprint -> {}, OrderResults::readOrder);
   }
 
   public static OrderOperation<Order> cancelUnpaid() {
-    return of(
-        CANCEL, OrderOperation::addCancellationKeys, order -> order.lifecycle().cancelUnpaid());
+    return of(CANCEL, OrderKeys::addCancellationKeys, order -> order.lifecycle().cancelUnpaid());
   }
 
   /**
@@ -106,20 +132,20 @@ public record OrderOperation<T>(
   public static OrderOperation<Order> returnUnpaid(boolean areAllBack, boolean wasPaidByReturn) {
     return of(
         CANCEL,
-        OrderOperation::addCancellationKeys,
+        OrderKeys::addCancellationKeys,
         order -> order.lifecycle().returnUnpaid(areAllBack, wasPaidByReturn));
   }
 
   public static OrderOperation<Order> applyCoupon(IssuedCouponId coupon) {
     return of(
         "apply coupon",
-        (order, keys) -> addRepricingKeys(order, keys.row(Table.ISSUED_COUPONS, coupon.value())),
+        (order, keys) ->
+            OrderKeys.addRepricingKeys(order, keys.row(Table.ISSUED_COUPONS, coupon.value())),
         order -> order.coupon().applyCoupon(coupon));
   }
 
   public static OrderOperation<Order> removeCoupon() {
-    return of(
-        "remove coupon", OrderOperation::addRepricingKeys, order -> order.coupon().removeCoupon());
+    return of("remove coupon", OrderKeys::addRepricingKeys, order -> order.coupon().removeCoupon());
   }
 
   public static OrderOperation<Order> changeDeadline(Instant deadline) {
@@ -187,17 +213,7 @@ public record OrderOperation<T>(
               OrderShipments.byOption(shipment)
                   .forEach((option, units) -> fingerprint.number(option).number(units));
             },
-            (id, tracking, queries) -> readShipment(id, queries)));
-  }
-
-  private static @Nullable Shipment readShipment(long id, StoreQueries queries) {
-    ShipmentItemRow first = queries.find(Table.SHIPMENT_ITEMS, id);
-    return first == null
-        ? null
-        : OrderConverter.shipments(queries.shipmentItems(first.orderId())).stream()
-            .filter(shipment -> shipment.id() == id)
-            .findAny()
-            .orElse(null);
+            (id, tracking, queries) -> OrderResults.readShipment(id, queries)));
   }
 
   public static OrderOperation<Order> voidShipment(long shipmentId) {
@@ -224,8 +240,7 @@ public record OrderOperation<T>(
   }
 
   public static OrderOperation<Order> returnCoupon() {
-    return of(
-        "return-coupon", OrderOperation::addCouponKey, order -> order.coupon().returnCoupon());
+    return of("return-coupon", OrderKeys::addCouponKey, order -> order.coupon().returnCoupon());
   }
 
   public static OrderOperation<Refund> refundItems(List<ReturnedItem> items) {
@@ -234,19 +249,19 @@ public record OrderOperation<T>(
     return new OrderOperation<>(
         "refund",
         false,
-        rows.andThen(OrderOperation::addRefundKeys),
+        rows.andThen(OrderKeys::addRefundKeys),
         update -> update.decideRefund(update.order().refunds().refundItems(units)),
-        new Idempotency<>(units::describe, OrderOperation::readRefund));
+        new Idempotency<>(units::describe, OrderResults::readRefund));
   }
 
   public static OrderOperation<Refund> refund(Money amount) {
     return new OrderOperation<>(
         "refund money",
         false,
-        OrderOperation::addRefundKeys,
+        OrderKeys::addRefundKeys,
         update -> update.decideRefund(update.order().refunds().refund(amount)),
         new Idempotency<>(
-            fingerprint -> fingerprint.number(amount.amount()), OrderOperation::readRefund));
+            fingerprint -> fingerprint.number(amount.amount()), OrderResults::readRefund));
   }
 
   /** Returns the operation that waives an amount, or all that is due if it is null. */
@@ -254,11 +269,36 @@ public record OrderOperation<T>(
     return new OrderOperation<>(
         "waive",
         false,
-        OrderOperation::addRefundKeys,
+        OrderKeys::addRefundKeys,
         update -> update.decideRefund(update.order().refunds().waive(amount)),
         new Idempotency<>(
             fingerprint -> fingerprint.number(amount == null ? 0 : amount.amount()),
-            OrderOperation::readRefund));
+            OrderResults::readRefund));
+  }
+
+  public static OrderOperation<Order> exchange(ReturnedItem returned, ProductOptionId replacement) {
+    return exchange(returned, replacement, null);
+  }
+
+  private static OrderOperation<Order> exchange(
+      ReturnedItem returned, ProductOptionId replacement, @Nullable Long limitCounter) {
+    var units = new ItemReturns(List.of(returned));
+    return new OrderOperation<>(
+        "exchange",
+        false,
+        (order, keys) -> {
+          units.addKeys(order, keys.row(Table.PRODUCT_OPTIONS, replacement.value()));
+          PurchaseLimits.addKeys(UserId.of(order.order().userId()), limitCounter, keys);
+        },
+        update -> update.decide(update.order().exchange().replace(returned, replacement)),
+        new Idempotency<>(
+            fingerprint -> units.describe(fingerprint.number(replacement.value())),
+            OrderResults::readOrder),
+        rows ->
+            Optional.ofNullable(rows.find(Table.PRODUCT_OPTIONS, replacement.value()))
+                .map(ProductOptionRow::limitCounterId)
+                .filter(counter -> !counter.equals(limitCounter))
+                .map(counter -> exchange(returned, replacement, counter)));
   }
 
   /**
@@ -328,51 +368,5 @@ public record OrderOperation<T>(
   private static OrderOperation<Order> of(
       String kind, BiConsumer<OrderRows, RowKeys.Builder> rows, Change change) {
     return withoutKey(kind, false, rows, update -> update.decide(change.apply(update.order())));
-  }
-
-  private static @Nullable Order readOrder(
-      long id, RefundTrackingMode tracking, StoreQueries queries) {
-    OrderRows stored = queries.order(id);
-    return stored == null ? null : OrderConverter.order(stored, tracking, queries);
-  }
-
-  private static @Nullable Refund readRefund(
-      long id, RefundTrackingMode tracking, StoreQueries queries) {
-    RefundRow row = queries.find(Table.REFUNDS, id);
-    OrderRows order = row == null ? null : queries.order(row.orderId());
-    return row == null || order == null
-        ? null
-        : OrderConverter.refund(
-            row, order.payment(), !row.createdAt().isBefore(tracking.hiddenSince(queries)));
-  }
-
-  private static void addBalanceKey(OrderRows order, RowKeys.Builder keys) {
-    keys.row(Table.BALANCES, order.order().userId());
-  }
-
-  private static void addCouponKey(OrderRows order, RowKeys.Builder keys) {
-    Long coupon = order.order().issuedCouponId();
-    if (coupon != null) {
-      keys.row(Table.ISSUED_COUPONS, coupon);
-    }
-  }
-
-  /** Adds the coupon's key only for an unpaid order, which a refund can cancel. */
-  private static void addRefundKeys(OrderRows order, RowKeys.Builder keys) {
-    addBalanceKey(order, keys);
-    if (order.order().status() == OrderStatus.PLACED) {
-      addCouponKey(order, keys);
-    }
-  }
-
-  private static void addRepricingKeys(OrderRows order, RowKeys.Builder keys) {
-    addBalanceKey(order, keys);
-    addCouponKey(order, keys);
-  }
-
-  static void addCancellationKeys(OrderRows order, RowKeys.Builder keys) {
-    addBalanceKey(order, keys);
-    addCouponKey(order, keys);
-    ItemReturns.addKeys(order.items(), keys);
   }
 }

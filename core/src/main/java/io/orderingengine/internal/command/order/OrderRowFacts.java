@@ -20,10 +20,18 @@ public sealed class OrderRowFacts permits OrderFacts {
   private final OrderPricing pricing;
   private final OrderMoney money;
 
+  /**
+   * Creates facts that take exchanged units for returned ones. That changes no public amount, but
+   * may change the payment status.
+   */
   public OrderRowFacts(OrderRows rows) {
+    this(rows, OrderExchanges.NONE);
+  }
+
+  public OrderRowFacts(OrderRows rows, OrderExchanges exchanges) {
     this.rows = rows;
     lifecycle = new OrderLifecycle(rows.order(), rows.payment());
-    units = new OrderUnits(rows, lifecycle);
+    units = new OrderUnits(rows, exchanges, lifecycle);
     pricing = new OrderPricing(rows.order());
     money = new OrderMoney(rows.order(), lifecycle, units, pricing);
   }
@@ -141,7 +149,7 @@ public sealed class OrderRowFacts permits OrderFacts {
       return status() == OrderStatus.PLACED ? PaymentStatus.PENDING : cancelled;
     }
     boolean hasMoneyRefunds = money.otherRefunds() > 0 && !isWaived();
-    if (!hasMoneyRefunds && units.items().stream().allMatch(item -> item.refunded() == 0)) {
+    if (!hasMoneyRefunds && !units.hasRefundedUnits()) {
       return PaymentStatus.PAID;
     }
     return (hasMoneyRefunds || units.unreturnedUnits() == 0) && money.refunded() == pricing.price()

@@ -198,6 +198,15 @@ final class OrderShipments {
     order.units().resumeShipping();
   }
 
+  /**
+   * Prepares the order for more units to ship. Stores the shipment that only {@code shipped_at}
+   * recorded.
+   */
+  void reopen() {
+    lines.forEach(line -> save(line, line.reference(), line.voidedAt()));
+    order.units().resumeShipping();
+  }
+
   @Nullable Rejection changeReference(long id, @Nullable String reference) {
     if (lines.stream().noneMatch(line -> line.shipmentId() == id)) {
       return new ShipmentNotFound(OrderId.of(order.id()), id);
@@ -239,9 +248,6 @@ final class OrderShipments {
   }
 
   private OrderItemRow item(ShipmentItemRow line) {
-    return order.units().items().stream()
-        .filter(item -> item.id() == line.orderItemId())
-        .findAny()
-        .orElseThrow();
+    return order.units().item(line.orderItemId());
   }
 }

@@ -3,12 +3,15 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.spi.ItemExchangeRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +24,16 @@ import org.jspecify.annotations.Nullable;
 final class OrderUnits {
   private final OrderLifecycle lifecycle;
   private List<OrderItemRow> items;
+  private OrderExchanges exchanges;
   private @Nullable Instant shippedAt;
 
-  OrderUnits(OrderRows rows, OrderLifecycle lifecycle) {
+  OrderUnits(OrderRows rows, OrderExchanges exchanges, OrderLifecycle lifecycle) {
+    this.exchanges = exchanges;
     this.lifecycle = lifecycle;
-    items = rows.items();
+    items =
+        exchanges.rows().isEmpty()
+            ? rows.items()
+            : rows.items().stream().sorted(Comparator.comparingInt(exchanges::indexOf)).toList();
     shippedAt = rows.order().shippedAt();
   }
 
@@ -74,6 +82,27 @@ final class OrderUnits {
     shippedAt = context.now();
   }
 
+  /** Adds the replacement for units that were just taken back from {@code old}. */
+  void addReplacement(OrderItemRow old, OrderItemRow replacement, DecisionContext context) {
+    long units = replacement.quantity();
+    var row =
+        new ItemExchangeRow(
+            context.nextId(),
+            old.orderId(),
+            old.id(),
+            replacement.id(),
+            units,
+            exchanges.valueOfNext(old, units),
+            context.now());
+    // A command reads an order with itemized shipping again after any change, and so finds the new
+    // item.
+    ship(item(old.id()), 0, context);
+    context.insert(Table.ORDER_ITEMS, replacement);
+    context.insert(Table.ITEM_EXCHANGES, row);
+    items = Stream.concat(items.stream(), Stream.of(replacement)).toList();
+    exchanges = exchanges.plus(row);
+  }
+
   void resumeShipping() {
     shippedAt = null;
   }
@@ -101,7 +130,40 @@ final class OrderUnits {
     return shippedAt;
   }
 
+  OrderExchanges exchanges() {
+    return exchanges;
+  }
+
+  OrderItemRow item(long id) {
+    return items.stream().filter(item -> item.id() == id).findAny().orElseThrow();
+  }
+
+  /**
+   * Returns the items of an option in the sequence in which they come back: the latest replacement
+   * first.
+   */
+  List<OrderItemRow> itemsOf(long option) {
+    return items.stream()
+        .filter(item -> item.productDetailId() == option)
+        .sorted(Comparator.comparingInt(exchanges::indexOf).reversed())
+        .toList();
+  }
+
+  boolean hasRefundedUnits() {
+    return items.stream().mapToLong(OrderItemRow::refunded).sum() > exchanges.units();
+  }
+
+  /** Returns the value of the units that came back and were not exchanged. */
   long valueOfReturnedUnits() {
+    long sum = 0;
+    for (OrderItemRow item : items) {
+      sum += exchanges.refundedValue(item);
+    }
+    return sum;
+  }
+
+  /** Returns the price of the ordered units that came back, including exchanged ones. */
+  long priceOfReturnedUnits() {
     long sum = 0;
     for (OrderItemRow item : items) {
       sum += item.refundFor(item.refunded());

@@ -3,6 +3,8 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ledger.LedgerPersistence;
+import io.orderingengine.internal.command.ledger.ProviderPayment;
+import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.Shipment;
@@ -11,6 +13,7 @@ import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,8 @@ public final class OrderUpdate {
   private final OrderAggregate order;
   private final OpenPaymentTracker openPayments;
   private final OrderWriter writer;
-  private final WriteOffs writeOffs;
+  private final PrefetchedOrder prefetched;
+  private List<ProviderRefund> newCredits = List.of();
   private boolean isShopTracked;
 
   OrderUpdate(
@@ -36,16 +40,10 @@ public final class OrderUpdate {
       DecisionContext context) {
     this.context = context;
     this.tracking = tracking;
-    writeOffs = prefetched.writeOffs();
+    this.prefetched = prefetched;
     OrderRows rows = prefetched.current(context);
     ledgerRows = prefetched.loadLedger(rows, context);
-    order =
-        new OrderAggregate(
-            rows,
-            ledgerRows.ledger(),
-            rows.shipmentItems(id -> prefetched.shipmentItems()),
-            options,
-            context);
+    order = new OrderAggregate(rows, ledgerRows.ledger(), prefetched, options, context);
     openPayments =
         new OpenPaymentTracker(
             order,
@@ -67,7 +65,7 @@ public final class OrderUpdate {
   }
 
   WriteOffs writeOffs() {
-    return writeOffs;
+    return prefetched.writeOffs();
   }
 
   public LedgerPersistence ledgerRows() {
@@ -102,11 +100,7 @@ public final class OrderUpdate {
   public Decision<Order> decide(@Nullable Rejection rejection) {
     return rejection != null
         ? Decision.reject(rejection)
-        : save(
-            rows ->
-                context.accept(
-                    OrderConverter.order(new OrderFacts(rows, order.ledger()), hidesToReturn()),
-                    rows.order().id()));
+        : save(rows -> context.accept(result(rows), rows.order().id()));
   }
 
   /**
@@ -121,10 +115,14 @@ public final class OrderUpdate {
     // The order's own total may subtract a refund that version 5 left pending after a chargeback.
     long shortfall = order.factsBefore().money().shortfallWith(order.ledger().held());
     return save(
+        id,
         rows ->
             context.accept(
                 OrderConverter.refund(
-                    writer.insertRefund(id, shortfall), rows.payment(), hidesToReturn()),
+                    writer.insertRefund(id, shortfall),
+                    rows.payment(),
+                    ProviderPayment.sum(newCredits.stream()),
+                    hidesToReturn()),
                 id));
   }
 
@@ -169,12 +167,25 @@ public final class OrderUpdate {
   }
 
   private <T> Decision<T> save(Function<OrderRows, Decision<T>> onSaved) {
-    return writer.save(settle(), onSaved);
+    return save(null, onSaved);
+  }
+
+  private <T> Decision<T> save(@Nullable Long refundId, Function<OrderRows, Decision<T>> onSaved) {
+    LedgerPersistence.Change change = settle();
+    Rejection rejection = writer.saveCredits(newCredits, refundId);
+    return rejection == null ? writer.save(change, onSaved) : Decision.reject(rejection);
+  }
+
+  private Order result(OrderRows saved) {
+    boolean isCredited = !newCredits.isEmpty() || prefetched.credits().includeCancellation();
+    return OrderConverter.order(
+        new OrderFacts(saved, order.facts().units().exchanges(), order.ledger()),
+        hidesToReturn() || isCredited);
   }
 
   private LedgerPersistence.Change settle() {
     ledgerRows.encode(); // first, so that payment events sort before the refunds they cause
-    new OrderSettlement(order, isTracked()).settle();
+    newCredits = new OrderSettlement(order, isTracked()).settle();
     openPayments.onOrderChanged(order.factsBefore());
     return ledgerRows.save();
   }

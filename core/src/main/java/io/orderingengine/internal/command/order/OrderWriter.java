@@ -7,6 +7,7 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ledger.LedgerPersistence;
+import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceRow;
@@ -180,6 +181,9 @@ final class OrderWriter {
     if (change == OrderChangeType.PARTLY_SHIPPED || change == OrderChangeType.SHIPMENT_VOIDED) {
       return aggregate.changedShipment().get(0).shipmentId();
     }
+    if (change == OrderChangeType.EXCHANGED) {
+      return order.units().exchanges().units() - before.units().exchanges().units();
+    }
     if (change.isRefund()) {
       return aggregate.newlyRefunded();
     }
@@ -254,6 +258,22 @@ final class OrderWriter {
       entries.debit(taken, order.pricing().issuedCouponId());
     } else {
       entries.credit(-taken);
+    }
+    return null;
+  }
+
+  /**
+   * Raises the user's balance by each credit, or returns a rejection if the balance would overflow.
+   *
+   * @param refundId the refund that caused the credits, or null for a cancellation
+   */
+  @Nullable Rejection saveCredits(List<ProviderRefund> credits, @Nullable Long refundId) {
+    for (ProviderRefund credit : credits) {
+      BalanceRow balance = context.get(Table.BALANCES, order.rows().order().userId());
+      if (!OrderBalanceWriter.fits(balance, credit.amount())) {
+        return new AmountOutOfRange("balance", Money.of(credit.amount()));
+      }
+      new OrderBalanceWriter(balance, order.id(), context).grantStoreCredit(credit, refundId);
     }
     return null;
   }

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param unpaidFor how long the order may stay unpaid, or null to pay it now
  * @param isShared whether refunds are split proportionally between the balance and the provider
  * @param reason the caller's explanation, which is stored with the order, or null
- * @param limits the keys of the customer's purchase limit counters; empty until the options are
- *     read
+ * @param laterKeys the keys of the customer's purchase limit counters and coupon claim; empty until
+ *     the options are read
  */
 public record PlaceOrder(
     Checkout checkout,
@@ -41,24 +41,24 @@ public record PlaceOrder(
     boolean isShared,
     RefundTrackingMode tracking,
     @Nullable String reason,
-    RowKeys limits)
+    RowKeys laterKeys)
     implements IdempotentCommand<Order> {
   /** The command kind, which is stored with idempotency keys. */
   public static final String KIND = "order";
 
-  static final RowKeys NO_LIMITS = RowKeys.builder().build();
+  static final RowKeys NO_KEYS = RowKeys.builder().build();
 
   private static final Comparator<CheckoutItem> BY_OPTION =
       Comparator.comparingLong(item -> item.optionId().value());
 
-  /** Creates the initial command, without purchase limit keys. */
+  /** Creates the initial command, without later keys. */
   public PlaceOrder(
       Checkout checkout,
       @Nullable Duration unpaidFor,
       boolean isShared,
       RefundTrackingMode tracking,
       @Nullable String reason) {
-    this(checkout, unpaidFor, isShared, tracking, reason, NO_LIMITS);
+    this(checkout, unpaidFor, isShared, tracking, reason, NO_KEYS);
   }
 
   @Override
@@ -99,6 +99,9 @@ public record PlaceOrder(
     if (checkout.expectedPayment() != null) {
       fingerprint.text("expected payment").number(checkout.expectedPayment().amount());
     }
+    if (checkout.claimedCouponId() != null) {
+      fingerprint.text("claimed coupon").number(checkout.claimedCouponId().value());
+    }
   }
 
   private static void describe(
@@ -129,15 +132,12 @@ public record PlaceOrder(
 
   @Override
   public RowKeys keys() {
-    IssuedCouponId coupon = checkout.issuedCouponId();
     RowKeys.Builder keys = RowKeys.builder();
     keys.row(debits() ? Table.BALANCES : Table.USERS, checkout.userId().value());
-    if (coupon != null) {
-      keys.row(Table.ISSUED_COUPONS, coupon.value());
-    }
+    CheckoutCoupon.addKeys(checkout, keys);
     keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(checkout.items(), item -> item.optionId().value()));
     RowKeys own = assignedIds().addKeys(keys).build();
-    return limits.size() == 0 ? own : RowKeys.union(List.of(own, limits));
+    return laterKeys.size() == 0 ? own : RowKeys.union(List.of(own, laterKeys));
   }
 
   AssignedIds assignedIds() {
@@ -154,8 +154,8 @@ public record PlaceOrder(
     if (unavailable != null) {
       return Decision.reject(unavailable);
     }
-    RowKeys needed = draft.purchaseLimitKeys();
-    if (!needed.uniqueKeys().equals(limits.uniqueKeys())) {
+    RowKeys needed = draft.laterKeys();
+    if (!needed.uniqueKeys().equals(laterKeys.uniqueKeys())) {
       return Decision.continueWith(
           new PlaceOrder(checkout, unpaidFor, isShared, tracking, reason, needed));
     }

@@ -1,10 +1,12 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.coupon.CouponIssuer;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.LedgerPersistence;
 import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
@@ -22,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hasLedger whether the provider payments and ledger entries were read
  * @param openPayments the payments that were open at the time of the read
+ * @param claim the claim of the order's coupon; null if there is none, or until {@link #withClaim}
  */
 public record PrefetchedOrder(
     OrderRows rows,
@@ -38,7 +42,10 @@ public record PrefetchedOrder(
     StoredLedger ledger,
     List<OpenPaymentRow> openPayments,
     List<ShipmentItemRow> shipmentItems,
-    WriteOffs writeOffs) {
+    WriteOffs writeOffs,
+    OrderExchanges exchanges,
+    StoreCredits credits,
+    @Nullable CouponClaimRow claim) {
   /**
    * Reads an order's related rows. Skips the ledger if the order has no provider payments.
    *
@@ -67,7 +74,10 @@ public record PrefetchedOrder(
         ledger,
         openPayments(rows.order(), queries),
         rows.hasShipmentItems() ? queries.shipmentItems(rows.order().id()) : List.of(),
-        mayBeWrittenOff ? WriteOffs.read(RowIds.of(rows.order().id()), queries) : WriteOffs.NONE);
+        mayBeWrittenOff ? WriteOffs.read(RowIds.of(rows.order().id()), queries) : WriteOffs.NONE,
+        OrderExchanges.read(rows, queries),
+        StoreCredits.among(ledger.entries(), queries),
+        /* claim= */ null);
   }
 
   /** An imported order can be shipped unpaid without having been accepted. */
@@ -84,6 +94,9 @@ public record PrefetchedOrder(
             .collect(Collectors.groupingBy(OutsidePaymentRow::orderId));
     Map<Long, List<RepaymentRow>> entries =
         queries.repayments(ids).stream().collect(Collectors.groupingBy(RepaymentRow::orderId));
+    Function<OrderRows, OrderExchanges> exchanges = OrderExchanges.read(orders, queries);
+    StoreCredits credits =
+        StoreCredits.among(entries.values().stream().flatMap(List::stream).toList(), queries);
     return orders.stream()
         .map(
             rows -> {
@@ -94,7 +107,16 @@ public record PrefetchedOrder(
                       payments.getOrDefault(id, List.of()),
                       entries.getOrDefault(id, List.of()),
                       queries);
-              return new PrefetchedOrder(rows, true, ledger, List.of(), List.of(), WriteOffs.NONE);
+              return new PrefetchedOrder(
+                  rows,
+                  true,
+                  ledger,
+                  List.of(),
+                  List.of(),
+                  WriteOffs.NONE,
+                  exchanges.apply(rows),
+                  credits.of(id),
+                  /* claim= */ null);
             })
         .toList();
   }
@@ -118,7 +140,24 @@ public record PrefetchedOrder(
   }
 
   PrefetchedOrder readAgain(StoreQueries queries) {
-    return of(Objects.requireNonNull(queries.order(rows.order().id())), hasLedger, queries);
+    return of(Objects.requireNonNull(queries.order(rows.order().id())), hasLedger, queries)
+        .with(claim);
+  }
+
+  /**
+   * Returns a copy for a command that may release the coupon of an order that the customer has not
+   * paid.
+   */
+  public PrefetchedOrder withClaim(StoreQueries queries) {
+    OrderRow order = rows.order();
+    Long coupon = order.issuedCouponId();
+    boolean mayBeUnpaid = order.status() == OrderStatus.PLACED || order.deductedAmount() != null;
+    return coupon != null && mayBeUnpaid ? with(CouponIssuer.claimOf(coupon, queries)) : this;
+  }
+
+  private PrefetchedOrder with(@Nullable CouponClaimRow known) {
+    return new PrefetchedOrder(
+        rows, hasLedger, ledger, openPayments, shipmentItems, writeOffs, exchanges, credits, known);
   }
 
   /** Adds the keys of the rows that every change to the order needs. */
@@ -130,6 +169,9 @@ public record PrefetchedOrder(
     }
     if (!openPayments.isEmpty()) {
       keys.rows(Table.OPEN_PAYMENTS, RowIds.of(openPayments, OpenPaymentRow::id));
+    }
+    if (claim != null) {
+      keys.row(Table.COUPON_CLAIMS, claim.id()).row(Table.COUPONS, claim.couponId());
     }
     if (hasLedger) {
       keys.row(Table.SETTINGS, SettingRow.REFUND_TRACKING);
@@ -188,7 +230,7 @@ public record PrefetchedOrder(
 
   /** Returns the order's state and amounts at the time of the read. */
   public OrderFacts facts() {
-    return new OrderFacts(rows, load(rows, ledger, null).ledger());
+    return new OrderFacts(rows, exchanges, load(rows, ledger, null).ledger());
   }
 
   private static LedgerPersistence load(

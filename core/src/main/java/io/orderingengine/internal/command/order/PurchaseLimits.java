@@ -9,7 +9,6 @@ import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.user.UserId;
@@ -31,10 +30,13 @@ import org.jspecify.annotations.Nullable;
 final class PurchaseLimits {
   private PurchaseLimits() {}
 
-  /** Adds the key of the user's counter for the option, if the option has a limit. */
-  static void addKeys(UserId user, ProductOptionRow option, RowKeys.Builder keys) {
-    if (option.limitCounterId() != null) {
-      keys.row(key(user, option.limitCounterId()));
+  /**
+   * Adds the key of the user's row for an option's counter, which is null if the option has no
+   * limit.
+   */
+  static void addKeys(UserId user, @Nullable Long counter, RowKeys.Builder keys) {
+    if (counter != null) {
+      keys.row(key(user, counter));
     }
   }
 
@@ -89,10 +91,11 @@ final class PurchaseLimits {
   }
 
   /** Returns a rejection if the order exceeds a purchase limit, or null otherwise. */
-  static @Nullable Rejection check(Checkout order, ProductOptionRow[] options, Rows rows) {
+  static @Nullable Rejection check(
+      Checkout order, ProductOptionRow[] options, DecisionContext context) {
     for (Map.Entry<Long, RequestedUnits> each : requestedUnits(order, options).entrySet()) {
       RequestedUnits requested = each.getValue();
-      long left = requested.left(rows.find(key(order.userId(), each.getKey())));
+      long left = requested.left(context.findUpdated(key(order.userId(), each.getKey())));
       if (requested.units > left) {
         var option = ProductOptionId.of(requested.option.id());
         return new CustomerLimitReached(option, requested.units, left);
@@ -112,7 +115,7 @@ final class PurchaseLimits {
     Map<Long, Long> taken = all.isEmpty() ? Map.of() : new HashMap<>();
     all.forEach(
         (counter, requested) -> {
-          CustomerLimitRow row = context.find(key(order.userId(), counter));
+          CustomerLimitRow row = context.findUpdated(key(order.userId(), counter));
           long id = row == null ? context.nextId() : row.id();
           if (row == null) {
             context.insert(

@@ -25,7 +25,7 @@ record RefundOperations(
         .money()
         .withhold(
             Math.min(
-                units.withheldAmount(aggregate.factsBefore().units().items()),
+                units.withheldAmount(aggregate.factsBefore().units(), order.units()),
                 aggregate.newlyRefunded()));
     grantRefund();
     return null;
@@ -66,7 +66,7 @@ record RefundOperations(
       long due = aggregate.factsBefore().unpaidPrice();
       order.money().deduct(Math.min(aggregate.newlyRefunded(), due));
       if (order.isUndone()) {
-        new OrderCouponEditor(order, context).release();
+        aggregate.couponEditor().release();
         order.lifecycle().cancel();
       }
     }

@@ -1,0 +1,44 @@
+package io.orderingengine.internal.query;
+
+import io.orderingengine.balance.BalanceEntry;
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.OptionalTables;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreCreditRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the rows of a balance's history, and recognises the top-ups that are store credit. */
+public final class BalanceEntries {
+  private BalanceEntries() {}
+
+  public static List<BalanceEntry> of(List<BalanceHistoryRow> rows, StoreQueries queries) {
+    List<BalanceHistoryRow> topUps =
+        rows.stream().filter(row -> row.transactionType() == BalanceEntryType.TOP_UP).toList();
+    Map<Long, StoreCreditRow> credits =
+        OptionalTables.findByKeys(Table.STORE_CREDITS, RowIds.of(topUps, Row::id), queries).stream()
+            .collect(Collectors.toMap(StoreCreditRow::balanceHistoryId, credit -> credit));
+    return rows.stream().map(row -> entry(row, credits.get(row.id()))).toList();
+  }
+
+  private static BalanceEntry entry(BalanceHistoryRow row, @Nullable StoreCreditRow credit) {
+    Long order = credit == null ? row.orderId() : Long.valueOf(credit.orderId());
+    return new BalanceEntry(
+        row.id(),
+        credit == null ? row.transactionType() : BalanceEntryType.STORE_CREDIT,
+        Money.of(row.amount()),
+        RowConverter.issuedCouponId(row.issuedCouponId()),
+        row.createdAt(),
+        order == null ? null : OrderId.of(order),
+        row.reason());
+  }
+}

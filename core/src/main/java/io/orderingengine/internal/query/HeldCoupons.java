@@ -1,0 +1,43 @@
+package io.orderingengine.internal.query;
+
+import io.orderingengine.internal.command.coupon.CouponIssuer;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.spi.CouponClaimRow;
+import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.OptionalTables;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Hides the issued coupons whose claims were released, because their users no longer hold them. */
+public final class HeldCoupons {
+  private HeldCoupons() {}
+
+  public static @Nullable IssuedCouponRow orNull(
+      @Nullable IssuedCouponRow row, StoreQueries queries) {
+    return row == null ? null : among(List.of(row), queries).findAny().orElse(null);
+  }
+
+  public static CommandGateway.PageQuery<IssuedCouponRow> of(
+      CommandGateway.PageQuery<IssuedCouponRow> stored) {
+    return (queries, keyset) ->
+        FilteredPage.fill(
+            keyset, next -> stored.rows(queries, next), row -> row, rows -> among(rows, queries));
+  }
+
+  private static Stream<IssuedCouponRow> among(List<IssuedCouponRow> rows, StoreQueries queries) {
+    RowIds used = RowIds.of(rows.stream().filter(CouponIssuer::mayBeReleased).toList(), Row::id);
+    Set<Long> released =
+        OptionalTables.findByKeys(Table.COUPON_CLAIMS, used, queries).stream()
+            .filter(claim -> claim.releasedAt() != null)
+            .map(CouponClaimRow::issuedCouponId)
+            .collect(Collectors.toSet());
+    return rows.stream().filter(row -> !released.contains(row.id()));
+  }
+}

@@ -1,0 +1,25 @@
+package io.orderingengine.spi;
+
+import static io.orderingengine.spi.Column.Kind.KEY;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of {@code store_credit}: provider money that was refunded to the balance. Its two sides are
+ * stored as a manually paid refund and a top-up, so that processes of schema version 8 get the
+ * right sums.
+ *
+ * @param balanceHistoryId the entry that raised the balance
+ * @param repaymentId the ledger entry that lowered the provider payment
+ * @param refundId the refund that caused the credit, or null for a cancellation
+ */
+public record StoreCreditRow(
+    long id,
+    long orderId,
+    @Column(KEY) long balanceHistoryId,
+    long repaymentId,
+    @Nullable Long refundId,
+    long amount,
+    Instant createdAt)
+    implements OrderFactRow {}
