@@ -20,6 +20,7 @@ final class Scopes {
   }
 
   /** Rolls back every scope up to the nearest {@link #catchingRollback}. */
+  @SuppressWarnings("DoNotCallSuggester") // throwing is its purpose
   static void rollBack() {
     throw new Rollback();
   }
