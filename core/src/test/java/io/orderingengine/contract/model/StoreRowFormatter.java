@@ -353,6 +353,7 @@ final class StoreRowFormatter {
           ORDER_SHIPPED,
           ORDER_PARTLY_SHIPPED,
           ORDER_SHIPMENT_VOIDED,
+          ORDER_EXCHANGED,
           ORDER_MONEY_CHANGED,
           ORDER_ACCEPTED ->
           Kind.ORDER;
