@@ -110,12 +110,6 @@ final class OrderRevenue {
   private void apply(OrderHistoryEntry entry) {
     held = held.plus(new Amounts(entry.balanceChange(), entry.providerChange()));
     if (entry.type() == OrderHistoryType.STORE_CREDIT) {
-      // The shop keeps the provider's money, and owes it on the balance instead.
-      held =
-          held.plus(
-              total.orders() > 0
-                  ? new Amounts(Money.ZERO.minus(entry.amount()), entry.amount())
-                  : Amounts.ZERO);
       storeCredit = storeCredit.plus(entry.amount());
     }
     isWrittenOffInvoice |= !isPaid && entry.type() == OrderHistoryType.WRITTEN_OFF;
@@ -129,7 +123,14 @@ final class OrderRevenue {
         entry.type() == OrderHistoryType.CANCELLED
             && (!isPaid || (order.hasShippedUnits() && OrderHistories.wasPaidByReturn(history)));
     unsold = withNet(unsold, loss(), entry);
-    total = hasEndedUnpaid || total.orders() == 0 ? unsold : withNet(total, held, entry);
+    total = hasEndedUnpaid || total.orders() == 0 ? unsold : withNet(total, earned(), entry);
+  }
+
+  /**
+   * After store credit, the shop keeps the provider's money, and owes it on the balance instead.
+   */
+  private Amounts earned() {
+    return held.plus(new Amounts(Money.ZERO.minus(storeCredit), storeCredit));
   }
 
   private Amounts loss() {
