@@ -186,6 +186,18 @@ public abstract class InvoiceEndsContract extends AbstractInvoiceContract {
     assertThat(engine.payments().openPayments(order)).containsExactly("c");
   }
 
+  @Test
+  void earlyChargebackOfASurplusPaymentCountsOnTheDayOfItsReceipt() {
+    shipTwoParcels(0);
+    writeOff();
+    engine.orders().pay(order).orElseThrow();
+    reversed("dp", 100);
+    nextDay();
+    received("c", 500);
+    assertThat(totals().chargebacks()).isEqualTo(Money.ZERO);
+    assertThat(totalsOfDay(1).chargebacks()).isEqualTo(Money.of(100));
+  }
+
   private IssuedCouponId shipTwoParcels(long points) {
     IssuedCouponId coupon = issued(ada, 100);
     accept(cart(ada, mug, 2).coupon(coupon).addFee(FEE).fromBalance(Money.of(points)));

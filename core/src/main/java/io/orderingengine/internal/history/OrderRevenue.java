@@ -98,9 +98,11 @@ final class OrderRevenue {
 
   private Instant timeOf(OrderHistoryEntry entry, NavigableSet<Instant> times) {
     if (isWrittenOffInvoice) {
+      Instant byWriteOff = Collections.min(List.of(entry.time(), rows.rows().order().modifiedAt()));
+      Instant byLedger = Objects.requireNonNullElse(times.floor(entry.time()), byWriteOff);
       return entry.type() == OrderHistoryType.PAID
           ? Objects.requireNonNull(rows.rows().payment().paidAt())
-          : Collections.min(List.of(entry.time(), rows.rows().order().modifiedAt()));
+          : Collections.max(List.of(byWriteOff, byLedger));
     }
     return times.isEmpty()
         ? entry.time()
