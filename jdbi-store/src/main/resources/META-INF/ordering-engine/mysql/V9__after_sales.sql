@@ -8,8 +8,8 @@ CREATE TABLE IF NOT EXISTS ${prefix}coupon_claim (
   released_at DATETIME(6),
   created_at DATETIME(6) NOT NULL,
   CONSTRAINT ${prefix}coupon_claim_pk PRIMARY KEY (id),
-  CONSTRAINT ${prefix}coupon_claim_issued_uk UNIQUE (issued_coupon_id),
-  CONSTRAINT ${prefix}coupon_claim_issued_fk FOREIGN KEY (issued_coupon_id) REFERENCES ${prefix}issued_coupon (id)
+  CONSTRAINT ${prefix}coupon_claim_issued_coupon_id_key UNIQUE (issued_coupon_id),
+  CONSTRAINT ${prefix}coupon_claim_issued_coupon_id_fk FOREIGN KEY (issued_coupon_id) REFERENCES ${prefix}issued_coupon (id)
 ) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_0900_bin;
 
 CREATE TABLE IF NOT EXISTS ${prefix}item_exchange (
@@ -34,7 +34,7 @@ CREATE TABLE IF NOT EXISTS ${prefix}store_credit (
   amount BIGINT NOT NULL,
   created_at DATETIME(6) NOT NULL,
   CONSTRAINT ${prefix}store_credit_pk PRIMARY KEY (id),
-  CONSTRAINT ${prefix}store_credit_entry_uk UNIQUE (balance_history_id),
+  CONSTRAINT ${prefix}store_credit_balance_history_id_key UNIQUE (balance_history_id),
   INDEX ${prefix}store_credit_order_id (order_id, id),
   CONSTRAINT ${prefix}store_credit_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
 ) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_0900_bin;
