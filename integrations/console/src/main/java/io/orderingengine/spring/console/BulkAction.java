@@ -135,7 +135,7 @@ record BulkAction(
                             link(order.id()),
                             OrderDetails.customer(engine, order),
                             order.state(),
-                            OrdersPage.items(order),
+                            DisplayedItems.of(engine, order).summary(),
                             command.toDisplayed(order).refund()))
                 .toList());
   }

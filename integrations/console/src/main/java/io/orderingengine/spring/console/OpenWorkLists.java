@@ -117,7 +117,7 @@ record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
         time,
         OrderDetails.customer(engine, order),
         order.state(),
-        OrdersPage.items(order),
+        DisplayedItems.of(engine, order).summary(),
         order.toPay(),
         nextSteps(new LocalizedHtml(context), order));
   }

@@ -205,6 +205,7 @@ record OrderDetails(
   }
 
   private Html items() {
+    var items = DisplayedItems.of(engine, order);
     return html.table(
         List.of(
             Message.ITEM,
@@ -214,20 +215,23 @@ record OrderDetails(
             Message.DISCOUNT,
             Message.CHARGES,
             Message.SHIPPED_UNITS,
-            Message.RETURNED),
-        order.items().stream().map(OrderDetails::itemRow).toList());
+            Message.RETURNED,
+            Message.EXCHANGED_UNITS),
+        order.items().stream().map(item -> itemRow(item, items)).toList());
   }
 
-  private static List<@Nullable Object> itemRow(OrderItem item) {
+  private List<@Nullable Object> itemRow(OrderItem item, DisplayedItems items) {
+    long exchanged = items.exchangedUnits(item);
     return Arrays.asList(
         item.name(),
         LocalizedHtml.link(EntityType.OPTION, item.optionId().value()),
-        item.unitPrice(),
+        items.price(item, html.context()),
         item.quantity(),
         nullIfZero(item.discountShare()),
         nullIfZero(item.charge()),
         item.shipped(),
-        item.refunded());
+        item.refunded() - exchanged,
+        exchanged == 0 ? null : exchanged);
   }
 
   /**

@@ -78,7 +78,7 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
         order.state(),
         order.userId().value(),
         customer,
-        OrdersPage.items(order),
+        DisplayedItems.of(engine, order).summary(),
         order.discountAmount(),
         order.feeAmount(),
         order.paymentAmount(),

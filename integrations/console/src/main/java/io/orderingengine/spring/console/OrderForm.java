@@ -86,7 +86,7 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
   }
 
   Html items() {
-    return tag("p", OrdersPage.items(order));
+    return tag("p", DisplayedItems.of(engine, order).summary());
   }
 
   /** Adds to a result how much of a refund through the provider has not been sent yet. */

@@ -73,13 +73,15 @@ record OrderHistoryTable(
     }
     String units =
         entry.units() == 0 ? null : html.context().translate(Message.UNIT_COUNT, entry.units());
+    boolean refersToRow =
+        entry.type() == OrderHistoryType.STORE_CREDIT || entry.type() == OrderHistoryType.EXCHANGED;
     return Arrays.asList(
         entry.time(),
         label,
         OrderDetails.nullIfZero(entry.amount()),
         OrderDetails.nullIfZero(entry.balanceChange()),
         OrderDetails.nullIfZero(entry.providerChange()),
-        joined(units, entry.paymentId(), entry.reference()),
+        joined(units, entry.paymentId(), refersToRow ? null : entry.reference()),
         entry.reason());
   }
 

@@ -7,7 +7,6 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.spring.console.OrderListFilter.OrderSearchResult;
 import java.time.Clock;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -130,14 +128,6 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     return id <= 0 ? null : LocalizedHtml.link(type, id, name.apply(id).orElse("" + id));
   }
 
-  static String items(Order order) {
-    return order.items().stream().map(OrdersPage::item).collect(Collectors.joining(", "));
-  }
-
-  private static String item(OrderItem item) {
-    return item.quantity() + " × " + OrderDetails.name(item);
-  }
-
   private List<Object> row(PageContext context, OrderWithAccount listed) {
     Order order = listed.order();
     return List.of(
@@ -145,7 +135,7 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         order.createdAt(),
         OrderDetails.customer(engine, order),
         OrderDetails.status(context, order, listed.account()),
-        items(order),
+        DisplayedItems.of(engine, order).summary(),
         order.paymentAmount());
   }
 }

@@ -52,13 +52,16 @@ record RefundActions(OrderingEngine engine) {
   PreparedAction refundItems(PageContext context) {
     var form = OrderForm.read(engine, context);
     LocalizedHtml html = form.html();
+    var items = DisplayedItems.of(engine, form.order());
     Html inputs =
         tag(
             "div",
             html.table(
                 List.of(
                     Message.ITEM, Message.PRICE, Message.REFUNDABLE_UNITS, Message.UNITS_TO_REFUND),
-                form.order().items().stream().flatMap(item -> rows(html, item)).toList()),
+                form.order().items().stream()
+                    .flatMap(item -> rows(html, item, items.price(item, context)))
+                    .toList()),
             html.hint(Message.REFUND_ITEMS_HINT),
             form.order().status() == OrderStatus.PLACED
                 ? html.hint(Message.REFUND_MAY_CANCEL)
@@ -138,7 +141,7 @@ record RefundActions(OrderingEngine engine) {
    * Returns the form rows for an item. A partly shipped item has one row for shipped units and one
    * for unshipped units, because the refund must specify which units it covers.
    */
-  private static Stream<List<Object>> rows(LocalizedHtml html, OrderItem item) {
+  private static Stream<List<Object>> rows(LocalizedHtml html, OrderItem item, Object price) {
     return Stream.of(Origin.values())
         .filter(origin -> units(item, origin) > 0)
         .map(
@@ -151,8 +154,7 @@ record RefundActions(OrderingEngine engine) {
                               : Message.ITEM_NOT_SHIPPED,
                           OrderDetails.name(item));
               long units = units(item, origin);
-              return List.of(
-                  name, item.unitPrice(), units, html.units(field(item, origin), name, 0, units));
+              return List.of(name, price, units, html.units(field(item, origin), name, 0, units));
             });
   }
 

@@ -15,6 +15,7 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
@@ -160,6 +161,29 @@ class OrderLabelsTest {
         .orElseThrow();
 
     assertThat(text()).contains("|Payment|Paid|");
+  }
+
+  @Test
+  void storeCreditIsNamed() throws Exception {
+    pay(300);
+    orders.asStoreCredit().refund(order, Money.of(100)).orElseThrow();
+
+    assertThat(text()).contains("|Refunded as store credit|100|", "|Payment|Partially refunded|");
+  }
+
+  @Test
+  void exchangeIsNeitherARefundNorAFreeItem() throws Exception {
+    pay(300);
+    ProductOptionId pot = ShopFixtures.over(shop.engine).product("Pot", 500, 1).id();
+    orders.exchange(order, ReturnedItem.toStock(mug, 1), pot, "k").orElseThrow();
+
+    assertThat(text())
+        .contains(
+            "|Exchanged|300|Units: 1|",
+            "|Payment|Paid|",
+            "|300|1|0|0|1|",
+            "|Replacement, worth 300 in total|");
+    assertThat(shop.text("orders")).contains("Pot").containsOnlyOnce("1 × ");
   }
 
   @Test
