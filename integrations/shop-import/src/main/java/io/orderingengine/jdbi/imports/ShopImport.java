@@ -3,6 +3,7 @@ package io.orderingengine.jdbi.imports;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.check.Require;
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.jdbi.imports.StatusVocabulary.Source;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
@@ -154,8 +155,14 @@ public final class ShopImport {
     return with(word, status);
   }
 
-  /** Maps a balance entry type in the source database to a {@link BalanceEntryType}. */
+  /**
+   * Maps a balance entry type in the source database to a {@link BalanceEntryType} other than
+   * {@code STORE_CREDIT}, which needs an entry in the payment ledger.
+   */
   public ShopImport means(String word, BalanceEntryType type) {
+    if (type == BalanceEntryType.STORE_CREDIT) {
+      throw new InvalidArgumentException("type", type, "must be TOP_UP for imported store credit");
+    }
     return with(word, type);
   }
 

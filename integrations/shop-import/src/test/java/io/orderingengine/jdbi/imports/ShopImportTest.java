@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.AuditReport;
+import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.exception.StoreUnavailableException;
@@ -65,6 +66,13 @@ class ShopImportTest {
   /** Creates a source shop with a wide range of data problems, none of which prevents a copy. */
   private void createBrokenShop() throws IOException {
     run(Files.readString(Path.of("src/test/resources/broken-shop.sql")));
+  }
+
+  @Test
+  void storeCreditMustBeImportedAsATopUp() {
+    ShopImport shopImport = ShopImport.from(new JdbcDataSource());
+    assertThatThrownBy(() -> shopImport.means("CREDIT", BalanceEntryType.STORE_CREDIT))
+        .hasMessageContaining("must be TOP_UP");
   }
 
   @Test
