@@ -97,6 +97,19 @@ final class AdyenPaymentsTest {
   }
 
   @Test
+  void storeCreditAndExchangeAreNotRefunded() throws IOException {
+    pay();
+    shop.exchangeAndCredit(300);
+    shop.sendRefunds();
+    deliver();
+    shop.assertSettled(mock.held, 1_000);
+    shop.cancel();
+    shop.sendRefunds();
+    deliver();
+    shop.assertSettled(mock.held, 300);
+  }
+
+  @Test
   void forgedAndUnsignedWebhooksAreRefused() throws IOException {
     String cheap = mock.webhook("AUTHORISATION", true, PAYMENT, "", 7, "");
     assertThat(adyen.webhook(body(cheap.replace("\"value\":7", "\"value\":1000")))).isEqualTo(401);

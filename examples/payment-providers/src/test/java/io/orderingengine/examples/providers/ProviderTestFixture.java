@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
@@ -119,6 +121,13 @@ final class ProviderTestFixture implements AutoCloseable {
 
   void refund(long amount) {
     engine.orders().refund(id, Money.of(amount)).orElseThrow();
+  }
+
+  void exchangeAndCredit(long amount) {
+    ProductOptionId large = ShopFixtures.over(engine).product("Large mug", 1_500, 1).id();
+    ReturnedItem old = ReturnedItem.toStock(order().items().get(0).optionId(), 1);
+    engine.orders().exchange(id, old, large, "exchange").orElseThrow();
+    engine.orders().asStoreCredit().refund(id, Money.of(amount)).orElseThrow();
   }
 
   List<PendingRefund> pending() {

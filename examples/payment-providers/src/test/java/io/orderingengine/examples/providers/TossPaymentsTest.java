@@ -75,6 +75,19 @@ final class TossPaymentsTest {
   }
 
   @Test
+  void storeCreditAndExchangeAreNotRefunded() throws IOException {
+    confirm();
+    shop.exchangeAndCredit(300);
+    shop.sendRefunds();
+    deliver(mock.statusChanged());
+    shop.assertSettled(mock.held, 1_000);
+    shop.cancel();
+    shop.sendRefunds();
+    deliver(mock.statusChanged());
+    shop.assertSettled(mock.held, 300);
+  }
+
+  @Test
   void paymentIsRecordedOnceWhenConfirmedRepeatedly() throws IOException {
     assertThat(confirm().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(confirm().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);

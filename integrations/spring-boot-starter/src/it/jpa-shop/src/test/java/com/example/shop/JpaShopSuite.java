@@ -206,6 +206,18 @@ abstract class JpaShopSuite {
   }
 
   @Test
+  void concurrentClaimsExchangesAndCreditsKeepUnitsAndMoney() throws Exception {
+    Consumer<Runnable> afterJpaQuery =
+        work ->
+            retries.byAnnotation(
+                () -> {
+                  greetings.count(); // MySQL takes its snapshot here
+                  work.run();
+                });
+    new AfterSalesScenario(engine, afterJpaQuery).run(CUSTOMERS);
+  }
+
+  @Test
   void orderRollsBackWithItsTransaction() {
     Member ada = registerMember(1);
     assertThat(buy(ada, "/gifts?text=")).isEqualTo(500);
