@@ -20,8 +20,8 @@ final class CardBooks {
   private final JdbiShop application;
   private final OrderingEngine engine;
   private final Map<String, Long> refundable = new HashMap<>();
-  long charged;
-  long refunded;
+  private long charged;
+  private long refunded;
   private long disputed;
 
   CardBooks(JdbiShop application) {

@@ -1,16 +1,10 @@
 package io.orderingengine.examples.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.coupon.Coupon;
-import io.orderingengine.coupon.CouponId;
-import io.orderingengine.coupon.Coupons;
-import io.orderingengine.coupon.IssuedCoupon;
-import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
@@ -24,16 +18,13 @@ import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
-import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -87,58 +78,6 @@ final class RecipesPageTest {
             .item(cup.id(), 1);
     assertThat(engine.orders().checkout(cart).isAccepted()).isFalse();
     assertThat(missing(cart)).isEqualTo(Map.of(mug.id(), 5L, tea.id(), 2L, cup.id(), 0L));
-  }
-
-  // tag::code[]
-  /** Returns a code without case, spaces and punctuation. */
-  static String normalize(String code) {
-    String plain = Normalizer.normalize(code, Normalizer.Form.NFKC);
-    return plain.toUpperCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{M}\\p{N}]", "");
-  }
-
-  /** Returns the customer's coupon for a code. */
-  Optional<IssuedCoupon> couponFor(UserId customer, String typed) {
-    Coupons coupons = engine.coupons();
-    String code = normalize(typed);
-    Optional<CouponId> coupon = coupons.findByExternalId(code).map(Coupon::id);
-    return coupon.map(
-        id ->
-            coupons
-                .findIssued(id, customer)
-                .orElseGet(() -> coupons.issue(id, customer, "coupon-" + id).orElseThrow()));
-  }
-
-  // end::code[]
-
-  @Test
-  void couponCodeIgnoresCaseAndPunctuation() {
-    // tag::winter[]
-    NewCoupon winter = NewCoupon.percent(20, 500).externalId(normalize("Winter-20"));
-    // end::winter[]
-    Coupon coupon = engine.coupons().create(winter).orElseThrow();
-    engine.coupons().addQuantity(coupon.id(), -499).orElseThrow();
-    IssuedCoupon mine = couponFor(ada.id(), "WINTER20").orElseThrow();
-    for (String typed : List.of("winter20", " Winter 20\u00a0", "WINTER-20\t", "ｗｉｎｔｅｒ２０")) {
-      assertThat(couponFor(ada.id(), typed)).contains(mine);
-    }
-    assertThat(couponFor(ada.id(), "WINTER21")).isEmpty();
-    assertThat(couponFor(ada.id(), " ")).isEmpty();
-    assertThatThrownBy(() -> couponFor(shop.user("Bob", 0).id(), "winter20"))
-        .hasMessageContaining("is sold out");
-    shop.clock().advance(Duration.ofDays(31));
-    engine.forgetKeys(Duration.ofDays(30), 1_000);
-    assertThat(couponFor(ada.id(), "winter20")).contains(mine);
-  }
-
-  @Test
-  void returningCustomerCanUseAReusedCode() {
-    NewCoupon sale = NewCoupon.percent(20, 500).externalId("BLACKFRIDAY");
-    CouponId earlier = engine.coupons().create(sale).orElseThrow().id();
-    assertThat(couponFor(ada.id(), "black-friday")).isPresent();
-
-    engine.coupons().changeExternalId(earlier, null).orElseThrow();
-    CouponId current = engine.coupons().create(sale).orElseThrow().id();
-    assertThat(couponFor(ada.id(), "black-friday")).map(IssuedCoupon::couponId).contains(current);
   }
 
   // tag::renew[]

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
@@ -62,6 +63,38 @@ final class RefundsPageTest {
     refund(mugs(1).keep(Money.of(200)));
     assertThat(sent()).containsExactly(800L);
     assertThat(shop.stock(mug)).isOne();
+  }
+
+  @Test
+  void storeCreditIsNotSentAndPaysAnotherOrder() {
+    payAndShip();
+    List<ReturnedItem> returned = List.of(mugs(1));
+    // tag::storeCredit[]
+    Refund refund = orders.asStoreCredit().refundItems(order, returned, "return-7").orElseThrow();
+    // end::storeCredit[]
+    assertThat(sent()).isEmpty();
+    assertThat(shop.balance(ada)).isEqualTo(6_000);
+    assertThat(find().refundableAmount()).isEqualTo(Money.of(2_000));
+    Checkout cart = Checkout.by(ada.id()).item(shop.product("Pot", 1_500, 1).id(), 1);
+    assertThat(orders.place(cart.fromBalance(refund.toBalance())).orElseThrow().toPay())
+        .isEqualTo(Money.of(500));
+  }
+
+  @Test
+  void returnedReplacementRefundsWhatTheOldUnitCost() {
+    ProductOptionId medium = mug.id();
+    ProductOptionId large = shop.product("Large mug", 1_500, 1).id();
+    replaceOrder(Checkout.by(ada.id()).item(medium, 1).coupon(shop.coupon(ada, 200).id()));
+    receive("pi_1", 800);
+    ship(1);
+    // tag::exchange[]
+    ReturnedItem tooSmall = ReturnedItem.toStock(medium, 1);
+    orders.exchange(order, tooSmall, large, "exchange-7").orElseThrow();
+    // end::exchange[]
+    assertThat(state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+    assertThat(sent()).isEmpty();
+    refund(ReturnedItem.toStock(large, 1));
+    assertThat(sent()).containsExactly(800L);
   }
 
   @Test
