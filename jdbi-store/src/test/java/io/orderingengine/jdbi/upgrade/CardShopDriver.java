@@ -68,4 +68,11 @@ public interface CardShopDriver extends AutoCloseable {
 
   /** Returns the entries of an order's history as text. Needs schema version 7. */
   List<String> history(long order);
+
+  /**
+   * Replaces an order's only unit with a manual refund, a top-up and a new order. Needs version 8.
+   */
+  default void exchangeThroughBalance(long order, long replacement) {
+    throw new UnsupportedOperationException("needs the Payments API");
+  }
 }

@@ -1,6 +1,11 @@
 package io.orderingengine.jdbi.upgrade;
 
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
@@ -51,5 +56,24 @@ public final class PaymentsApiShopDriver extends AbstractCardShopDriver {
     return engine.payments().pendingRefunds(OrderId.of(order)).stream()
         .mapToLong(each -> each.amount().amount())
         .sum();
+  }
+
+  @Override
+  public void exchangeThroughBalance(long order, long replacement) {
+    Orders orders = engine.orders().withReason("exchange");
+    Order old = orders.find(OrderId.of(order)).orElseThrow();
+    Money price = Money.of(PRICE);
+    orders
+        .refundItems(
+            old.id(), List.of(ReturnedItem.toStock(old.items().get(0).optionId(), 1).keep(price)))
+        .orElseThrow();
+    orders.refund(old.id(), price).orElseThrow();
+    long refund = engine.payments().pendingRefunds(old.id()).get(0).id();
+    engine.payments().recordManualRefund(refund).orElseThrow();
+    engine.balances().topUp(old.userId(), price).orElseThrow();
+    orders
+        .place(
+            Checkout.by(old.userId()).item(ProductOptionId.of(replacement), 1).fromBalance(price))
+        .orElseThrow();
   }
 }
