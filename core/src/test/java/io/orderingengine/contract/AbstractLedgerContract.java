@@ -117,4 +117,11 @@ abstract class AbstractLedgerContract extends StoreContract {
         .events(true)
         .bestSellers(true);
   }
+
+  /** Returns another engine, whose first commit waits until {@code competitor} has run. */
+  final OrderingEngine overtakenBy(Runnable competitor) {
+    var interleaving = new InterleavingStore(fixture.open());
+    interleaving.beforeNextCommit(competitor);
+    return engine(interleaving, clock);
+  }
 }

@@ -17,6 +17,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -27,7 +28,9 @@ import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.StoreCreditRow;
 import io.orderingengine.spi.StoreGuardException;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.UserRow;
@@ -235,9 +238,43 @@ public abstract class CommitContract extends StoreContract {
         .orElseThrow();
     engine.payments().writeOff(order).orElseThrow();
     endWriteOff(engine.orders().place(cart(ada, option, 1)).orElseThrow().id());
+    claimExchangeAndCredit(ada, "first");
     insertPendingRefund(order);
     delayEvents();
     return ada;
+  }
+
+  private void claimExchangeAndCredit(UserId user, String key) {
+    ProductOptionId small = option(10, 1);
+    OrderId order =
+        engine.orders().place(cart(user, small, 1).claimCoupon(coupon(3, 1))).orElseThrow().id();
+    receive(engine, order, key, 7);
+    engine
+        .orders()
+        .exchange(order, ReturnedItem.toStock(small, 1), option(10, 1), key)
+        .orElseThrow();
+    engine.orders().asStoreCredit().cancel(order).orElseThrow();
+  }
+
+  @Test
+  void findByKeysReturnsOnlyTheRequestedRows() {
+    List.of("a", "b", "c").forEach(key -> claimExchangeAndCredit(user(0), key));
+    StoreQueries queries = store.queries();
+    List<CouponClaimRow> claims = queries.chunk(Table.COUPON_CLAIMS, 0, 2);
+    List<StoreCreditRow> credits = queries.chunk(Table.STORE_CREDITS, 0, 2);
+
+    assertThat(
+            queries.findByKeys(
+                Table.COUPON_CLAIMS, RowIds.of(claims, CouponClaimRow::issuedCouponId)))
+        .hasSize(2)
+        .hasSameElementsAs(claims);
+    assertThat(
+            queries.findByKeys(
+                Table.STORE_CREDITS, RowIds.of(credits, StoreCreditRow::balanceHistoryId)))
+        .hasSize(2)
+        .hasSameElementsAs(credits);
+    assertThat(queries.findByKeys(Table.STORE_CREDITS, RowIds.of(credits, Row::id))).isEmpty();
+    assertThat(queries.findByKeys(Table.STORE_CREDITS, RowIds.of())).isEmpty();
   }
 
   private void endWriteOff(OrderId invoice) {

@@ -2,18 +2,26 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,5 +116,107 @@ public abstract class CouponClaimsContract extends AbstractInvoiceContract {
     assertThat(engine.orders().checkout(plain.claimCoupon(code), "k").orElseThrow())
         .isEqualTo(first);
     assertRejected(() -> engine.orders().checkout(plain, "k"), new KeyReused("k"));
+  }
+
+  @Test
+  void exactlyFiftyOfTwoHundredBuyersGetTheCoupon() {
+    code = coupon(100, 50);
+    List<UserId> buyers = ConcurrentCallers.run(200, i -> user(0));
+    try (OrderingEngine other = anotherEngine().build()) {
+      List<Outcome<Order>> outcomes =
+          ConcurrentCallers.run(
+              200,
+              i ->
+                  (i % 2 == 0 ? engine : other)
+                      .orders()
+                      .place(cart(buyers.get(i), mug, 1).claimCoupon(code)));
+      assertThat(outcomes)
+          .filteredOn(outcome -> !outcome.isAccepted())
+          .hasSize(150)
+          .containsOnly(Outcome.rejected(new CouponSoldOut(code)));
+    }
+
+    reopen();
+    assertThat(ordersWithCode()).hasSize(50);
+    assertThat(StoreInvariants.rows(store.queries(), Table.ISSUED_COUPONS)).hasSize(50);
+    assertThat(left()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void claimUsesTheCouponThatWasJustIssuedToItsUser(boolean wasReleased) {
+    code = coupon(100, 2);
+    if (wasReleased) {
+      engine.orders().cancel(claim(ada).orElseThrow().id()).orElseThrow();
+    }
+    try (OrderingEngine slow = overtakenBy(() -> engine.coupons().issue(code, ada).orElseThrow())) {
+      order = slow.orders().place(cart(ada, mug, 1).claimCoupon(code)).orElseThrow().id();
+    }
+
+    assertThat(isUsable(cancel().issuedCouponId())).isTrue();
+    assertThat(left()).isOne();
+  }
+
+  @Test
+  void releasedCouponIsClaimedAgainOnlyOnce() {
+    code = coupon(100, 2);
+    engine.orders().cancel(claim(ada).orElseThrow().id()).orElseThrow();
+    try (OrderingEngine slow = overtakenBy(() -> claim(ada).orElseThrow())) {
+      assertThat(slow.orders().place(cart(ada, mug, 1).claimCoupon(code)).rejection())
+          .containsInstanceOf(CouponAlreadyUsed.class);
+    }
+
+    assertThat(ordersWithCode()).hasSize(1);
+    assertThat(left()).isOne();
+  }
+
+  @Test
+  void lateCancellationDoesNotReleaseTheClaimOfAnotherOrder() {
+    order = claim(ada).orElseThrow().id();
+    try (OrderingEngine slow =
+        overtakenBy(
+            () -> {
+              cancel();
+              claim(ada).orElseThrow();
+            })) {
+      assertThat(slow.orders().cancel(order).rejection()).containsInstanceOf(NotCancellable.class);
+    }
+
+    assertThat(ordersWithCode()).hasSize(1);
+    assertThat(left()).isZero();
+  }
+
+  @Test
+  void racingClaimsReleasesAndIssuesKeepTheQuantity() {
+    code = coupon(100, 6);
+    List<UserId> users = ConcurrentCallers.run(6, i -> user(0));
+    List<OrderId> placed = users.stream().map(user -> claim(user).orElseThrow().id()).toList();
+    try (OrderingEngine other = anotherEngine().build()) {
+      ConcurrentCallers.run(
+          18,
+          i ->
+              switch (i / 6) {
+                case 0 -> other.orders().cancel(placed.get(i)).orElseThrow();
+                case 1 -> claim(users.get(i % 6));
+                default -> other.coupons().issue(code, users.get(i % 6));
+              });
+    }
+
+    reopen();
+    long unused =
+        StoreInvariants.rows(store.queries(), Table.ISSUED_COUPONS).stream()
+            .filter(row -> row.status() == IssuedCouponStatus.ISSUED)
+            .count();
+    assertThat(ordersWithCode()).map(OrderRow::userId).doesNotHaveDuplicates();
+    assertThat(ordersWithCode().size() + unused + left()).isEqualTo(6);
+  }
+
+  private List<OrderRow> ordersWithCode() {
+    return StoreInvariants.rows(store.queries(), Table.ORDERS).stream()
+        .filter(
+            row ->
+                row.status() != OrderStatus.CANCELLED
+                    && Objects.equals(row.couponId(), code.value()))
+        .toList();
   }
 }

@@ -8,6 +8,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Orders;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
@@ -113,5 +114,32 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
     engine.orders().cancel(order).orElseThrow();
     assertThat(engine.orders().confirmPayment(order, "card 1").rejection())
         .contains(new NotPayable(order, OrderStatus.CANCELLED, Money.of(20)));
+  }
+
+  @Test
+  void storeCreditLeavesNothingToReturn() {
+    UserId buyer = user(0);
+    OrderId id = engine.orders().place(cart(buyer, option(1_000, 1), 1)).orElseThrow().id();
+    engine.orders().confirmPayment(id, "credited").orElseThrow();
+    Orders asCredit = engine.orders().asStoreCredit();
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThat(asCredit.refund(id, Money.of(300), "part").orElseThrow().toReturn())
+          .isEqualTo(Money.ZERO);
+      assertThat(asCredit.cancel(id, "rest").orElseThrow().toReturn()).isEqualTo(Money.ZERO);
+    }
+
+    assertThat(engine.orders().find(id).orElseThrow().toReturn()).isEqualTo(Money.ZERO);
+    assertThat(balance(buyer)).isEqualTo(1_000);
+  }
+
+  @Test
+  void cancellationAfterStoreCreditReturnsOnlyTheRest() {
+    OrderId id = engine.orders().place(cart(user(0), option(1_000, 1), 1)).orElseThrow().id();
+    engine.orders().confirmPayment(id, "credited").orElseThrow();
+    engine.orders().asStoreCredit().refund(id, Money.of(300)).orElseThrow();
+
+    assertThat(engine.orders().cancel(id).orElseThrow().toReturn()).isEqualTo(Money.of(700));
+    assertThat(engine.orders().find(id).orElseThrow().toReturn()).isEqualTo(Money.of(700));
   }
 }

@@ -21,6 +21,8 @@ import io.orderingengine.report.Totals;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -185,5 +187,68 @@ public abstract class ExchangesContract extends AbstractInvoiceContract {
     assertRejected(() -> tryExchange(medium, large, 1), new CustomerLimitReached(large, 1, 0));
     engine.orders().cancel(first).orElseThrow();
     exchange(medium, large);
+  }
+
+  @Test
+  void bestSellersFollowTheUnits() {
+    cancel();
+    clock.advance(Duration.ofHours(2));
+    Instant ordered = clock.instant();
+    accept(cart(ada, medium, 3));
+    clock.advance(Duration.ofHours(2));
+    Instant exchanged = clock.instant();
+
+    exchange(medium, large);
+    assertThat(soldSince(ordered)).containsExactly(medium + " 2", large + " 1");
+
+    cancel();
+    assertThat(soldSince(ordered)).isEmpty();
+    assertThat(soldSince(exchanged)).isEmpty();
+  }
+
+  private List<String> soldSince(Instant time) {
+    reopen();
+    Duration window = Duration.between(time, clock.instant()).plusHours(1);
+    return engine.catalog().bestSellers(window, 9).stream()
+        .map(best -> best.product().onlyOption().id() + " " + best.units())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void lateCountsAllowForTheExchangeAndItsShipments(boolean isCountedAfterShipment) {
+    clock.advance(Duration.ofMinutes(2));
+    ship();
+    clock.advance(Duration.ofMinutes(2));
+    exchange(medium, large);
+    clock.advance(Duration.ofMinutes(2));
+    ship();
+    Instant counted = START.plus(Duration.ofMinutes(isCountedAfterShipment ? 3 : 1));
+
+    assertThat(
+            engine
+                .catalog()
+                .setStockOnHand(medium, isCountedAfterShipment ? 3 : 4, counted)
+                .orElseThrow())
+        .isEqualTo(new StockLevel(medium, 4, 0, 4, 0));
+    assertThat(engine.catalog().setStockOnHand(large, 4, counted).orElseThrow())
+        .isEqualTo(new StockLevel(large, 3, 0, 3, 0));
+  }
+
+  @Test
+  void exchangedOrderAppearsInOpenWork() {
+    received("c", 800);
+    ship();
+    exchange(medium, large);
+
+    reversed("dp", 100);
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 1, 0, 0, 0, 0));
+    reinstated("dp", 100);
+    assertThat(inState(OrderState.AWAITING_SHIPMENT)).containsExactly(order);
+    refund(800);
+    assertThat(inState(OrderState.AWAITING_SHIPMENT)).isEmpty();
+    assertThat(ids(engine.reports().refundedUnshippedOrders(PAGE))).containsExactly(order);
+    giveBack(large);
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0));
   }
 }

@@ -7,7 +7,6 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
@@ -45,11 +44,10 @@ public abstract class GuardsContract extends StoreContract {
   final void addRows() {
     UserId ada = user(FIVE);
     CouponId coupon = coupon(1, FIVE + 1);
-    IssuedCouponId issued = engine.coupons().issue(coupon, ada).orElseThrow().id();
     NewProductOption limited =
         NewProductOption.of("red", Money.of(10), FIVE + 1).perCustomer(FIVE + 1);
     Product mug = engine.catalog().add(NewProduct.of("Acme", "Mug").option(limited)).orElseThrow();
-    Checkout cart = cart(ada, mug.onlyOption().id(), 1).coupon(issued);
+    Checkout cart = cart(ada, mug.onlyOption().id(), 1).claimCoupon(coupon);
     OrderId order = engine.orders().place(cart).orElseThrow().id();
     engine.payments().open(order, "open").orElseThrow();
     engine.orders().acceptUnpaid(order).orElseThrow();
@@ -184,7 +182,7 @@ public abstract class GuardsContract extends StoreContract {
     } else if (column.type() == Instant.class) {
       Instant later = START.plusSeconds(1);
       return later.equals(value) ? START : later;
-    } else if (column.name().equals("issued_coupon_id")) {
+    } else if (column.name().equals("issued_coupon_id") && row instanceof OrderRow) {
       return null; // no other issued coupon exists
     }
     return value == null ? 1L : (long) value + 1;

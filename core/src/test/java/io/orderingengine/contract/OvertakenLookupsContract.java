@@ -3,21 +3,24 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Outcome;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a command reads an order's shipments and open payments again if they have changed. */
 public abstract class OvertakenLookupsContract extends AbstractLedgerContract {
   private Outcome<Order> cancelOvertakenBy(Runnable competitor) {
-    var interleaving = new InterleavingStore(fixture.open());
-    interleaving.beforeNextCommit(competitor);
-    try (OrderingEngine slow = engine(interleaving, clock)) {
+    try (OrderingEngine slow = overtakenBy(competitor)) {
       return slow.orders().cancel(order);
     }
   }
@@ -55,5 +58,34 @@ public abstract class OvertakenLookupsContract extends AbstractLedgerContract {
         Changes.builder().update(Table.OUTSIDE_PAYMENTS, refused, refused.plus(5, START)).build();
     cancelOvertakenBy(() -> store.commit(raise)).orElseThrow();
     assertThat(pendingRefunds()).containsExactlyInAnyOrder("c 1000", "wrong 12");
+  }
+
+  @Test
+  void cancellationRestocksAReplacementThatWasJustAdded() {
+    ProductOptionId cup = option(500, 5);
+    engine.orders().pay(order).orElseThrow();
+
+    cancelOvertakenBy(() -> exchangeFor(cup)).orElseThrow();
+
+    assertThat(List.of(stock(mug), stock(cup), balance(ada))).containsExactly(10_000L, 5L, 5_000L);
+  }
+
+  @Test
+  void shipmentIncludesAReplacementThatWasJustAdded() {
+    ProductOptionId cup = option(500, 5);
+    engine.orders().pay(order).orElseThrow();
+
+    try (OrderingEngine slow = overtakenBy(() -> exchangeFor(cup))) {
+      slow.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
+    }
+
+    assertThat(store.queries().shipmentItems(order.value()))
+        .map(ShipmentItemRow::quantity)
+        .containsExactly(1L, 1L);
+    assertThat(engine.catalog().stockLevel(cup)).contains(new StockLevel(cup, 4, 0, 4, 0));
+  }
+
+  private void exchangeFor(ProductOptionId replacement) {
+    engine.orders().exchange(order, ReturnedItem.toStock(mug, 1), replacement, "k").orElseThrow();
   }
 }

@@ -62,4 +62,12 @@ public abstract class StoreContractSuite extends CommandContractSuite {
       return StoreContractSuite.this.newFixture();
     }
   }
+
+  @Nested
+  class GroupedAfterSales extends GroupedAfterSalesContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return StoreContractSuite.this.newFixture();
+    }
+  }
 }

@@ -217,16 +217,7 @@ class AuditCorruptionTest {
 
   @Test
   void shipmentWithWrongForeignKeyIsReported() {
-    ShipmentItemRow row = rows(Table.SHIPMENT_ITEMS).get(0);
-
-    assertThat(Table.SHIPMENT_ITEMS.columns())
-        .filteredOn(
-            column ->
-                Set.of("order_id", "order_item_id", "product_detail_id").contains(column.name()))
-        .hasSize(3)
-        .allMatch(
-            column ->
-                isReported(new ColumnCorruption<>(Table.SHIPMENT_ITEMS, column, row, 987_654L)));
+    assertLinksAreChecked(Table.SHIPMENT_ITEMS, "order_id", "order_item_id", "product_detail_id");
   }
 
   @Test
@@ -334,5 +325,20 @@ class AuditCorruptionTest {
 
   private <R extends Row> void copy(Table<R> table, UnaryOperator<Row> change, Changes.Builder to) {
     rows(table).forEach(row -> to.insert(table, table.rowType().cast(change.apply(row))));
+  }
+
+  @Test
+  void brokenLinksOfCreditsAndExchangesAreReported() {
+    assertLinksAreChecked(Table.STORE_CREDITS, "order_id", "balance_history_id", "repayment_id");
+    assertLinksAreChecked(
+        Table.ITEM_EXCHANGES, "order_id", "returned_item_id", "replacement_item_id");
+  }
+
+  private <R extends Row> void assertLinksAreChecked(Table<R> table, String... names) {
+    R row = rows(table).get(0);
+    assertThat(table.columns())
+        .filteredOn(column -> Set.of(names).contains(column.name()))
+        .hasSize(names.length)
+        .allMatch(column -> isReported(new ColumnCorruption<>(table, column, row, 987_654L)));
   }
 }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
@@ -61,6 +62,7 @@ final class AuditFixture {
     shop.useDeprecatedCalls();
     shop.countStock();
     shop.shipParcels();
+    shop.creditExchangeAndClaim();
     return store;
   }
 
@@ -201,5 +203,18 @@ final class AuditFixture {
     orders.withoutRestocking().cancel(writtenOff).orElseThrow();
 
     engine.catalog().withReason("shortage").setStockOnHand(option(10), 7).orElseThrow();
+  }
+
+  private void creditExchangeAndClaim() {
+    orders.asStoreCredit().refund(paid("credited"), Money.of(300)).orElseThrow();
+    orders
+        .exchange(paid("exchanged"), ReturnedItem.toStock(mug, 2), option(10), "size")
+        .orElseThrow();
+    place(cart().claimCoupon(code()));
+    orders.cancel(place(cart().claimCoupon(code()))).orElseThrow();
+  }
+
+  private CouponId code() {
+    return engine.coupons().create(NewCoupon.of(Money.of(100), 5)).orElseThrow().id();
   }
 }

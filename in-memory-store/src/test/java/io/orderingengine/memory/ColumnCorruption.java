@@ -16,7 +16,15 @@ record ColumnCorruption<R extends Row>(
 
   /** The time and text columns that determine whether a row counts toward a total. */
   private static final Set<String> STATUS_COLUMNS =
-      Set.of("done_at", "failed_at", "paid_at", "used_at", "check_at", "voided_at", "kind");
+      Set.of(
+          "done_at",
+          "failed_at",
+          "paid_at",
+          "used_at",
+          "check_at",
+          "voided_at",
+          "released_at",
+          "kind");
 
   private static final Instant LATER = Instant.parse("2027-01-01T00:00:00Z");
 

@@ -30,8 +30,6 @@ import java.util.stream.Stream;
 final class OrderBatchReader {
   private static final List<SqlColumn<Long>> ID =
       List.of(new SqlColumn<>("id", SqlType.BIGINT, id -> id));
-  private static final List<SqlColumn<Long>> ORDER_ID =
-      List.of(new SqlColumn<>("order_id", SqlType.BIGINT, id -> id));
 
   private final QueryRunner runner;
   private final TableMapping<OrderRow> orders;
@@ -87,16 +85,22 @@ final class OrderBatchReader {
 
   /** Returns the table's rows whose {@code order_id} is in {@code orderIds}, sorted by id. */
   <R extends Row> List<R> byOrder(TableMapping<R> table, RowIds orderIds) {
-    if (orderIds.isEmpty()) {
+    return byColumn(table, "order_id", orderIds);
+  }
+
+  /** Returns the table's rows that have one of the ids in an indexed column, sorted by id. */
+  <R extends Row> List<R> byColumn(TableMapping<R> table, String column, RowIds ids) {
+    if (ids.isEmpty()) {
       return List.of();
     }
+    List<SqlColumn<Long>> key = List.of(new SqlColumn<>(column, SqlType.BIGINT, id -> id));
     String sql =
         "SELECT "
             + table.select("t")
-            + syntax.fromClause(table.name, "", ORDER_ID)
+            + syntax.fromClause(table.name, "", key)
             + syntax.noCacheCondition();
     List<R> found = new ArrayList<>();
-    select(sql, ORDER_ID, orderIds, row -> found.add(table.read(row, 1)));
+    select(sql, key, ids, row -> found.add(table.read(row, 1)));
     return byId(found).toList();
   }
 

@@ -102,6 +102,13 @@ public final class SqlStoreQueries implements StoreQueries {
     return ids.isEmpty() ? List.of() : rows(table, RowSelection.byIds(ids));
   }
 
+  @Override
+  public <R extends Row> List<R> findByKeys(Table<R> table, RowIds keys) {
+    return isBatch(keys)
+        ? batches.byColumn(runner.mapping(table), table.keyColumns().get(0).name(), keys)
+        : StoreQueries.super.findByKeys(table, keys);
+  }
+
   private String parameter(TableColumn<?> column) {
     return column.type() == String.class ? syntax.stringPlaceholder() : "?";
   }

@@ -104,6 +104,11 @@ class IndexUsageTest {
           "order_change (id, order_id, kind, amount, created_at) SELECT x, x, 'SHIPPED', 0, AT",
           "write_off (id, order_id, amount, reversals, created_at) SELECT x, x, 1, 1, AT",
           "write_off_end (id, order_id, write_off_id, created_at) SELECT x, x, x, AT",
+          "store_credit (id, order_id, balance_history_id, repayment_id, amount, created_at)"
+              + " SELECT x, x, x, x, 9, AT",
+          "item_exchange (id, order_id, returned_item_id, replacement_item_id, quantity, amount,"
+              + " created_at) SELECT x, x, x, x, 1, 1, AT",
+          "coupon_claim (id, issued_coupon_id, coupon_id, created_at) SELECT x, x, x, AT",
           "setting (id, name, created_at) SELECT x, 'unused', AT",
           "order_reason (id, order_id, version, kind, reason, created_at)"
               + " SELECT x, x, 1, 'PLACED', 'by phone', AT",
@@ -229,6 +234,10 @@ class IndexUsageTest {
     queries.balanceHistory(id, id, START, START);
     queries.balanceEntriesOf(queries.chunk(Table.ORDERS, id, 3), START);
     queries.ofOrders(Table.WRITE_OFF_ENDS, RowIds.of(id, id + 1));
+    queries.ofOrders(Table.STORE_CREDITS, RowIds.of(id, id + 1));
+    queries.ofOrders(Table.ITEM_EXCHANGES, RowIds.of(id, id + 1));
+    queries.findByKeys(Table.STORE_CREDITS, RowIds.of(id, id + 1));
+    queries.findByKeys(Table.COUPON_CLAIMS, RowIds.of(id, id + 1));
     queries.repayments(id);
     queries.repayments("x-" + id);
     for (Boolean down : List.of(true, false)) {
