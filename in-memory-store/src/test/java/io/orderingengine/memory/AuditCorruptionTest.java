@@ -9,12 +9,14 @@ import io.orderingengine.audit.Drift;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.ShipmentItemRow;
@@ -127,6 +129,13 @@ class AuditCorruptionTest {
               "refund.returned_amount",
               "no total is stored, so any part of the provider's share is possible",
               corruption -> true),
+          new Exemption(
+              "payment.status",
+              "a version 8 process stores an exchanged order as partly refunded",
+              corruption ->
+                  corruption.after() == PaymentStatus.PARTLY_REFUNDED
+                      && ((PaymentRow) corruption.row()).orderId()
+                          == rows(Table.ITEM_EXCHANGES).get(0).orderId()),
           new Exemption("refund.units", "only the order's history shows it", corruption -> true),
           new Exemption(
               "order_change.kind", "only the order's history shows it", corruption -> true),
