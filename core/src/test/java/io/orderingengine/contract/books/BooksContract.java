@@ -2,10 +2,12 @@ package io.orderingengine.contract.books;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.ClosedMarkInvariant;
+import io.orderingengine.contract.ContractClock;
 import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +45,34 @@ public abstract class BooksContract {
   void daysAddUpToAnyPeriod() {
     try (StoreFixture fixture = newFixture()) {
       new DailyActivity(Long.getLong("books.from", 1)).run(fixture.open(), 20);
+    }
+  }
+
+  @Test
+  void exchangesCreditAndClaimsMatchExpectedBooks() {
+    long from = Long.getLong("books.from", 1);
+    for (long seed = from; seed < from + Long.getLong("books.seeds", seeds() / 2); seed++) {
+      trade(seed);
+    }
+  }
+
+  private void trade(long seed) {
+    var clock = new ContractClock(TradeBooks.DAY.atTime(23, 59).toInstant(ZoneOffset.UTC));
+    try (StoreFixture fixture = newFixture()) {
+      OrderingStore store = fixture.open();
+      try (OrderingEngine one = OrderingEngine.builder().store(store).clock(clock).build();
+          OrderingEngine other = OrderingEngine.builder().store(store).clock(clock).build()) {
+        var trade = new RandomTrade(seed, List.of(one, other), clock);
+        try {
+          trade.run(STEPS);
+          ClosedMarkInvariant.assertHolds(one, store);
+        } catch (AssertionError | RuntimeException failure) {
+          throw new AssertionError(
+              "-Dbooks.from=%s: %s\n%s"
+                  .formatted(seed, failure.getMessage(), String.join("\n", trade.calls)),
+              failure);
+        }
+      }
     }
   }
 

@@ -1,0 +1,139 @@
+package io.orderingengine.contract.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.Totals;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** A shop's balances, stock and limited coupon, as they follow from the books of its orders. */
+final class TradeBooks {
+  static final LocalDate DAY = LocalDate.of(2026, 3, 1);
+  private static final long BALANCE = 100_000;
+  private static final long COUPONS = 2;
+
+  final List<UserId> users = new ArrayList<>();
+  final List<ProductOptionId> options = new ArrayList<>();
+  final List<TradedOrder> orders = new ArrayList<>();
+  final CouponId code;
+
+  /** The units of each option that were supplied and not discarded. */
+  final Map<ProductOptionId, Long> supply = new HashMap<>();
+
+  TradeBooks(OrderingEngine engine) {
+    for (long price : List.of(333L, 1_000L, 1_501L)) {
+      NewUser user = NewUser.named("Ada").openingBalance(Money.of(BALANCE));
+      users.add(engine.users().register(user).orElseThrow().id());
+      NewProduct shirt = NewProduct.named("Shirt", Money.of(price), 14);
+      ProductOption option = engine.catalog().add(shirt).orElseThrow().options().get(0);
+      options.add(option.id());
+      supply.put(option.id(), option.stock());
+    }
+    code = engine.coupons().create(NewCoupon.percent(17, COUPONS)).orElseThrow().id();
+  }
+
+  private long sum(ToLongFunction<TradedOrder> amount) {
+    return orders.stream().mapToLong(amount).sum();
+  }
+
+  long available(ProductOptionId option) {
+    return supply.get(option)
+        - sum(order -> order.units(option, true) + order.units(option, false));
+  }
+
+  List<UserId> couponHolders() {
+    return orders.stream()
+        .filter(order -> order.hasClaimedCoupon && (order.isPaid || !order.isCancelled))
+        .map(order -> order.user)
+        .toList();
+  }
+
+  boolean mayClaim(UserId user) {
+    return couponHolders().contains(user)
+        ? orders.stream()
+            .noneMatch(order -> order.user.equals(user) && order.hasCoupon && !order.isCancelled)
+        : couponHolders().size() < COUPONS;
+  }
+
+  static void verify(OrderingEngine engine, TradedOrder book) {
+    Order order = engine.orders().find(book.id).orElseThrow();
+    OrderAccount account = engine.orders().account(book.id).orElseThrow();
+    Money owed =
+        engine.payments().pendingRefunds(book.id).stream()
+            .map(PendingRefund::amount)
+            .reduce(Money.ZERO, Money::plus);
+    assertThat(
+            Stream.of(order.toPay(), owed, account.storeCredit(), account.net()).map(Money::amount))
+        .as("due, owed, credit and net")
+        .containsExactly(book.due(), book.owed(), book.credited, book.net());
+    assertThat(order.status())
+        .isEqualTo(
+            book.isCancelled
+                ? OrderStatus.CANCELLED
+                : book.isPaid ? OrderStatus.PAID : OrderStatus.PLACED);
+    if (book.isConfirmed()) {
+      assertThat(order.refundableAmount().amount())
+          .as("refundable")
+          .isEqualTo(book.price - book.granted());
+      assertThat(order.items().stream().map(OrderItem::toShip).toList())
+          .as("to ship")
+          .isEqualTo(book.lines.stream().map(line -> line.toShip).toList());
+    }
+    if (book.mayShip() && (!book.isPaid || book.net() > 0) && book.hasUnits()) {
+      assertThat(order.state() == OrderState.AWAITING_SHIPMENT)
+          .as("%s awaits shipment", order.state())
+          .isEqualTo(book.lines.stream().anyMatch(line -> line.toShip > 0));
+    }
+    OrderHistoryInvariants.assertPlausible(order, engine.orders().history(book.id));
+  }
+
+  void verify(OrderingEngine engine) {
+    for (ProductOptionId option : options) {
+      long reserved = sum(order -> order.units(option, false));
+      long available = available(option);
+      assertThat(engine.catalog().stockLevel(option))
+          .contains(new StockLevel(option, available + reserved, reserved, available, 0));
+    }
+    for (UserId user : users) {
+      assertThat(engine.balances().find(user).orElseThrow().amount().amount())
+          .as("balance")
+          .isEqualTo(
+              BALANCE
+                  + sum(
+                      order -> order.user.equals(user) ? order.credited - order.pointsHeld() : 0));
+      assertThat(engine.coupons().findIssued(code, user).isPresent())
+          .as("holds the coupon")
+          .isEqualTo(couponHolders().contains(user));
+    }
+    assertThat(engine.coupons().find(code).orElseThrow().remaining())
+        .as("coupons")
+        .isEqualTo(COUPONS - couponHolders().size());
+    Totals totals =
+        BooksVerifier.assertDaysAddUp(engine, DAY, DAY.plusDays(1), ZoneOffset.UTC).total();
+    assertThat(totals.net().total().amount()).as("revenue").isEqualTo(sum(TradedOrder::net));
+    BooksVerifier.assertAccountsAddUp(engine, totals);
+    assertThat(engine.audit().drifts()).isEmpty();
+  }
+}

@@ -1,0 +1,185 @@
+package io.orderingengine.contract.books;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.user.UserId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The books of one order in {@link RandomTrade}. Only the opening prices come from the engine. */
+final class TradedOrder {
+  static final class Line {
+    final ProductOptionId option;
+    private final long quantity;
+    private final long value;
+    private final long discount;
+    long toShip;
+    long withCustomer;
+
+    Line(ProductOptionId option, long quantity, long value, long discount) {
+      this.option = option;
+      this.quantity = quantity;
+      this.value = value;
+      this.discount = discount;
+      toShip = quantity;
+    }
+
+    long units(boolean isShipped) {
+      return isShipped ? withCustomer : toShip;
+    }
+
+    void ship(long units) {
+      toShip -= units;
+      withCustomer += units;
+    }
+
+    private long valueGivenUp() {
+      long units = quantity - toShip - withCustomer;
+      return value * units / quantity - discount * units / quantity;
+    }
+  }
+
+  final OrderId id;
+  final UserId user;
+  final long price;
+  private final long points;
+  final List<Line> lines = new ArrayList<>();
+
+  /** The units of each shipment that was not voided, by shipment id. */
+  final TreeMap<Long, Map<Line, Long>> parcels = new TreeMap<>();
+
+  boolean isAccepted;
+  boolean isPaid;
+  boolean isCancelled;
+  boolean hasCoupon;
+  boolean hasClaimedCoupon;
+  long received;
+  long sentToCard;
+  long disputed;
+  long credited;
+  private long returned;
+  private long goodwill;
+  private long returnFees;
+
+  TradedOrder(Order order, long points) {
+    id = order.id();
+    user = order.userId();
+    price = order.paymentAmount().amount();
+    this.points = Math.min(points, price);
+    for (OrderItem item : order.items()) {
+      long value = item.unitPrice().amount() * item.quantity() + item.charge().amount();
+      lines.add(new Line(item.optionId(), item.quantity(), value, item.discountShare().amount()));
+    }
+  }
+
+  String card() {
+    return "card " + id;
+  }
+
+  long units(ProductOptionId option, boolean isShipped) {
+    return isCancelled
+        ? 0
+        : lines.stream()
+            .filter(line -> line.option.equals(option))
+            .mapToLong(line -> line.units(isShipped))
+            .sum();
+  }
+
+  boolean hasUnits() {
+    return lines.stream().anyMatch(line -> line.toShip + line.withCustomer > 0);
+  }
+
+  /** Removes units, the latest replacement first, and returns each part as a line of an option. */
+  List<Line> take(ReturnedItem item, ProductOptionId replacement) {
+    boolean isShipped = item.origin() == ReturnedItem.Origin.FROM_CUSTOMER;
+    List<Line> parts = new ArrayList<>();
+    long left = item.quantity();
+    for (int i = lines.size() - 1; left > 0; i--) {
+      Line line = lines.get(i);
+      long units = Math.min(left, line.units(isShipped));
+      if (units > 0 && line.option.equals(item.optionId())) {
+        long before = line.valueGivenUp();
+        line.withCustomer -= isShipped ? units : 0;
+        line.toShip -= isShipped ? 0 : units;
+        parts.add(new Line(replacement, units, line.valueGivenUp() - before, 0));
+        left -= units;
+      }
+    }
+    return parts;
+  }
+
+  void giveBack(ReturnedItem item) {
+    long before = granted();
+    returned += take(item, item.optionId()).stream().mapToLong(part -> part.value).sum();
+    returnFees += Math.min(item.kept().amount(), granted() - before);
+  }
+
+  void grant(long amount) {
+    long fees = Math.min(returnFees, amount);
+    returnFees -= fees;
+    goodwill += amount - fees;
+  }
+
+  void ship(long shipment, ProductOptionId option, long units) {
+    Map<Line, Long> parcel = parcels.computeIfAbsent(shipment, any -> new HashMap<>());
+    long left = units;
+    for (Line line : lines) {
+      if (line.option.equals(option)) {
+        long part = Math.min(left, line.toShip);
+        line.ship(part);
+        parcel.put(line, part);
+        left -= part;
+      }
+    }
+  }
+
+  /** Ends the wait for payment if nothing is due. */
+  void settle() {
+    if (!isPaid && !isCancelled && due() == 0) {
+      isCancelled = !hasUnits() && granted() == price && received == 0;
+      isPaid = !isCancelled;
+    }
+  }
+
+  boolean isConfirmed() {
+    return !isCancelled && (isPaid || isAccepted);
+  }
+
+  boolean mayShip() {
+    return isConfirmed() && !(isPaid && due() > 0);
+  }
+
+  long granted() {
+    return isCancelled ? price : Math.min(price, returned + goodwill) - returnFees;
+  }
+
+  long pointsHeld() {
+    return Math.min(points, price - granted());
+  }
+
+  long onCard() {
+    return received - sentToCard - disputed;
+  }
+
+  private long surplus() {
+    return onCard() - credited + pointsHeld() - (price - granted());
+  }
+
+  long owed() {
+    return Math.max(0, surplus());
+  }
+
+  long due() {
+    return Math.max(0, isPaid ? Math.min(disputed, -surplus()) : -surplus());
+  }
+
+  long net() {
+    return isPaid ? onCard() - credited + pointsHeld() - owed() : 0;
+  }
+}
