@@ -249,6 +249,14 @@ sealed interface Call {
 
   record ReturnAllUnpaid(long order) implements OnOrder {}
 
+  record Exchange(long order, Returned item, long replacement, String key) implements OnOrder {}
+
+  /** Makes a refund or a cancellation through {@code asStoreCredit()}. */
+  record AsCredit(OnOrder refund) implements Call {}
+
+  /** Places an order that claims a coupon. */
+  record Claim(Order order, long coupon) implements Call {}
+
   record Ship(long order) implements OnOrder {}
 
   record ReturnCoupon(long order) implements OnOrder {}

@@ -50,6 +50,9 @@ final class CallDependencies {
         || call instanceof MarkRefundsSent
         || call instanceof Call.OnSending
         || call instanceof Call.OnUnpaid
+        || call instanceof Call.Exchange
+        || call instanceof Call.AsCredit
+        || call instanceof Call.Claim
         || call instanceof AdvanceClock
         || call instanceof Rename
         || call instanceof Limit

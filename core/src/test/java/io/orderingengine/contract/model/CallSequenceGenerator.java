@@ -75,10 +75,11 @@ final class CallSequenceGenerator {
   enum Topic {
     ANYTHING,
     SENDING,
-    UNPAID;
+    UNPAID,
+    TRADE;
 
     static Topic of(long seed) {
-      return seed % 8 == 0 ? SENDING : seed % 8 == 4 ? UNPAID : ANYTHING;
+      return seed % 8 == 0 ? SENDING : seed % 8 == 4 ? UNPAID : seed % 16 == 2 ? TRADE : ANYTHING;
     }
   }
 
@@ -89,6 +90,7 @@ final class CallSequenceGenerator {
         switch (Topic.of(seed)) {
           case ANYTHING -> random.sequence();
           case SENDING -> RefundSequenceGenerator.of(random.random);
+          case TRADE -> new TradeSequenceGenerator(random.random).sequence();
           case UNPAID ->
               UnpaidOrderSequenceGenerator.of(random.random, random::placed, random::aboutMoney);
         };

@@ -44,7 +44,8 @@ final class CartRules {
     }
   }
 
-  String order(Call.Order c) {
+  /** Places an order, which claims a coupon unless {@code claim} is null. */
+  String order(Call.Order c, Long claim) {
     Map<Long, MergedLine> cart = new LinkedHashMap<>();
     for (Line line : c.lines()) {
       var wanted = new MergedLine(line.quantity(), line.charge(), line.discount());
@@ -59,6 +60,7 @@ final class CartRules {
         Arrays.asList(
             c.paysNow(),
             Map.copyOf(cart),
+            claim,
             c.issuedCoupon(),
             c.discount(),
             c.expectedTotal(),
@@ -67,10 +69,10 @@ final class CartRules {
             c.payWithinSeconds(),
             c.fee(),
             c.paysNow() ? 0 : c.fromBalance());
-    return model.keyed("order", c.user(), c.key(), content, () -> orderOnce(c, cart));
+    return model.keyed("order", c.user(), c.key(), content, () -> orderOnce(c, cart, claim));
   }
 
-  private String orderOnce(Call.Order c, Map<Long, MergedLine> cart) {
+  private String orderOnce(Call.Order c, Map<Long, MergedLine> cart, Long claim) {
     User user = model.rows.users.get(c.user());
     if (user == null) {
       return ResultFormat.rejection("USER_NOT_FOUND", c.user());
@@ -81,14 +83,24 @@ final class CartRules {
     rejection = rejection != null ? rejection : checkSum(cart, c.fee());
     rejection =
         rejection != null ? rejection : checkTotal(c.expectedTotal(), total(cart) + c.fee());
-    rejection =
-        rejection != null
-            ? rejection
-            : checkCoupon(c.issuedCoupon(), user, goods(cart), c.discount());
+    Issued held = claim == null ? null : model.couponRules.held(claim, user);
+    Long issued = held == null ? c.issuedCoupon() : (Long) held.id;
+    boolean isClaim = claim != null && held == null;
+    if (rejection == null) {
+      rejection =
+          isClaim
+              ? model.couponRules.checkAvailable(claim)
+              : checkCoupon(issued, user, goods(cart), c.discount());
+    }
     if (rejection != null) {
       return rejection;
     }
-    Order order = draft(c, cart, user);
+    Order order =
+        draft(
+            c,
+            cart,
+            user,
+            isClaim ? model.couponRules.draft(claim, user) : model.rows.issued.get(issued));
     if (c.expectedPayment() != null && c.expectedPayment() != order.amount()) {
       return ResultFormat.rejection("PAYMENT_AMOUNT_CHANGED", c.expectedPayment(), order.amount());
     }
@@ -99,24 +111,34 @@ final class CartRules {
     if (user.balance < now) {
       return ResultFormat.rejection("INSUFFICIENT_BALANCE", user.id, now, user.balance);
     }
+    if (isClaim) {
+      order.issued.claimedBy = order;
+      model.couponRules.store(order.issued);
+    }
     return accept(order, c, now);
   }
 
   private String checkLines(Map<Long, MergedLine> cart) {
     for (Map.Entry<Long, MergedLine> line : cart.entrySet()) {
-      Option option = model.rows.options.get(line.getKey());
-      if (option == null) {
-        return ResultFormat.rejection("PRODUCT_OPTION_NOT_FOUND", line.getKey());
-      }
-      if (!option.onSale) {
-        return ResultFormat.rejection("NOT_FOR_SALE", option.id);
-      }
-      if (!model.hasStock(option, line.getValue().units())) {
-        return ResultFormat.rejection(
-            "OUT_OF_STOCK", option.id, line.getValue().units(), option.stock);
+      String rejection = checkLine(model, line.getKey(), line.getValue().units());
+      if (rejection != null) {
+        return rejection;
       }
     }
     return null;
+  }
+
+  static String checkLine(ReferenceModel model, long number, long units) {
+    Option option = model.rows.options.get(number);
+    if (option == null) {
+      return ResultFormat.rejection("PRODUCT_OPTION_NOT_FOUND", number);
+    }
+    if (!option.onSale) {
+      return ResultFormat.rejection("NOT_FOR_SALE", option.id);
+    }
+    return model.hasStock(option, units)
+        ? null
+        : ResultFormat.rejection("OUT_OF_STOCK", option.id, units, option.stock);
   }
 
   /**
@@ -204,10 +226,10 @@ final class CartRules {
         : ResultFormat.rejection("BELOW_MINIMUM_ORDER", id, terms.minimum(), rest);
   }
 
-  private Order draft(Call.Order c, Map<Long, MergedLine> cart, User user) {
+  private Order draft(Call.Order c, Map<Long, MergedLine> cart, User user, Issued issued) {
     Order order = new Order();
     order.user = user;
-    order.issued = c.issuedCoupon() == null ? null : model.rows.issued.get(c.issuedCoupon());
+    order.issued = issued;
     order.externalId = c.externalId();
     order.fee = c.fee();
     order.total = total(cart) + c.fee();
@@ -287,7 +309,10 @@ final class CartRules {
         option.price,
         wanted.units(),
         0,
-        wanted.charge());
+        wanted.charge(),
+        option.id,
+        0,
+        model.now);
   }
 
   /**

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The model's rules for coupons. */
 final class CouponRules {
@@ -178,31 +179,55 @@ final class CouponRules {
     if (user == null) {
       return ResultFormat.rejection("USER_NOT_FOUND", c.user());
     }
-    for (Issued held : model.rows.issued.values()) {
-      if (held.user == user && held.coupon == coupon) {
-        return ResultFormat.rejection("COUPON_ALREADY_ISSUED", held.id);
-      }
+    Issued held = held(coupon.id, user);
+    if (held != null) {
+      return ResultFormat.rejection("COUPON_ALREADY_ISSUED", held.id);
     }
-    if (!model.isOpen(coupon)) {
-      return ResultFormat.rejection(
-          "COUPON_NOT_OPEN", coupon.id, coupon.openFrom, coupon.openUntil);
-    }
-    return model.hasLeft(coupon)
-        ? issue(coupon, user)
-        : ResultFormat.rejection("COUPON_SOLD_OUT", coupon.id);
+    String rejection = checkAvailable(coupon.id);
+    return rejection != null ? rejection : store(draft(coupon.id, user));
   }
 
-  private String issue(Coupon coupon, User user) {
+  private Stream<Issued> everIssued(long coupon, User user) {
+    return model.rows.issued.values().stream()
+        .filter(each -> each.user == user && each.coupon.id == coupon);
+  }
+
+  /** Returns the user's coupon of a campaign, or null. */
+  Issued held(long coupon, User user) {
+    return everIssued(coupon, user).filter(each -> !each.isReleased).findAny().orElse(null);
+  }
+
+  /** Returns why a coupon cannot be issued, or null. */
+  String checkAvailable(long id) {
+    Coupon coupon = model.rows.coupons.get(id);
+    if (coupon == null) {
+      return ResultFormat.rejection("COUPON_NOT_FOUND", id);
+    }
+    if (!model.isOpen(coupon)) {
+      return ResultFormat.rejection("COUPON_NOT_OPEN", id, coupon.openFrom, coupon.openUntil);
+    }
+    return model.hasLeft(coupon) ? null : ResultFormat.rejection("COUPON_SOLD_OUT", id);
+  }
+
+  /** Returns a coupon that is not stored yet. It takes the row of the user's released claim. */
+  Issued draft(long id, User user) {
+    Coupon coupon = model.rows.coupons.get(id);
+    Issued released = everIssued(id, user).findAny().orElse(null);
     Issued issued = new Issued();
-    issued.id = model.rows.issued.size() + 1L;
+    issued.id = released == null ? model.rows.issued.size() + 1L : released.id;
     issued.user = user;
     issued.coupon = coupon;
-    issued.created = model.now;
+    issued.created = released == null ? model.now : released.created;
     issued.expires = earlier(model.now.plusSeconds(coupon.validSeconds), coupon.usableUntil);
+    return issued;
+  }
+
+  String store(Issued issued) {
+    Coupon coupon = issued.coupon;
     model.rows.issued.put(issued.id, issued);
     coupon.quantity--;
     coupon.modified = model.modified(coupon.modified);
-    model.write("event", "COUPON_ISSUED", issued.id, user.id, 0, 0, model.now);
+    model.write("event", "COUPON_ISSUED", issued.id, issued.user.id, 0, 0, model.now);
     return ResultFormat.line("issued", issued.id);
   }
 

@@ -35,7 +35,6 @@ final class EngineDriver {
   private final RejectionFormatter rejections;
   private final boolean verifiesResults;
   private final CatalogDriver catalog;
-  private final OrderDriver orders;
   private final PaymentDriver payments;
   private final RefundSendingDriver sending;
   private final UnpaidOrderDriver unpaid;
@@ -63,7 +62,6 @@ final class EngineDriver {
     this.verifiesResults = verifiesResults;
     start = clock.instant();
     catalog = new CatalogDriver(engine, numbers);
-    orders = new OrderDriver(engine, numbers);
     payments = new PaymentDriver(engine, numbers);
     sending = new RefundSendingDriver(engine, numbers, rejections);
     unpaid = new UnpaidOrderDriver(engine, clock, numbers);
@@ -79,13 +77,13 @@ final class EngineDriver {
    */
   Supplier<String> execute(Call call) {
     try {
-      return dispatch(call);
+      return dispatch(call, new OrderDriver(engine.orders(), numbers));
     } catch (IllegalArgumentException e) {
       return () -> ResultFormat.INVALID_ARGUMENT;
     }
   }
 
-  private Supplier<String> dispatch(Call call) {
+  private Supplier<String> dispatch(Call call, OrderDriver orders) {
     if (call instanceof Call.Register c) {
       return format(register(c), this::user);
     } else if (call instanceof Call.TopUp c) {
@@ -132,6 +130,12 @@ final class EngineDriver {
       return format(issue(c), this::issued);
     } else if (call instanceof Call.Order c) {
       return format(orders.order(c), this::order);
+    } else if (call instanceof Call.Claim c) {
+      return format(orders.claim(c), this::order);
+    } else if (call instanceof Call.Exchange c) {
+      return format(orders.exchange(c), this::order);
+    } else if (call instanceof Call.AsCredit c) {
+      return dispatch(c.refund(), new OrderDriver(engine.orders().asStoreCredit(), numbers));
     } else if (call instanceof Call.Pay c) {
       return format(orders.pay(c), this::order);
     } else if (call instanceof Call.PayFromBalance c) {
@@ -274,6 +278,9 @@ final class EngineDriver {
   }
 
   private String order(Order order) {
+    if (order.issuedCouponId() != null) {
+      numbers.register(Kind.ISSUED, order.issuedCouponId().value());
+    }
     long number = numbers.register(Kind.ORDER, order.id().value());
     return verified(
         ResultFormat.line("order", number), order, () -> engine.orders().find(order.id()));

@@ -104,6 +104,7 @@ public abstract class ModelContract {
           "no KEY_REUSED",
           "no NOT_AWAITING_PAYMENT",
           "no NOT_CANCELLABLE",
+          "no NOT_EXCHANGEABLE",
           "no NOT_FOR_SALE",
           "no NOT_PAYABLE",
           "no NOT_REFUNDABLE",

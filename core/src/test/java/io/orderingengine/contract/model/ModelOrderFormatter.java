@@ -9,6 +9,7 @@ final class ModelOrderFormatter {
   private ModelOrderFormatter() {}
 
   static void add(Order o, long version, List<String> lines) {
+    long kept = o.withheld + ExchangeRules.valueOfReplacements(o);
     lines.add(
         ResultFormat.line(
             "order",
@@ -22,7 +23,7 @@ final class ModelOrderFormatter {
             o.fee == 0 ? null : o.fee,
             o.prepaid,
             o.goodwill,
-            o.withheld == 0 ? null : o.withheld,
+            kept == 0 ? null : kept,
             o.settled,
             o.deducted,
             o.externalId,

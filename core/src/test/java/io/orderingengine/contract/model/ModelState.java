@@ -109,6 +109,13 @@ final class ModelState {
     User user;
     Coupon coupon;
     boolean used;
+
+    /** The unpaid order that has claimed the coupon, or null. */
+    Order claimedBy;
+
+    /** Whether the claim has ended, so that the user no longer holds the coupon. */
+    boolean isReleased;
+
     Instant usedAt;
     Instant expires;
     Instant created;
@@ -118,6 +125,8 @@ final class ModelState {
    * An order item.
    *
    * @param counter the option whose purchase limit counter applied when the order was placed
+   * @param key identifies the item within its order
+   * @param value what a replacement has taken over from the exchanged units
    */
   record Item(
       Option option,
@@ -126,7 +135,10 @@ final class ModelState {
       long unitPrice,
       long quantity,
       long share,
-      long charge) {
+      long charge,
+      long key,
+      long value,
+      Instant created) {
     /**
      * Returns the refund for returning the given number of units: their price, minus their share of
      * the item's discounts, plus their share of the item's extra charge. Both shares are rounded
@@ -136,11 +148,13 @@ final class ModelState {
       return BigInteger.valueOf(unitPrice)
           .multiply(BigInteger.valueOf(units))
           .subtract(part(share, units))
-          .add(part(charge, units));
+          .add(part(charge, units))
+          .add(part(value, units));
     }
 
     Item withShare(long newShare) {
-      return new Item(option, counter, name, unitPrice, quantity, newShare, charge);
+      return new Item(
+          option, counter, name, unitPrice, quantity, newShare, charge, key, value, created);
     }
 
     private BigInteger part(long amount, long units) {
@@ -211,7 +225,23 @@ final class ModelState {
     /** The time at which the shop accepted the order without payment, or null. */
     Instant accepted;
 
-    /** The refunded and restocked units, by option number. */
+    /** The value of all units that were exchanged. */
+    long exchanged;
+
+    /** The provider money that was refunded as store credit. */
+    long credited;
+
+    boolean isCancelledAsCredit;
+
+    /** Whether the order ended unpaid after shipment, even if a return had made it paid. */
+    boolean isSaleTakenBack;
+
+    /** The number of items at the last shipment. Later items are unshipped replacements. */
+    int shippedItems;
+
+    Instant firstShippedAt;
+
+    /** The refunded and restocked units, by item key. */
     final Map<Long, ReturnedCount> returned = new HashMap<>();
 
     /** The reference of the provider payment that paid the order, or null. */
@@ -248,7 +278,7 @@ final class ModelState {
     }
 
     ReturnedCount returned(Item item) {
-      return returned.getOrDefault(item.option().id, ReturnedCount.NONE);
+      return returned.getOrDefault(item.key(), ReturnedCount.NONE);
     }
 
     boolean awaitsPayment() {
@@ -267,7 +297,8 @@ final class ModelState {
     BigInteger worthOfReturned() {
       return items.stream()
           .map(item -> item.returned(returned(item).refunded()))
-          .reduce(BigInteger.ZERO, BigInteger::add);
+          .reduce(BigInteger.ZERO, BigInteger::add)
+          .subtract(BigInteger.valueOf(exchanged));
     }
 
     long amount() {
@@ -416,14 +447,12 @@ final class ModelState {
         });
   }
 
-  /**
-   * Adds the units sold per product and 15-minute interval, based on the orders' creation times.
-   */
+  /** Adds the units sold per product and 15-minute interval, based on the items' creation times. */
   private void addSales(List<String> lines) {
     Map<List<Object>, Long> sales = new HashMap<>();
     for (Order order : orders.values()) {
       for (Item item : order.status.equals("CANCELLED") ? List.<Item>of() : order.items) {
-        Instant minute = order.created.truncatedTo(ChronoUnit.MINUTES);
+        Instant minute = item.created().truncatedTo(ChronoUnit.MINUTES);
         Instant quarter = minute.minusSeconds(minute.getEpochSecond() % 900);
         long units = item.quantity() - order.returned(item).refunded();
         sales.merge(List.of(item.option().product.id, quarter), units, Long::sum);

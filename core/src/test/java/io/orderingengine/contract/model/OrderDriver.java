@@ -1,8 +1,8 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -19,17 +19,24 @@ import java.util.List;
 
 /** Executes the calls that place, pay, refund, cancel and ship orders on the real engine. */
 final class OrderDriver {
-  private final OrderingEngine engine;
+  private final Orders orders;
   private final EntityNumbers numbers;
 
-  OrderDriver(OrderingEngine engine, EntityNumbers numbers) {
-    this.engine = engine;
+  OrderDriver(Orders orders, EntityNumbers numbers) {
+    this.orders = orders;
     this.numbers = numbers;
   }
 
+  Outcome<Order> claim(Call.Claim c) {
+    return order(
+        c.order(), cart(c.order()).claimCoupon(CouponId.of(numbers.id(Kind.COUPON, c.coupon()))));
+  }
+
   Outcome<Order> order(Call.Order c) {
-    Checkout cart = cart(c);
-    Orders orders = engine.orders();
+    return order(c, cart(c));
+  }
+
+  private Outcome<Order> order(Call.Order c, Checkout cart) {
     return c.paysNow()
         ? EngineDriver.keyed(
             c.key(), () -> orders.checkout(cart), key -> orders.checkout(cart, key))
@@ -66,41 +73,42 @@ final class OrderDriver {
   Outcome<Order> confirm(Call.ConfirmPayment c) {
     OrderId order = id(c.order());
     return c.amount() == null
-        ? engine.orders().confirmPayment(order, c.reference())
-        : engine.orders().confirmPayment(order, c.reference(), Money.of(c.amount()));
+        ? orders.confirmPayment(order, c.reference())
+        : orders.confirmPayment(order, c.reference(), Money.of(c.amount()));
   }
 
   Outcome<Order> pay(Call.Pay c) {
     OrderId order = id(c.order());
     if (c.user() == null) {
-      Orders all = engine.orders();
-      return EngineDriver.keyed(c.key(), () -> all.pay(order), key -> all.pay(order, key));
+      return EngineDriver.keyed(c.key(), () -> orders.pay(order), key -> orders.pay(order, key));
     }
-    UserOrders own = engine.orders().forUser(user(c.user()));
+    UserOrders own = orders.forUser(user(c.user()));
     return EngineDriver.keyed(c.key(), () -> own.pay(order), key -> own.pay(order, key));
   }
 
   Outcome<Order> pay(Call.PayFromBalance c) {
     Money amount = Money.of(c.amount());
     return c.user() == null
-        ? engine.orders().payFromBalance(id(c.order()), amount)
-        : engine.orders().forUser(user(c.user())).payFromBalance(id(c.order()), amount);
+        ? orders.payFromBalance(id(c.order()), amount)
+        : orders.forUser(user(c.user())).payFromBalance(id(c.order()), amount);
   }
 
   Outcome<Order> acceptUnpaid(Call.AcceptUnpaid c) {
-    return engine.orders().acceptUnpaid(id(c.order()));
+    return orders.acceptUnpaid(id(c.order()));
+  }
+
+  Outcome<Order> exchange(Call.Exchange c) {
+    return orders.exchange(id(c.order()), returned(c.item()), option(c.replacement()), c.key());
+  }
+
+  private ReturnedItem returned(Call.Returned item) {
+    return new ReturnedItem(
+        option(item.option()), item.quantity(), item.restocked(), Money.of(item.kept()));
   }
 
   Outcome<Refund> refund(Call.Refund c) {
     OrderId order = id(c.order());
-    List<ReturnedItem> items =
-        c.items().stream()
-            .map(
-                item ->
-                    new ReturnedItem(option(item.option()), item.quantity(), item.restocked())
-                        .keep(Money.of(item.kept())))
-            .toList();
-    Orders orders = engine.orders();
+    List<ReturnedItem> items = c.items().stream().map(this::returned).toList();
     return EngineDriver.keyed(
         c.key(),
         () -> orders.refundItems(order, items),
@@ -110,7 +118,6 @@ final class OrderDriver {
   Outcome<Refund> refund(Call.RefundMoney c) {
     OrderId order = id(c.order());
     Money amount = Money.of(c.amount());
-    Orders orders = engine.orders();
     return EngineDriver.keyed(
         c.key(), () -> orders.refund(order, amount), key -> orders.refund(order, amount, key));
   }
@@ -118,29 +125,29 @@ final class OrderDriver {
   Outcome<Order> cancel(Call.Cancel c) {
     OrderId order = id(c.order());
     if (c.user() == null) {
-      Orders all = engine.orders();
-      return EngineDriver.keyed(c.key(), () -> all.cancel(order), key -> all.cancel(order, key));
+      return EngineDriver.keyed(
+          c.key(), () -> orders.cancel(order), key -> orders.cancel(order, key));
     }
-    UserOrders own = engine.orders().forUser(user(c.user()));
+    UserOrders own = orders.forUser(user(c.user()));
     return EngineDriver.keyed(c.key(), () -> own.cancel(order), key -> own.cancel(order, key));
   }
 
   Outcome<Refund> waive(Call.Waive c) {
     return c.amount() == null
-        ? engine.orders().waive(id(c.order()), c.key())
-        : engine.orders().waive(id(c.order()), Money.of(c.amount()), c.key());
+        ? orders.waive(id(c.order()), c.key())
+        : orders.waive(id(c.order()), Money.of(c.amount()), c.key());
   }
 
   Outcome<Order> returnAllUnpaid(Call.ReturnAllUnpaid c) {
-    return engine.orders().returnAllUnpaid(id(c.order()));
+    return orders.returnAllUnpaid(id(c.order()));
   }
 
   Outcome<Order> ship(Call.Ship c) {
-    return engine.orders().ship(id(c.order()));
+    return orders.ship(id(c.order()));
   }
 
   Outcome<Order> returnCoupon(Call.ReturnCoupon c) {
-    return engine.orders().returnCoupon(id(c.order()));
+    return orders.returnCoupon(id(c.order()));
   }
 
   private OrderId id(long number) {

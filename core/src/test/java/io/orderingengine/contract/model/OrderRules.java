@@ -113,7 +113,7 @@ final class OrderRules {
           : ResultFormat.rejection("NOT_CANCELLABLE", order.id, order.status);
     }
     if (model.isShipped(order)) {
-      return ResultFormat.rejection("ALREADY_SHIPPED", order.id, order.shippedAt);
+      return ResultFormat.rejection("ALREADY_SHIPPED", order.id, order.firstShippedAt);
     }
     return cancelAndRefund(order);
   }
@@ -122,7 +122,7 @@ final class OrderRules {
     if (order.is("CANCELLED")) {
       return cancel(order);
     }
-    return order.is("PLACED") || (order.shippedAt != null && order.isPaidByReturn)
+    return order.is("PLACED") || (order.shippedItems > 0 && order.isPaidByReturn)
         ? cancelAndRefund(order)
         : ResultFormat.rejection("NOT_CANCELLABLE", order.id, order.status);
   }
@@ -132,6 +132,7 @@ final class OrderRules {
     if (RefundRules.overflowsBalance(order, rest)) {
       return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", rest);
     }
+    order.isSaleTakenBack = order.shippedItems > 0;
     undo(order, order.is("PAID") ? "REFUNDED" : "CANCELLED");
     if (order.shippedAt != null) {
       order.modified = model.modified(order.modified);
@@ -151,6 +152,8 @@ final class OrderRules {
     }
     order.version++;
     order.shippedAt = model.now;
+    order.firstShippedAt = order.shippedItems == 0 ? model.now : order.firstShippedAt;
+    order.shippedItems = order.items.size();
     model.write("ORDER_SHIPPED", order);
     return ResultFormat.line("order", order.id);
   }
@@ -174,6 +177,7 @@ final class OrderRules {
   }
 
   private void undo(Order order, String payment) {
+    long owed = payments.surplus(order);
     refunds.creditBalance(order, refunds.unrefundedBalancePart(order));
     order.settled -= payments.releasableOnCancel(order);
     for (Item item : order.items) {
@@ -183,6 +187,7 @@ final class OrderRules {
       model.releaseCoupon(order.issued);
     }
     order.status = "CANCELLED";
+    order.isCancelledAsCredit = payments.credit(order, owed) > 0;
     payments.sendUntracked(order);
     order.change(model, payment);
   }

@@ -49,7 +49,17 @@ final class PaymentRules {
   }
 
   long held(Order order) {
-    return shares(order).sum();
+    return shares(order).sum() - order.credited;
+  }
+
+  /** Credits what a call through {@code asStoreCredit()} newly owes, and returns that amount. */
+  long credit(Order order, long owedBefore) {
+    long credit = model.isCrediting ? surplus(order) - owedBefore : 0;
+    if (credit > 0) {
+      order.credited += credit;
+      model.move(order.user, credit, "TOP_UP", null, null);
+    }
+    return credit;
   }
 
   /** Returns whether the order's net payments or amount due overflow a {@code long}. */
@@ -361,7 +371,7 @@ final class PaymentRules {
   /** Returns the expected result of {@link Call.FindAmounts} for an order. */
   String money(Order order) {
     long returned = model.totalRefunds(order);
-    boolean isOwed = order.is("CANCELLED") && order.reference != null;
+    boolean isOwed = order.is("CANCELLED") && order.reference != null && !order.isCancelledAsCredit;
     long toReturn = isOwed ? order.providerPart() - model.providerShare(order, returned) : 0;
     return ResultFormat.line(
         "money",

@@ -25,7 +25,7 @@ class ReferenceModel {
   final ModelState rows = new ModelState();
   private final CatalogRules catalogRules = new CatalogRules(this);
   private final UserRules userRules = new UserRules(this);
-  private final CouponRules couponRules = new CouponRules(this);
+  final CouponRules couponRules = new CouponRules(this);
   private final CartRules cartRules = new CartRules(this);
   private final PaymentRules paymentRules = new PaymentRules(this);
   private final RefundRules refundRules = new RefundRules(this, paymentRules);
@@ -53,6 +53,9 @@ class ReferenceModel {
 
   /** Whether the engine was built with {@code sharedRefunds(true)}. */
   boolean sharesRefunds;
+
+  /** Whether the current call goes through {@code asStoreCredit()}. */
+  boolean isCrediting;
 
   /** The arguments and result of the first call with an idempotency key. */
   private record KeyUse(Object content, String result) {}
@@ -113,7 +116,16 @@ class ReferenceModel {
     } else if (call instanceof Call.Issue c) {
       return couponRules.issue(c);
     } else if (call instanceof Call.Order c) {
-      return cartRules.order(c);
+      return cartRules.order(c, null);
+    } else if (call instanceof Call.Claim c) {
+      return cartRules.order(c.order(), c.coupon());
+    } else if (call instanceof Call.Exchange c) {
+      return new ExchangeRules(this, unpaidRules).exchange(c);
+    } else if (call instanceof Call.AsCredit c) {
+      isCrediting = true;
+      String result = decide(c.refund());
+      isCrediting = false;
+      return result;
     } else if (call instanceof Call.Pay c) {
       return onOrder("pay", c.user(), c.order(), c.key(), orderRules::pay);
     } else if (call instanceof Call.PayFromBalance c) {
@@ -227,7 +239,12 @@ class ReferenceModel {
     if (order == null || !isVisible(order, caller)) {
       return ResultFormat.rejection("ORDER_NOT_FOUND", id);
     }
-    return keyed(kind, caller == null ? 0 : caller, key, content, () -> command.apply(order));
+    return keyed(
+        kind,
+        caller == null ? 0 : caller,
+        key,
+        List.of(content, isCrediting),
+        () -> command.apply(order));
   }
 
   boolean isVisible(Order order, Long caller) {
@@ -272,7 +289,7 @@ class ReferenceModel {
 
   /** Returns the payment status of an order that has refunds. */
   final String refundStatus(Order order) {
-    if (order.isWaived && order.returned.isEmpty()) {
+    if (order.isWaived && !ExchangeRules.hasReturns(order)) {
       return "PAID";
     }
     boolean isWhole = order.isReturned() || (order.goodwill != null && !order.isWaived);
@@ -362,7 +379,7 @@ class ReferenceModel {
   }
 
   boolean isShipped(Order order) {
-    return order.shippedAt != null;
+    return order.shippedItems > 0;
   }
 
   /** Returns an issued coupon's expiry time, capped at the end date of its campaign. */
@@ -379,6 +396,13 @@ class ReferenceModel {
   }
 
   void releaseCoupon(Issued issued) {
+    if (issued.claimedBy != null
+        && (issued.claimedBy.paidAt == null || issued.claimedBy.isSaleTakenBack)) {
+      issued.isReleased = true;
+      issued.coupon.quantity++;
+      issued.coupon.modified = modified(issued.coupon.modified);
+      return;
+    }
     issued.used = false;
     issued.usedAt = null;
   }

@@ -1,5 +1,6 @@
 package io.orderingengine.contract.model;
 
+import io.orderingengine.contract.model.ModelState.Item;
 import io.orderingengine.contract.model.ModelState.Order;
 import io.orderingengine.contract.model.ModelState.ReturnedCount;
 import java.math.BigInteger;
@@ -46,10 +47,9 @@ final class RefundRules {
       return ResultFormat.rejection("NOT_REFUNDABLE", order.id, order.status);
     }
     for (Map.Entry<Long, ReturnedCount> one : units.entrySet()) {
-      long left = left(order, one.getKey());
-      if (one.getValue().refunded() > left) {
-        return ResultFormat.rejection(
-            "TOO_MANY_RETURNED", order.id, one.getKey(), one.getValue().refunded(), left);
+      String rejection = ExchangeRules.checkReturn(order, one.getKey(), one.getValue().refunded());
+      if (rejection != null) {
+        return rejection;
       }
     }
     long before = model.totalRefunds(order);
@@ -59,7 +59,7 @@ final class RefundRules {
     long keeps = 0;
     for (Call.Returned line : lines) {
       BigInteger earlier = order.worthOfReturned();
-      order.returned.merge(line.option(), ReturnedCount.of(line), ReturnedCount::plus);
+      ExchangeRules.take(order, line);
       keeps +=
           model.withheld(line.kept(), order.worthOfReturned().subtract(earlier).longValueExact());
     }
@@ -75,8 +75,10 @@ final class RefundRules {
       order.returned.putAll(known);
       return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
-    units.forEach(
-        (option, back) -> model.restock(order, model.rows.options.get(option), back.restocked()));
+    for (Item item : order.items) {
+      long earlier = known.getOrDefault(item.key(), ReturnedCount.NONE).restocked();
+      model.restock(order, item.option(), order.returned(item).restocked() - earlier);
+    }
     boolean wasUnpaid = order.is("PLACED");
     String refund = grant(order, before, owed, deducted, false);
     order.isPaidByReturn |= wasUnpaid && order.is("PAID");
@@ -90,13 +92,6 @@ final class RefundRules {
   /** Returns the most that a refund can deduct from an unpaid order's amount due. */
   private long deductible(Order order) {
     return order.is("PLACED") ? Math.min(payments.due(order), payments.entitled(order)) : 0;
-  }
-
-  private static long left(Order order, long option) {
-    return order.items.stream()
-        .filter(item -> item.option().id == option)
-        .mapToLong(item -> item.quantity() - order.returned(item).refunded())
-        .sum();
   }
 
   String refund(Call.RefundMoney c) {
@@ -199,9 +194,15 @@ final class RefundRules {
     long alreadyReturned = amount - toBalance - deducted - (payments.surplus(order) - owed);
     order.hasRefunds = true;
     creditBalance(order, toBalance);
+    long credit = payments.credit(order, owed);
     payments.sendUntracked(order);
     order.change(model, order.is("PAID") ? model.refundStatus(order) : order.payment);
     model.writeEvent("ORDER_REFUNDED", order, amount);
+    if (ExchangeRules.isCompleted(order)) {
+      order.shippedAt = model.now;
+      order.version++;
+      model.write("ORDER_SHIPPED", order);
+    }
     if (order.is("PLACED") && model.isUndone(order)) {
       if (order.issued != null) {
         model.releaseCoupon(order.issued);
@@ -219,9 +220,16 @@ final class RefundRules {
     String reference = deducted > 0 && deducted == amount ? null : order.reference;
     long points = order.reference == null ? 0 : toBalance - released;
     model.write("refund", order.id, amount, points, released, deducted, model.now);
-    long toReturn = model.toReturn(amount - toBalance - deducted);
+    long toReturn = model.toReturn(amount - toBalance - deducted - credit);
     return ResultFormat.line(
-        "refund", order.id, amount, reference, toBalance, deducted, toReturn, alreadyReturned);
+        "refund",
+        order.id,
+        amount,
+        reference,
+        toBalance + credit,
+        deducted,
+        toReturn,
+        alreadyReturned);
   }
 
   /**

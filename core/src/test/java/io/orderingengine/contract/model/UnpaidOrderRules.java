@@ -97,13 +97,15 @@ final class UnpaidOrderRules {
     return ResultFormat.rejection("NOT_AWAITING_PAYMENT", order.id, state(order));
   }
 
-  private String state(Order order) {
+  String state(Order order) {
     if (order.is("CANCELLED")) {
       return order.isExpired ? "EXPIRED" : "CANCELLED";
     } else if (order.is("PAID") && payments.due(order) > 0) {
       return "PAYMENT_REVERSED";
     } else if (payments.isRefunded(order)) {
       return "REFUNDED";
+    } else if (order.awaitsPayment() || (order.shippedAt == null && order.isReturned())) {
+      return "AWAITING_PAYMENT";
     } else if (order.shippedAt == null) {
       return "AWAITING_SHIPMENT";
     }

@@ -1,0 +1,97 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.payment.PaymentEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** Generates a random sequence with exchanges, store credit and claimed coupons. */
+record TradeSequenceGenerator(Random random) {
+  List<Call> sequence() {
+    List<Call> calls = new ArrayList<>();
+    calls.add(random.nextBoolean() ? new Call.UseAutoTracking() : new Call.EnableRefundTracking());
+    calls.add(new Call.Register("Ada", null, 500, null));
+    calls.add(new Call.Register("Bob", null, 5, null));
+    calls.add(new Call.AddProduct(null, List.of(new Call.NewOption(7, 9, null, null)), null));
+    calls.add(new Call.AddProduct(null, List.of(new Call.NewOption(10, 5, null, null)), null));
+    calls.add(
+        new Call.CreateCoupon(
+            new Call.Terms(33, true, null, 0), oneOf(1, 2), 9_999, null, 3_000L, null, null, null));
+    calls.add(claim());
+    calls.add(random.nextBoolean() ? receipt(1) : new Call.AcceptUnpaid(1));
+    for (int steps = 10 + random.nextInt(25); steps > 0; steps--) {
+      calls.add(step(oneOf(1, 1, 1, 2)));
+    }
+    return calls;
+  }
+
+  private Call step(long order) {
+    return switch (random.nextInt(22)) {
+      case 0, 1 -> claim();
+      case 2, 3, 4, 5, 6 -> exchange(order);
+      case 7, 8 -> new Call.Ship(order);
+      case 9, 10 -> maybeCredit(new Call.Refund(order, List.of(units(oneOf(0, 0, 2))), key()));
+      case 11 -> maybeCredit(new Call.RefundMoney(order, oneOf(1, 4, 12), key()));
+      case 12 ->
+          maybeCredit(
+              random.nextBoolean()
+                  ? new Call.Cancel(null, order, key())
+                  : new Call.ReturnAllUnpaid(order));
+      case 13, 14 -> receipt(order);
+      case 15 ->
+          new Call.RecordEvent(
+              order, PaymentEvent.Type.values()[1 + random.nextInt(4)], "r" + order, "m", 3);
+      case 16 -> new Call.AdvanceClock(oneOf(60, 1_800));
+      case 17 -> new Call.Expire(null);
+      case 18 -> new Call.Issue(1, oneOf(1, 2), null);
+      case 19 -> new Call.ChangeCoupon(null, order, random.nextBoolean() ? null : 1L);
+      case 20 -> new Call.Pay(null, order, null);
+      default -> new Call.FindAmounts(order);
+    };
+  }
+
+  private Call claim() {
+    var lines = List.of(new Call.Line(1, oneOf(1, 3)), new Call.Line(oneOf(1, 2), 1));
+    var order =
+        new Call.Order(
+            random.nextInt(6) == 0,
+            oneOf(1, 1, 2),
+            lines,
+            null,
+            0,
+            null,
+            null,
+            null,
+            oneOf(0, 3),
+            oneOf(0, 0, 4),
+            key());
+    return new Call.Claim(order, random.nextInt(20) == 0 ? 9 : 1);
+  }
+
+  private Call exchange(long order) {
+    Call.Returned item = units(random.nextInt(30) == 0 ? 1 : 0);
+    return new Call.Exchange(
+        order, item, random.nextInt(12) == 0 ? oneOf(1, 9) : 3 - item.option(), key());
+  }
+
+  private Call receipt(long order) {
+    return new Call.RecordEvent(
+        order, PaymentEvent.Type.RECEIVED, "r" + order, "r" + order, oneOf(5, 19, 30));
+  }
+
+  private Call.Returned units(long kept) {
+    return new Call.Returned(oneOf(1, 2), oneOf(1, 1, 2, 3), random.nextInt(4) > 0, kept);
+  }
+
+  private Call maybeCredit(Call.OnOrder refund) {
+    return random.nextInt(3) == 0 ? refund : new Call.AsCredit(refund);
+  }
+
+  private String key() {
+    return "k" + random.nextInt(12);
+  }
+
+  private long oneOf(long... values) {
+    return values[random.nextInt(values.length)];
+  }
+}
