@@ -15,13 +15,16 @@ final class Bill {
   /** The money that the shop has chosen to give away. */
   long goodwill;
 
+  /** The card money that went to the balance. */
+  long credit;
+
   boolean isCancelled;
   boolean isWrittenOff;
   boolean wasEverWrittenOff;
 
   Bill(Cart cart) {
     this.cart = cart;
-    hasCouponDiscount = cart == Cart.POINTS_AND_COUPON;
+    hasCouponDiscount = cart == Cart.POINTS_AND_COUPON || cart == Cart.CLAIMED_COUPON;
   }
 
   long unitPrice() {
@@ -40,6 +43,13 @@ final class Bill {
 
   List<Object> state() {
     return List.of(
-        cart, units, hasCouponDiscount, goodwill, isCancelled, isWrittenOff, wasEverWrittenOff);
+        cart,
+        units,
+        hasCouponDiscount,
+        goodwill,
+        credit,
+        isCancelled,
+        isWrittenOff,
+        wasEverWrittenOff);
   }
 }

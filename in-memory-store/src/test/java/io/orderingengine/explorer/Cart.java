@@ -6,6 +6,8 @@ enum Cart {
   /** The only cart that pays for delivery. */
   DELIVERY_FEE(300, 0, 0),
   POINTS_AND_COUPON(0, 10, Cart.DISCOUNT),
+  /** A coupon that the checkout claims. The only cart that gets exchanges and store credit. */
+  CLAIMED_COUPON(0, 0, Cart.DISCOUNT),
   /** A coupon whose discount the application calculates. */
   OWN_DISCOUNT(0, 0, Cart.DISCOUNT),
   /** A coupon for which the application leaves out the fee. The engine sees no benefit. */

@@ -26,13 +26,21 @@ final class Explorer {
   private static final List<Path> STARTS =
       List.of(
           Path.of(Cart.OWN_DISCOUNT),
-          Path.of(Cart.FREE_DELIVERY),
           Path.of(Cart.POINTS_AND_COUPON),
           Path.of(Cart.POINTS_AND_COUPON, OPEN_PAYMENT, ShopAction.NEXT_DAY),
           Path.of(Cart.POINTS_AND_COUPON, PAY_BY_CARD),
           Path.of(Cart.POINTS_AND_COUPON, PAY_BY_CARD, DISPUTE_ALL),
           Path.of(Cart.CARD_ONLY, PAY_BY_CARD, SHIP_REST),
           Path.of(Cart.DELIVERY_FEE, SHIP_ONE, SHIP_REST));
+
+  /** Further starting states, which count as one step, to bound the time of the search. */
+  private static final List<Path> SHALLOW_STARTS =
+      List.of(
+          Path.of(Cart.FREE_DELIVERY),
+          Path.of(Cart.CLAIMED_COUPON),
+          Path.of(Cart.CLAIMED_COUPON, PAY_BY_CARD, ShopAction.CREDIT_SOME),
+          Path.of(Cart.CLAIMED_COUPON, PAY_BY_CARD, SHIP_REST, ShopAction.EXCHANGE_DELIVERED),
+          Path.of(Cart.CLAIMED_COUPON, SHIP_REST, ShopAction.EXCHANGE_DELIVERED));
 
   /** The greatest audited depth. An audit takes ten times as long as the rules. */
   private static final int MAX_AUDITED = 2;
@@ -71,6 +79,9 @@ final class Explorer {
     }
     for (int depth = 1; depth <= maxDepth; depth++) {
       List<Node> next = new ArrayList<>();
+      if (depth == 1) {
+        SHALLOW_STARTS.forEach(start -> visit(start, 0, next));
+      }
       for (Node node : frontier) {
         if (System.nanoTime() - end > 0) {
           System.out.printf("depth %s, incomplete: %s states%n", depth, seen.size());
@@ -88,7 +99,11 @@ final class Explorer {
 
   /** Runs a sequence in a new shop. If the state is new, checks it and adds it to the frontier. */
   private void visit(Path path, int depth, List<Node> frontier) {
-    var shop = new SmallShop(path.cart(), stores.get());
+    OrderingStore store = stores.get();
+    if (path.cart() == Cart.CLAIMED_COUPON && store instanceof FixedTablesStore) {
+      return;
+    }
+    var shop = new SmallShop(path.cart(), store);
     try (shop.engine) {
       int left = path.steps().size();
       for (Step step : path.steps()) {

@@ -8,9 +8,12 @@ import static io.orderingengine.explorer.ShopAction.SHIP_REST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.spi.Table;
@@ -60,6 +63,29 @@ class FixedTablesStoreTest {
     assertThat(shop.brokenRules).isEmpty();
     assertThat(shop.engine.reports().unpaidInvoices(SmallShop.PAGE).items())
         .hasSize(version == 8 ? 0 : 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7, 8})
+  void olderStoreRefusesCreditExchangesAndClaims(int version) {
+    var shop = new SmallShop(Cart.CARD_ONLY, new FixedTablesStore(version));
+    shop.perform(PAY_BY_CARD);
+    CouponId code = shop.engine.coupons().create(NewCoupon.percent(10, 1)).orElseThrow().id();
+    String before = shop.state();
+    List<Runnable> calls =
+        List.of(
+            () -> shop.orders.asStoreCredit().cancel(shop.id).orElseThrow(),
+            () -> new ServiceDesk(shop).exchange(false),
+            () ->
+                shop.orders
+                    .place(Checkout.by(shop.user).item(shop.mug, 1).claimCoupon(code))
+                    .orElseThrow());
+    for (Runnable call : calls) {
+      assertThatThrownBy(call::run).isInstanceOf(UnsupportedOperationException.class);
+    }
+    assertThat(shop.state()).isEqualTo(before);
+    new WayOut(shop).follow();
+    assertThat(shop.brokenRules).isEmpty();
   }
 
   @Test

@@ -29,7 +29,7 @@ final class Rehearsal {
           shop.require(shop.commits == commits, "a dry run stores nothing");
           Object outcome = invoke(real, method, arguments);
           shop.require(
-              withoutNewId(predicted).equals(withoutNewId(outcome)),
+              predicted.equals(outcome) || withoutNewId(predicted).equals(withoutNewId(outcome)),
               "a dry run has the outcome of " + method.getName());
           return outcome;
         };
@@ -40,7 +40,9 @@ final class Rehearsal {
     return ((Outcome<?>) outcome)
         .<Object>fold(
             value ->
-                value instanceof Order ? value : value.toString().replaceFirst("\\bid=-?\\d+", ""),
+                value instanceof Order
+                    ? value.toString().replaceAll("OrderItem\\[id=-?\\d+", "")
+                    : value.toString().replaceFirst("\\bid=-?\\d+", ""),
             rejection -> rejection);
   }
 

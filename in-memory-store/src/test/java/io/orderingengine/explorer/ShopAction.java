@@ -6,6 +6,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
+import io.orderingengine.order.ShipmentItem;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
@@ -53,6 +54,11 @@ enum ShopAction {
   RETURN_COUPON,
   REFUND_SOME,
   REFUND_ALL,
+  CREDIT_SOME,
+  CREDIT_ONE,
+  CANCEL_AS_CREDIT,
+  EXCHANGE_UNSHIPPED,
+  EXCHANGE_DELIVERED,
   WAIVE_SOME,
   WAIVE_REST,
   WRITE_OFF,
@@ -113,6 +119,9 @@ enum ShopAction {
       case VOID_LAST_SHIPMENT -> shop.hasSchema(7) && mayNotHaveLeft(shop);
       case CORRECT_TRACKING_NUMBER -> shop.hasSchema(8) && !shop.shipments().isEmpty();
       case WRITE_OFF -> shop.hasSchema(8);
+      case CREDIT_SOME, CREDIT_ONE, CANCEL_AS_CREDIT -> shop.cart == Cart.CLAIMED_COUPON;
+      case EXCHANGE_UNSHIPPED, EXCHANGE_DELIVERED ->
+          new ServiceDesk(shop).canExchange(this == EXCHANGE_DELIVERED);
       default -> true;
     };
   }
@@ -154,12 +163,18 @@ enum ShopAction {
       case VOID_LAST_SHIPMENT -> voidLastShipment(shop);
       case CORRECT_TRACKING_NUMBER ->
           orders.changeShipmentReference(shop.id, lastShipment(shop).id(), "1Z").orElseThrow();
-      case CANCEL -> cancel(shop);
+      case CANCEL -> cancel(shop, orders);
+      case CANCEL_AS_CREDIT -> new ServiceDesk(shop).credit(view -> cancel(shop, view));
+      case CREDIT_SOME -> new ServiceDesk(shop).credit(view -> grant(shop, view, SOME));
+      case CREDIT_ONE ->
+          new ServiceDesk(shop).credit(view -> drop(shop, view, ReturnedItem.toStock(shop.mug, 1)));
+      case EXCHANGE_UNSHIPPED, EXCHANGE_DELIVERED ->
+          new ServiceDesk(shop).exchange(this == EXCHANGE_DELIVERED);
       case CANCEL_AND_DISCARD -> cancelAndDiscard(shop);
-      case DROP_ONE -> drop(shop, ReturnedItem.toStock(shop.mug, 1));
+      case DROP_ONE -> drop(shop, orders, ReturnedItem.toStock(shop.mug, 1));
       case DISCARD_ONE -> discardOne(shop);
       case RETURN_COUPON -> attempt(orders.returnCoupon(shop.id));
-      case REFUND_SOME -> grant(shop, SOME);
+      case REFUND_SOME -> grant(shop, orders, SOME);
       case REFUND_ALL -> refundAll(shop);
       case WAIVE_SOME, WAIVE_REST -> waive(shop, this == WAIVE_REST);
       case WRITE_OFF -> writeOff(shop);
@@ -202,7 +217,7 @@ enum ShopAction {
       return false;
     }
     Shipment last = lastShipment(shop);
-    return last.items().get(0).quantity() == warehouse.lastParcel()
+    return last.items().stream().mapToLong(ShipmentItem::quantity).sum() == warehouse.lastParcel()
         && last.createdAt().isAfter(warehouse.countedAt);
   }
 
@@ -216,8 +231,8 @@ enum ShopAction {
         "a shipment that never left can be voided");
   }
 
-  private static void cancel(SmallShop shop) {
-    if (shop.orders.cancel(shop.id).isAccepted()) {
+  private static void cancel(SmallShop shop, Orders orders) {
+    if (orders.cancel(shop.id).isAccepted()) {
       shop.cancelled();
     }
   }
@@ -231,9 +246,8 @@ enum ShopAction {
     }
   }
 
-  private static boolean drop(SmallShop shop, ReturnedItem unit) {
-    boolean isAccepted =
-        shop.orders.refundItems(shop.id, List.of(unit.neverShipped())).isAccepted();
+  private static boolean drop(SmallShop shop, Orders orders, ReturnedItem unit) {
+    boolean isAccepted = orders.refundItems(shop.id, List.of(unit.neverShipped())).isAccepted();
     if (isAccepted) {
       shop.bill.units--;
       shop.warehouse.toPack = Math.max(0, shop.warehouse.toPack - 1);
@@ -243,14 +257,14 @@ enum ShopAction {
 
   private static void discardOne(SmallShop shop) {
     boolean isMissing = shop.warehouse.shelf < shop.toShip();
-    if (drop(shop, ReturnedItem.discarded(shop.mug, 1))) {
+    if (drop(shop, shop.orders, ReturnedItem.discarded(shop.mug, 1))) {
       shop.warehouse.hasLosses |= isMissing;
       shop.warehouse.shelf -= isMissing ? 0 : 1;
     }
   }
 
-  private static boolean grant(SmallShop shop, long amount) {
-    boolean isAccepted = shop.orders.refund(shop.id, Money.of(amount)).isAccepted();
+  private static boolean grant(SmallShop shop, Orders orders, long amount) {
+    boolean isAccepted = orders.refund(shop.id, Money.of(amount)).isAccepted();
     shop.bill.goodwill += isAccepted ? amount : 0;
     return isAccepted;
   }
@@ -264,7 +278,8 @@ enum ShopAction {
               && shop.shipments().isEmpty()
               && shop.provider.received + shop.pointsSpent() == 0;
       shop.require(
-          grant(shop, before.refundableAmount().amount()), "refund accepts refundableAmount");
+          grant(shop, shop.orders, before.refundableAmount().amount()),
+          "refund accepts refundableAmount");
       shop.require(
           !isWaiver || shop.order().state() == OrderState.AWAITING_SHIPMENT,
           "an order whose price is waived still ships");

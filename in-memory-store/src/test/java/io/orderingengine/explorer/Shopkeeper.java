@@ -50,6 +50,14 @@ record Shopkeeper(SmallShop shop) {
             || (shop.cart.hasOwnCoupon() && usable.contains(shop.ownCoupon));
     shop.require(
         !(isUsedTwice && shop.bill.hasUnits()), "a coupon that has bought something is used up");
+    if (shop.cart == Cart.CLAIMED_COUPON) {
+      boolean endedUnpaid =
+          shop.order().status() == OrderStatus.CANCELLED
+              && (!shop.paidEvents.contains(shop.id) || !shop.shipments().isEmpty());
+      shop.require(
+          shop.isCouponOnOffer() == (endedUnpaid || !shop.bill.hasCouponDiscount),
+          "exactly a claim without a sale returns to everybody");
+    }
   }
 
   private void checkMoney() {
@@ -58,7 +66,8 @@ record Shopkeeper(SmallShop shop) {
     shop.require(owed <= Math.max(0, surplus), "only granted or overpaid money is sent");
     shop.require(owed >= surplus, "granted or overpaid money is sent");
     shop.require(
-        shop.order().heldFromProviders().amount() + owed == shop.provider.holds(),
+        shop.order().heldFromProviders().amount() + owed + shop.bill.credit
+            == shop.provider.holds(),
         "the order agrees with the provider's statement");
   }
 

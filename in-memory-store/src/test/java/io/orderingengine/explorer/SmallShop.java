@@ -4,6 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
@@ -11,6 +12,7 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.Payments;
@@ -54,6 +56,7 @@ final class SmallShop {
   final UserId user;
   final ProductOptionId mug;
   final OrderId id;
+  final CouponId campaign;
 
   /** The coupon whose discount the engine calculates. */
   final IssuedCouponId coupon;
@@ -95,22 +98,28 @@ final class SmallShop {
     user = engine.users().register(ada).orElseThrow().id();
     NewProduct product = NewProduct.named("Mug", Money.of(Cart.UNIT_PRICE), warehouse.shelf);
     mug = engine.catalog().add(product).orElseThrow().options().get(0).id();
-    coupon = issue(NewCoupon.of(Money.of(Cart.DISCOUNT), 1));
-    ownCoupon = cart.hasOwnCoupon() ? issue(NewCoupon.withoutDiscount(1)) : null;
-    id = orders.place(checkout()).orElseThrow().id();
+    campaign = create(NewCoupon.of(Money.of(Cart.DISCOUNT), 1));
+    IssuedCouponId issued = cart == Cart.CLAIMED_COUPON ? null : issue(campaign);
+    ownCoupon = cart.hasOwnCoupon() ? issue(create(NewCoupon.withoutDiscount(1))) : null;
+    id = orders.place(checkout(issued)).orElseThrow().id();
+    coupon = issued == null ? order().issuedCouponId() : issued;
   }
 
-  private IssuedCouponId issue(NewCoupon terms) {
-    var campaign = engine.coupons().create(terms).orElseThrow().id();
+  private CouponId create(NewCoupon terms) {
+    return engine.coupons().create(terms).orElseThrow().id();
+  }
+
+  private IssuedCouponId issue(CouponId campaign) {
     return engine.coupons().issue(campaign, user).orElseThrow().id();
   }
 
-  private Checkout checkout() {
+  private Checkout checkout(IssuedCouponId issued) {
     Checkout mugs = Checkout.by(user).item(mug, Cart.UNITS);
     return switch (cart) {
       case CARD_ONLY -> mugs;
       case DELIVERY_FEE -> mugs.addFee(Money.of(cart.fee));
-      case POINTS_AND_COUPON -> mugs.coupon(coupon).fromBalance(Money.of(cart.points));
+      case POINTS_AND_COUPON -> mugs.coupon(issued).fromBalance(Money.of(cart.points));
+      case CLAIMED_COUPON -> mugs.claimCoupon(campaign);
       case OWN_DISCOUNT -> mugs.coupon(ownCoupon).addDiscount(mug, Money.of(cart.discount));
       case FREE_DELIVERY -> mugs.coupon(ownCoupon);
     };
@@ -195,15 +204,23 @@ final class SmallShop {
     return orders.shipments(id).stream().filter(parcel -> parcel.voidedAt() == null).toList();
   }
 
+  /** Returns the coupons that the customer can use or claim. */
   List<IssuedCouponId> usableCoupons() {
+    if (cart == Cart.CLAIMED_COUPON && isCouponOnOffer()) {
+      return List.of(coupon);
+    }
     return engine.coupons().issuedTo(user, IssuedCouponStatus.ISSUED, PAGE).items().stream()
         .map(issued -> issued.id())
         .toList();
   }
 
+  boolean isCouponOnOffer() {
+    return engine.coupons().find(campaign).orElseThrow().remaining() > 0;
+  }
+
   /** Returns the units that the engine has left to ship. */
   long toShip() {
-    return order().items().get(0).toShip();
+    return order().items().stream().mapToLong(OrderItem::toShip).sum();
   }
 
   long pointsSpent() {

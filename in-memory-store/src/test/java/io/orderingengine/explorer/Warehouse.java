@@ -54,10 +54,14 @@ final class Warehouse {
   }
 
   void receiveOneUnit() {
+    shelveOneUnit();
+    unrecorded.add(new Movement(Direction.RETURNED, 1));
+  }
+
+  void shelveOneUnit() {
     shelf++;
     parcels.set(0, parcels.get(0) - 1);
     parcels.removeIf(units -> units == 0);
-    unrecorded.add(new Movement(Direction.RETURNED, 1));
   }
 
   void receiveLastParcel() {

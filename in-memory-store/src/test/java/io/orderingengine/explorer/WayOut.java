@@ -80,7 +80,7 @@ record WayOut(SmallShop shop) {
   }
 
   private void releaseUnits() {
-    if (shop.toShip() > 0) {
+    for (int unit = 0; unit < Cart.UNITS && shop.toShip() > 0; unit++) {
       shop.perform(shop.shipments().isEmpty() ? ShopAction.CANCEL : ShopAction.DROP_ONE);
     }
   }
@@ -216,7 +216,8 @@ record WayOut(SmallShop shop) {
     long chosen = shop.bill.goodwill + shop.provider.refundedInDashboard;
     long goods = shop.warehouse.withCustomer() * shop.bill.unitPrice();
     shop.require(
-        shop.provider.holds() + shop.pointsSpent() + transfers >= Math.max(0, goods - chosen),
+        shop.provider.holds() + shop.pointsSpent() + transfers
+            >= Math.max(-shop.bill.credit, goods - chosen),
         "no customer ends with the goods and the money, unless the shop chose that");
     shop.require(
         shop.surplus() <= 0
