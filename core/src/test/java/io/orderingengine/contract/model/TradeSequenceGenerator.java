@@ -4,9 +4,15 @@ import io.orderingengine.payment.PaymentEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /** Generates a random sequence with exchanges, store credit and claimed coupons. */
 record TradeSequenceGenerator(Random random) {
+  private static final List<PaymentEvent.Type> EVENTS =
+      Stream.of(PaymentEvent.Type.values())
+          .filter(type -> type != PaymentEvent.Type.RECEIVED)
+          .toList();
+
   List<Call> sequence() {
     List<Call> calls = new ArrayList<>();
     calls.add(random.nextBoolean() ? new Call.UseAutoTracking() : new Call.EnableRefundTracking());
@@ -40,7 +46,7 @@ record TradeSequenceGenerator(Random random) {
       case 13, 14 -> receipt(order);
       case 15 ->
           new Call.RecordEvent(
-              order, PaymentEvent.Type.values()[1 + random.nextInt(4)], "r" + order, "m", 3);
+              order, EVENTS.get(random.nextInt(EVENTS.size())), "r" + order, "m", 3);
       case 16 -> new Call.AdvanceClock(oneOf(60, 1_800));
       case 17 -> new Call.Expire(null);
       case 18 -> new Call.Issue(1, oneOf(1, 2), null);
