@@ -53,6 +53,7 @@ final class CallDependencies {
         || call instanceof Call.Exchange
         || call instanceof Call.AsCredit
         || call instanceof Call.Claim
+        || (call instanceof Issue && numbers.isKnown(Kind.ORDER, 1))
         || call instanceof AdvanceClock
         || call instanceof Rename
         || call instanceof Limit

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Executes consecutive calls in one group commit, as long as no call depends on another's result.
  *
  * @param autoTracking whether recording a payment event may turn on refund tracking
- * @param withLedger the orders that may have provider payments
+ * @param withLedger the orders that may have provider payments or exchanges
  */
 record GroupedCallRunner(
     EngineDriver driver, GroupCommitHarness groups, boolean autoTracking, Set<Long> withLedger)
@@ -44,6 +44,8 @@ record GroupedCallRunner(
 
   private void trackLedger(Call call) {
     if (call instanceof Call.OnLedger c) {
+      withLedger.add(c.order());
+    } else if (call instanceof Call.Exchange c) {
       withLedger.add(c.order());
     } else if (call instanceof Call.OpenPayment c) {
       withLedger.add(c.order());
