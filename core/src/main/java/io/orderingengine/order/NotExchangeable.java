@@ -27,7 +27,8 @@ public record NotExchangeable(OrderId orderId, OrderState state) implements Reje
 
   private String remedy() {
     return switch (state) {
-      case AWAITING_PAYMENT -> "pay it or call acceptUnpaid first, or cancel it and order again";
+      case AWAITING_PAYMENT ->
+          "call acceptUnpaid first if it has units left, or cancel it and order again";
       case CANCELLED, EXPIRED -> "place a new order";
       default -> "call refundItems for any units that came back, and place a new order";
     };

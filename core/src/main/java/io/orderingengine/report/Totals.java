@@ -4,10 +4,10 @@ import io.orderingengine.value.Money;
 
 /**
  * The sales and refunds of a day or a period. An order counts from the moment when it becomes paid.
- * An invoice that is written off counts from then on, with the money that it receives. So partial
- * payments of an order that expires, and duplicate or late payments, are neither sales nor refunds.
- * Only chargebacks, and other losses beyond what was received, also count for unpaid orders.
- * Immutable.
+ * An invoice that is written off counts with the money that it has received, as soon as there is
+ * any. Returning an invoice unpaid takes back its sale on that day. Partial payments of an order
+ * that expires, and duplicate or late payments, are neither sales nor refunds. Only chargebacks,
+ * and other losses beyond what was received, also count for unpaid orders. Immutable.
  *
  * @param orders the number of orders that began to count
  * @param sales what those orders cost: after discounts and returns before payment, and including
