@@ -7,6 +7,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.SearchText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -299,8 +300,30 @@ public interface Catalog {
   /** Returns the product with the given external id, or empty if there is none. */
   Optional<Product> findByExternalId(String externalId);
 
+  /**
+   * Returns the products whose external id equals {@code text}, ignoring {@linkplain
+   * SearchText#foldId case and surrounding spaces}. The default implementation finds only the exact
+   * id.
+   *
+   * @param text 1 to 255 characters, not blank
+   */
+  default List<Product> searchByExternalId(String text) {
+    return findByExternalId(text).stream().toList();
+  }
+
   /** Returns the option with the given external id, or empty if there is none. */
   Optional<ProductOption> findOptionByExternalId(String externalId);
+
+  /**
+   * Returns the options whose external id equals {@code text}, ignoring {@linkplain
+   * SearchText#foldId case and surrounding spaces}. The default implementation finds only the exact
+   * id.
+   *
+   * @param text 1 to 255 characters, not blank
+   */
+  default List<ProductOption> searchOptionsByExternalId(String text) {
+    return findOptionByExternalId(text).stream().toList();
+  }
 
   /** Returns one page of all products, ordered by creation time. */
   Page<Product> page(PageRequest request);

@@ -8,7 +8,9 @@ import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.SearchText;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +137,17 @@ public interface Coupons {
 
   /** Returns the coupon with the given external id, or empty if there is none. */
   Optional<Coupon> findByExternalId(String externalId);
+
+  /**
+   * Returns the coupons whose external id equals {@code text}, ignoring {@linkplain
+   * SearchText#foldId case and surrounding spaces}. The default implementation finds only the exact
+   * id.
+   *
+   * @param text 1 to 255 characters, not blank
+   */
+  default List<Coupon> searchByExternalId(String text) {
+    return findByExternalId(text).stream().toList();
+  }
 
   /** Returns one page of all coupons, ordered by creation time. */
   Page<Coupon> page(PageRequest request);

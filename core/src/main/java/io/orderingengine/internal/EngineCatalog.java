@@ -336,11 +336,27 @@ public final class EngineCatalog implements Catalog {
   }
 
   @Override
+  public List<Product> searchByExternalId(String text) {
+    return gateway
+        .searchByExternalId(Table.PRODUCTS, text)
+        .flatMap(row -> find(ProductId.of(row.id())).stream())
+        .toList();
+  }
+
+  @Override
   public Optional<Product> findByExternalId(String externalId) {
     Optional<ProductRow> row = gateway.findByExternalId(Table.PRODUCTS, externalId, found -> found);
     // The external id can change between the two queries.
     return row.flatMap(found -> find(ProductId.of(found.id())))
         .filter(product -> Objects.equals(product.externalId(), row.orElseThrow().externalId()));
+  }
+
+  @Override
+  public List<ProductOption> searchOptionsByExternalId(String text) {
+    return gateway
+        .searchByExternalId(Table.PRODUCT_OPTIONS, text)
+        .map(RowConverter::productOption)
+        .toList();
   }
 
   @Override

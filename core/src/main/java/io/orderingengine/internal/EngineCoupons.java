@@ -147,6 +147,11 @@ public final class EngineCoupons implements Coupons {
   }
 
   @Override
+  public List<Coupon> searchByExternalId(String text) {
+    return gateway.searchByExternalId(Table.COUPONS, text).map(RowConverter::coupon).toList();
+  }
+
+  @Override
   public Optional<Coupon> findByExternalId(String externalId) {
     return gateway.findByExternalId(Table.COUPONS, externalId, RowConverter::coupon);
   }

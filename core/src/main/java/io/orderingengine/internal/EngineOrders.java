@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 public final class EngineOrders extends AbstractOrders implements Orders {
@@ -267,9 +268,30 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   }
 
   @Override
+  public List<Order> searchByExternalId(String text) {
+    return gateway
+        .searchByExternalId(Table.ORDERS, text)
+        .flatMap(row -> find(OrderId.of(row.id())).stream())
+        .toList();
+  }
+
+  @Override
   public Optional<Order> findByExternalId(String externalId) {
     Optional<OrderRow> row = gateway.findByExternalId(Table.ORDERS, externalId, found -> found);
     return row.flatMap(found -> find(OrderId.of(found.id())));
+  }
+
+  @Override
+  public List<Order> searchByShipmentReference(String text, int limit) {
+    Require.text("text", text, Require.TEXT);
+    Require.within(1, PageRequest.MAX_SIZE, "limit", limit);
+    long[] ids = gateway.read(queries -> queries.ordersByShipmentReference(text, limit)).toArray();
+    return LongStream.of(ids)
+        .boxed()
+        .sorted(Comparator.reverseOrder())
+        .limit(limit)
+        .flatMap(id -> find(OrderId.of(id)).stream())
+        .toList();
   }
 
   @Override

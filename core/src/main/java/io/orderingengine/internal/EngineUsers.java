@@ -12,6 +12,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.user.Users;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.SearchText;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,11 @@ public final class EngineUsers implements Users {
   }
 
   @Override
+  public List<User> searchByExternalId(String text) {
+    return gateway.searchByExternalId(Table.USERS, text).map(RowConverter::user).toList();
+  }
+
+  @Override
   public Optional<User> findByExternalId(String externalId) {
     return gateway.findByExternalId(Table.USERS, externalId, RowConverter::user);
   }
@@ -75,6 +81,9 @@ public final class EngineUsers implements Users {
   public List<User> search(String text, int limit) {
     Require.text("text", text, Require.TEXT);
     Require.within(1, PageRequest.MAX_SIZE, "limit", limit);
+    if (SearchText.foldName(text).isEmpty()) {
+      return List.of();
+    }
     return gateway.read(queries -> queries.users(text, limit)).stream()
         .map(RowConverter::user)
         .toList();

@@ -22,6 +22,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.SearchText;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -505,6 +506,17 @@ public interface Orders {
   Optional<Order> findByExternalId(String externalId);
 
   /**
+   * Returns the orders whose external id equals {@code text}, ignoring {@linkplain
+   * SearchText#foldId case and surrounding spaces}. The default implementation finds only the exact
+   * id.
+   *
+   * @param text 1 to 255 characters, not blank
+   */
+  default List<Order> searchByExternalId(String text) {
+    return findByExternalId(text).stream().toList();
+  }
+
+  /**
    * Returns the order that a provider payment belongs to. The order is found once any event of the
    * payment has been recorded, even if the payment was too small, late or a duplicate. Payments
    * that the deprecated {@code confirmPayment} rejected are not found.
@@ -512,6 +524,19 @@ public interface Orders {
    * @param reference the provider's id of the payment, 1 to 255 characters
    */
   Optional<Order> findByPaymentReference(String reference);
+
+  /**
+   * Returns the orders that have a shipment with this reference, such as a tracking number, highest
+   * id first. Ignores {@linkplain SearchText#foldId case and surrounding spaces}. Voided shipments
+   * count too.
+   *
+   * @param text 1 to 255 characters, not blank
+   * @param limit the maximum number of orders, 1 to 1,000
+   */
+  default List<Order> searchByShipmentReference(String text, int limit) {
+    throw new UnsupportedOperationException(
+        "this Orders does not support searchByShipmentReference");
+  }
 
   /**
    * Returns one page of all orders in a status, ordered by creation time.

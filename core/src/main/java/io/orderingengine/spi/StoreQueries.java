@@ -3,6 +3,7 @@ package io.orderingengine.spi;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.value.SearchText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,12 +75,35 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns the users whose name or email address contains {@code text}, newest first. Case is
-   * ignored as in {@link String#equalsIgnoreCase}. The default implementation scans all users in
+   * Returns the users whose name or email address contains {@code text}, newest first. Texts are
+   * compared after {@link SearchText#foldName}. The default implementation scans all users in
    * {@linkplain #chunk chunks}.
    */
   default List<UserRow> users(String text, int limit) {
     return new UserSearch(text, limit).in(this);
+  }
+
+  /**
+   * Returns the users, coupons, products, options or orders whose external id equals {@code text}
+   * after {@link SearchText#foldId}, in any order. An implementation may read several snapshots.
+   * The default implementation scans the whole table.
+   */
+  default <R extends Row> List<R> searchByExternalId(Table<R> table, String text) {
+    return new TableScans(this).withId(table, table.keyColumns().get(0)::get, text).toList();
+  }
+
+  /**
+   * Returns the ids of the orders with a {@code shipment_item} whose reference equals {@code text}
+   * after {@link SearchText#foldId}. All but the {@code limit} highest ids may be omitted. An
+   * implementation may read several snapshots. The default implementation scans that table.
+   */
+  default RowIds ordersByShipmentReference(String text, int limit) {
+    Table<ShipmentItemRow> table = Table.SHIPMENT_ITEMS;
+    var scans = new TableScans(this);
+    return RowIds.of(
+        OptionalTables.read(
+            table, this, () -> scans.withId(table, ShipmentItemRow::reference, text).toList()),
+        ShipmentItemRow::orderId);
   }
 
   /** Returns a page of products with their options. */

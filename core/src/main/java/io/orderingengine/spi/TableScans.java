@@ -1,11 +1,13 @@
 package io.orderingengine.spi;
 
 import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.value.SearchText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -17,6 +19,14 @@ record TableScans(StoreQueries queries) {
 
   <R extends Row> Stream<R> all(Table<R> table) {
     return chunks(after -> queries.chunk(table, after, CHUNK), Row::id);
+  }
+
+  <R extends Row> Stream<R> withId(
+      Table<R> table, Function<R, @Nullable Object> column, String text) {
+    String wanted = SearchText.foldId(text);
+    return all(table)
+        .filter(
+            row -> column.apply(row) instanceof String id && SearchText.foldId(id).equals(wanted));
   }
 
   private Stream<OrderRows> orders() {

@@ -1,5 +1,6 @@
 package io.orderingengine.spi;
 
+import io.orderingengine.value.SearchText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -20,7 +21,7 @@ final class UserSearch {
   private final PriorityQueue<UserRow> newest = new PriorityQueue<>(OLDEST_FIRST);
 
   UserSearch(String text, int limit) {
-    this.text = text;
+    this.text = SearchText.foldName(text);
     this.limit = limit;
   }
 
@@ -38,12 +39,7 @@ final class UserSearch {
   }
 
   private boolean contains(@Nullable String words) {
-    for (int i = 0; words != null && i <= words.length() - text.length(); i++) {
-      if (words.regionMatches(true, i, text, 0, text.length())) {
-        return true;
-      }
-    }
-    return false;
+    return words != null && SearchText.foldName(words).contains(text);
   }
 
   private void add(UserRow user) {

@@ -3,6 +3,7 @@ package io.orderingengine.user;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.SearchText;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,16 @@ public interface Users {
   Optional<User> findByExternalId(String externalId);
 
   /**
+   * Returns the users whose external id equals {@code text}, ignoring {@linkplain SearchText#foldId
+   * case and surrounding spaces}. The default implementation finds only the exact id.
+   *
+   * @param text 1 to 255 characters, not blank
+   */
+  default List<User> searchByExternalId(String text) {
+    return findByExternalId(text).stream().toList();
+  }
+
+  /**
    * Returns at most 20 users whose name or email address contains the text.
    *
    * @deprecated Use {@link #search(String, int)}, which makes the limit explicit.
@@ -58,9 +69,10 @@ public interface Users {
   List<User> search(String text);
 
   /**
-   * Returns the users whose name or email address contains {@code text}, ignoring case. The newest
-   * users come first. The search scans all users and takes about one second per million users, so
-   * use it in back-office tools, not in customer requests.
+   * Returns the users whose name or email address contains {@code text}, ignoring {@linkplain
+   * SearchText#foldName case, accents and the style of apostrophes}. The newest users come first.
+   * The search scans all users and takes about one second per million users, so use it in
+   * back-office tools, not in customer requests.
    *
    * @param text 1 to 255 characters, not blank
    * @param limit the maximum number of users, 1 to 1,000

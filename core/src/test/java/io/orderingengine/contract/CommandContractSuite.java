@@ -29,6 +29,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class IdSearch extends IdSearchContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Users extends UsersContract {
     @Override
     protected StoreFixture newFixture() {

@@ -149,14 +149,42 @@ public abstract class UsersContract extends StoreContract {
 
   @Test
   void searchIgnoresCaseOfNonAsciiLetters() {
-    List<String> names = List.of("ΚΩΣΤΑΣ", "Νίκος Κώστας", "Jürgen Özdemir", "İpek IŞIK", "Weiß");
+    List<String> names = List.of("ΚΩΣΤΑΣ", "Νίκος Γιώργος", "Jürgen Özdemir", "İpek IŞIK", "Weiß");
     names.forEach(name -> register(name, null));
     assertThat(List.of("ΚΩΣ", "κωσ", "κως")).allSatisfy(text -> assertFound(text, "ΚΩΣΤΑΣ"));
-    assertThat(List.of("ΚΏΣ", "κώς")).allSatisfy(text -> assertFound(text, "Νίκος Κώστας"));
+    assertThat(List.of("ΙΏΡ", "ιώρ")).allSatisfy(text -> assertFound(text, "Νίκος Γιώργος"));
     assertThat(List.of("özd", "ÖZD", "ÜRG")).allSatisfy(text -> assertFound(text, names.get(2)));
     assertThat(List.of("ipek", "ışık", "IŞIK")).allSatisfy(text -> assertFound(text, names.get(3)));
     assertThat(List.of("weiß", "WEIẞ")).allSatisfy(text -> assertFound(text, "Weiß"));
-    assertThat(search("ozd")).as("another letter").isEmpty();
+    assertThat(search("uzd")).as("another letter").isEmpty();
+  }
+
+  @Test
+  void searchIgnoresAccentsAndApostropheStyles() {
+    List<List<String>> groups =
+        List.of(
+            List.of("O'Neil", "O’Neil", "OʼNeil"),
+            List.of("Jose Garcia", "José García", "Jose\u0301 Garci\u0301a", "JOSÉ\u00a0GARCIA"),
+            List.of("Nguyen", "Nguyễn", "Nguye\u0302\u0303n"),
+            List.of("Łukasz Møller", "Lukasz Moller"),
+            List.of("ΚΩΣΤΑΣ", "Κώστας"),
+            List.of("김민"),
+            List.of("김미"),
+            List.of("かき"),
+            List.of("がき"));
+    groups.forEach(names -> names.forEach(name -> register(name, null)));
+    for (List<String> names : groups) {
+      assertThat(names).allSatisfy(name -> assertThat(search(name)).hasSameElementsAs(names));
+    }
+    assertThat(search("\u0301")).isEmpty();
+  }
+
+  @Test
+  void searchSkipsNewerNamesThatOnlyBeginAlike() {
+    List.of("x", "y", "z").forEach(end -> register("ô".repeat(254) + end, null));
+    assertThat(engine.users().search("o".repeat(254) + "x", 1))
+        .extracting(User::name)
+        .containsExactly("ô".repeat(254) + "x");
   }
 
   private void assertFound(String text, String name) {

@@ -37,7 +37,7 @@ final class PublicApiTest {
   private static final ToolProvider JAVAP = ToolProvider.findFirst("javap").orElseThrow();
 
   /** The maximum total number of non-deprecated methods in the engine's interfaces. */
-  private static final int MAX_METHODS = 172;
+  private static final int MAX_METHODS = 178;
 
   /** Matches a member in the output of {@code javap -s}. */
   private static final Pattern MEMBER =

@@ -49,4 +49,6 @@ CREATE TABLE IF NOT EXISTS ${prefix}write_off_end (
   CONSTRAINT ${prefix}write_off_end_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
 ) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_nopad_bin;
 
+ALTER TABLE ${prefix}shipment_item ADD INDEX IF NOT EXISTS ${prefix}shipment_item_reference (reference, order_id);
+
 INSERT IGNORE INTO ${prefix}schema_version (version, installed_at) VALUES (-9, UTC_TIMESTAMP(6));

@@ -49,4 +49,13 @@ CREATE TABLE IF NOT EXISTS ${prefix}write_off_end (
   CONSTRAINT ${prefix}write_off_end_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
 ) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_0900_bin;
 
+SET @change = IF(
+  EXISTS (SELECT 1 FROM INFORMATION_SCHEMA.STATISTICS
+    WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '${prefix}shipment_item' AND INDEX_NAME = '${prefix}shipment_item_reference'),
+  'DO 0',
+  'ALTER TABLE ${prefix}shipment_item ADD INDEX ${prefix}shipment_item_reference (reference, order_id)');
+PREPARE change_table FROM @change;
+EXECUTE change_table;
+DEALLOCATE PREPARE change_table;
+
 INSERT IGNORE INTO ${prefix}schema_version (version, installed_at) VALUES (-9, UTC_TIMESTAMP(6));

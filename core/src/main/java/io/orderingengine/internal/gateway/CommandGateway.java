@@ -29,6 +29,7 @@ import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +39,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -245,6 +247,13 @@ public final class CommandGateway {
       Table<R> table, String externalId, Function<? super R, ? extends T> view) {
     Require.present("externalId", externalId);
     return find(queries -> queries.find(table.key(externalId)), view);
+  }
+
+  /** Finds the rows with any spelling of an external id, in the order of their ids. */
+  public <R extends Row> Stream<R> searchByExternalId(Table<R> table, String text) {
+    Require.text("text", text, Require.TEXT);
+    return read(queries -> queries.searchByExternalId(table, text)).stream()
+        .sorted(Comparator.comparingLong(Row::id));
   }
 
   /** Reads one page, and converts each row with {@code view}. */

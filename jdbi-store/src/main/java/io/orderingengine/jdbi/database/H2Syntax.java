@@ -70,6 +70,11 @@ final class H2Syntax implements SqlSyntax {
   }
 
   @Override
+  public boolean hasUnicodeRegexClasses() {
+    return true;
+  }
+
+  @Override
   public List<SqlStatement> nextIdentity(String table, RowHandler number) {
     String sql = "SELECT id FROM FINAL TABLE (INSERT INTO " + table + " (id) VALUES (DEFAULT))";
     return List.of(Select.of(sql, number));

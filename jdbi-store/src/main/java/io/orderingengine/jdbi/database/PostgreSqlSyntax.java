@@ -93,6 +93,16 @@ final class PostgreSqlSyntax implements SqlSyntax {
   }
 
   @Override
+  public String inBinaryOrder(String column) {
+    return column + " COLLATE \"C\"";
+  }
+
+  @Override
+  public boolean hasUnicodeRegexClasses() {
+    return true;
+  }
+
+  @Override
   public String regexCondition(String column) {
     return column + " ~ " + stringPlaceholder();
   }

@@ -119,6 +119,11 @@ public interface SqlSyntax {
     return column + " REGEXP " + stringPlaceholder();
   }
 
+  /** Returns an expression that compares and sorts a text column in binary order. */
+  default String inBinaryOrder(String column) {
+    return column;
+  }
+
   /** Returns whether a regular expression's character classes may contain non-ASCII characters. */
   default boolean hasUnicodeRegexClasses() {
     return false;

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -152,18 +151,6 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
   static RowSelection whereEquals(String column, String parameter, Object value) {
     return new RowSelection(
         "t.%s = %s".formatted(column, parameter), List.of("id"), List.of(value, MAX_ROWS));
-  }
-
-  /**
-   * Selects the users whose name or email address matches a regular expression, newest first.
-   *
-   * @param matches returns the match condition for a column
-   */
-  static RowSelection users(UnaryOperator<String> matches, Object regex, int limit) {
-    return new RowSelection(
-        "(%s OR %s)".formatted(matches.apply("t.name"), matches.apply("t.email")),
-        List.of("created_at DESC", "id DESC"),
-        List.of(regex, regex, limit));
   }
 
   static RowSelection page(Keyset keyset) {

@@ -46,11 +46,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the store's queries in SQL. Each query is a single statement, so that it sees one
- * snapshot. Thread-safe.
+ * Implements the store's queries in SQL. Except for the searches, each query is a single statement,
+ * so that it sees one snapshot. Thread-safe.
  */
 public final class SqlStoreQueries implements StoreQueries {
   private final SelectRunner runner;
@@ -59,6 +60,7 @@ public final class SqlStoreQueries implements StoreQueries {
   private final OrderQueries orders;
   private final StockQueries stock;
   private final ReportQueries reports;
+  private final SearchQueries searches;
 
   public SqlStoreQueries(QueryRunner runner, StoreTables tables) {
     this(runner, tables, "");
@@ -76,6 +78,7 @@ public final class SqlStoreQueries implements StoreQueries {
     orders = new OrderQueries(this.runner);
     stock = new StockQueries(this.runner);
     reports = new ReportQueries(this.runner);
+    searches = new SearchQueries(this.runner);
   }
 
   private <R> List<R> rows(Table<R> table, RowSelection selection) {
@@ -138,9 +141,19 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<UserRow> users(String text, int limit) {
-    Object regex =
-        syntax.toParameter(CaseInsensitiveRegex.regex(text, syntax.hasUnicodeRegexClasses()));
-    return rows(Table.USERS, RowSelection.users(syntax::regexCondition, regex, limit));
+    return searches.users(text, limit);
+  }
+
+  @Override
+  public <R extends Row> List<R> searchByExternalId(Table<R> table, String text) {
+    return searches.spellings(table, "t.external_id", text).stream()
+        .flatMap(id -> Stream.ofNullable(find(table.key(id))))
+        .toList();
+  }
+
+  @Override
+  public RowIds ordersByShipmentReference(String text, int limit) {
+    return searches.ordersByShipmentReference(text, limit);
   }
 
   @Override

@@ -100,7 +100,7 @@ class IndexUsageTest {
           "open_payment (id, order_id, reference, check_at, created_at, modified_at)"
               + " SELECT x, x, CONCAT('x-', x), AT, AT, AT",
           "shipment_item (id, shipment_id, order_id, order_item_id, product_detail_id, quantity,"
-              + " created_at) SELECT x, x, x, x, x, 1, AT",
+              + " reference, created_at) SELECT x, x, x, x, x, 1, CONCAT('t', x), AT",
           "order_change (id, order_id, kind, amount, created_at) SELECT x, x, 'SHIPPED', 0, AT",
           "write_off (id, order_id, amount, reversals, created_at) SELECT x, x, 1, 1, AT",
           "write_off_end (id, order_id, write_off_id, created_at) SELECT x, x, x, AT",
@@ -213,6 +213,8 @@ class IndexUsageTest {
     Table.WITH_ID.forEach(table -> queries.find(table, id));
     queries.product(id);
     queries.order(id);
+    queries.searchByExternalId(Table.ORDERS, "O" + id);
+    queries.ordersByShipmentReference("T" + id, 20);
     List<UniqueKey<?>> keys = new ArrayList<>();
     for (Table<?> table : Table.ALL) {
       if (table.keyColumns().size() == 1) {

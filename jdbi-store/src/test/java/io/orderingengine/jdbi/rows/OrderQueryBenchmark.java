@@ -27,6 +27,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -56,7 +57,8 @@ class OrderQueryBenchmark {
           WHEN MOD(n, 10) = 6 AND n < 200000 THEN 4 ELSE 0 END AS coupon,
         CASE WHEN MOD(n, 25) = 7 THEN 'CANCELLED' WHEN MOD(n, 1000) = 1 THEN 'REFUNDED' WHEN n >= 999000 AND MOD(n, 2) = 0 THEN 'PLACED'
           WHEN n >= 995000 THEN 'PAID' ELSE 'SHIPPED' END AS state FROM numbers;
-      INSERT INTO ordering_user (id, name, created_at, modified_at) SELECT id, 'Ada', placed, placed FROM plan WHERE n < 100003;
+      INSERT INTO ordering_user (id, name, email, created_at, modified_at)
+      SELECT id, CASE n WHEN 7 THEN 'José García' WHEN 8 THEN 'Pat O''Neil' ELSE 'Ada Lovelace' END, CONCAT('customer', id, '@example.com'), placed, placed FROM plan WHERE n < 100003;
       INSERT INTO ordering_product (id, brand, name, created_at, modified_at) SELECT id, 'Acme', 'Mug', placed, placed FROM plan WHERE n = 0;
       INSERT INTO ordering_product_details (id, product_id, option_value, price, stock, on_sale, created_at, modified_at)
       SELECT id, 1, 'red', 1000, 10, TRUE, placed, placed FROM plan WHERE n < 1001;
@@ -65,15 +67,28 @@ class OrderQueryBenchmark {
       INSERT INTO ordering_issued_coupon (id, user_id, coupon_id, status, used_at, expired_at, created_at)
       SELECT id, 1 + MOD(n, 100003), coupon, 'USED', placed, placed, placed FROM plan WHERE coupon > 0;
       INSERT INTO ordering_order (id, user_id, issued_coupon_id, coupon_id, order_date, status, is_expired, shipped_at, expires_at,
-        total_amount, discount_amount, payment_amount, version, created_at, modified_at)
+        total_amount, discount_amount, payment_amount, version, created_at, modified_at, external_id)
       SELECT id, 1 + MOD(n, 100003), CASE WHEN coupon > 0 THEN id END, NULLIF(coupon, 4), placed,
         CASE WHEN state IN ('PLACED', 'CANCELLED') THEN state ELSE 'PAID' END, MOD(n, 50) = 7,
-        CASE WHEN state = 'SHIPPED' THEN placed END, placed, 1000, 0, 1000, 2, placed, placed FROM plan;
+        CASE WHEN state = 'SHIPPED' THEN placed END, placed, 1000, 0, 1000, 2, placed, placed, CONCAT('WEB-', id) FROM plan;
       INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity, discount_share, refunded, created_at, modified_at)
       SELECT id, id, CASE WHEN MOD(n, 3) = 0 THEN 1 ELSE 2 + MOD(n, 1000) END, 1000, 1, 0, CASE WHEN state = 'REFUNDED' THEN 1 ELSE 0 END, placed, placed FROM plan;
       INSERT INTO ordering_payment (id, order_id, status, amount, created_at, modified_at)
       SELECT id, id, CASE state WHEN 'PLACED' THEN 'PENDING' WHEN 'SHIPPED' THEN 'PAID' ELSE state END, 1000, placed, placed FROM plan;
       """;
+
+  /** Gives each shipped order a tracking number. A tenth of the orders share one. */
+  private static final String SHIPMENTS =
+      """
+      INSERT INTO ordering_shipment_item (id, shipment_id, order_id, order_item_id, product_detail_id, quantity, reference, created_at)
+      SELECT id, id, id, id, CASE WHEN MOD(n, 3) = 0 THEN 1 ELSE 2 + MOD(n, 1000) END, 1,
+        CASE WHEN MOD(n, 10) = 9 THEN 'PICKUP' ELSE CONCAT('1Z999AA', id) END, placed FROM plan WHERE state = 'SHIPPED'
+      """;
+
+  private static final boolean SEARCH_ONLY = Boolean.getBoolean("query.search-only");
+
+  /** Only the searches work with fewer orders, from 1,001. */
+  private static final int ORDERS = Integer.getInteger("query.orders", 1_000_000);
 
   /** The time at which the last order was shipped. */
   private static final Instant END = Instant.parse("2026-03-01T00:00:00Z").plusSeconds(995_000);
@@ -91,6 +106,10 @@ class OrderQueryBenchmark {
               .clock(Clock.fixed(END, ZoneOffset.UTC))
               .build()) {
         System.out.printf("%s: median and longest of %s runs, in ms%n", kind, TIMER.runs());
+        if (SEARCH_ONLY) {
+          measureSearches(kind, pool, engine);
+          return;
+        }
         measureShipping(engine);
         if (Boolean.getBoolean("query.shipping-only")) {
           return;
@@ -100,6 +119,7 @@ class OrderQueryBenchmark {
         analyze(kind, pool);
         measureCoupons("", engine.orders());
         measure(engine);
+        measureSearches(kind, pool, engine);
       }
     }
   }
@@ -112,7 +132,7 @@ class OrderQueryBenchmark {
             ? "TIMESTAMPTZ '2026-03-01 00:00:00+00' + n * INTERVAL '1 second'"
             : "TIMESTAMP '2026-03-01 00:00:00' + INTERVAL n SECOND";
     Schema.in(database).migrate();
-    OlderSchemaFixture.createNumbers(database, 1_000_000);
+    OlderSchemaFixture.createNumbers(database, ORDERS);
     SqlDump.load(database, ROWS.replace("$time", time));
     analyze(kind, database);
     return database;
@@ -122,7 +142,8 @@ class OrderQueryBenchmark {
     TestSql.execute(
         database,
         (kind == DatabaseKind.POSTGRESQL ? "VACUUM ANALYZE" : "ANALYZE TABLE")
-            + " ordering_order, ordering_order_item, ordering_payment, ordering_issued_coupon");
+            + " ordering_order, ordering_order_item, ordering_payment, ordering_issued_coupon,"
+            + " ordering_user, ordering_shipment_item");
   }
 
   /**
@@ -162,6 +183,25 @@ class OrderQueryBenchmark {
                 .catalog()
                 .setStockOnHand(frequent, 100_000 + counts.incrementAndGet())
                 .orElseThrow());
+  }
+
+  private static void measureSearches(
+      DatabaseKind kind, DataSource database, OrderingEngine engine) {
+    TestSql.execute(database, SHIPMENTS);
+    analyze(kind, database);
+    Orders orders = engine.orders();
+    search("external id web-1001", 1, () -> orders.searchByExternalId("web-1001"));
+    search("unknown external id", 0, () -> orders.searchByExternalId("web-1001x"));
+    search("tracking number", 1, () -> orders.searchByShipmentReference("1z999aa1001", 20));
+    search("shared tracking number", 20, () -> orders.searchByShipmentReference("pickup", 20));
+    search("unknown tracking number", 0, () -> orders.searchByShipmentReference("nothing", 20));
+    search("name without accents", 1, () -> engine.users().search("Jose Garcia", 20));
+    search("name with a curly apostrophe", 1, () -> engine.users().search("O’Neil", 20));
+  }
+
+  private static void search(String name, int expected, Supplier<List<?>> query) {
+    assertThat(query.get()).as(name).hasSize(expected);
+    TIMER.time(name, () -> query.get().size());
   }
 
   private static void measureCoupons(String prefix, Orders orders) {

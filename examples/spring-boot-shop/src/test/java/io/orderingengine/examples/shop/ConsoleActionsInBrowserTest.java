@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
@@ -154,6 +155,31 @@ final class ConsoleActionsInBrowserTest {
             .POST(HttpRequest.BodyPublishers.ofString(form))
             .build();
     return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+  }
+
+  @Test
+  void backButtonReturnsToReviewedAndRefusedForms() {
+    var coupon = engine.coupons().create(NewCoupon.of(Money.of(1), 9)).orElseThrow().id();
+    assertBackShowsNotice("coupon-external-id&id=" + coupon, "externalId", "TEN", "TEN");
+    assertBackShowsNotice("option-external-id&id=" + mug(1), "externalId", "SKU", "SKU");
+    assertBackShowsNotice("price&id=" + mug(1), "price", "12", "12");
+    assertBackShowsNotice("stock&id=" + mug(1), "onHand", "many", "7");
+  }
+
+  /** Submits a form once per value, and then goes back through all of its pages. */
+  private void assertBackShowsNotice(String action, String field, String... values) {
+    open("act?do=" + action);
+    for (String value : values) {
+      visit.fill(field, value);
+      // An unload listener keeps the page out of the back/forward cache.
+      visit.browser.executeScript("addEventListener('unload', () => {})");
+      visit.navigate(() -> visit.click("main button.primary"));
+    }
+    assertThat(visit.text()).contains("The change was saved.");
+    for (int i = 0; i < values.length; i++) {
+      visit.navigate(() -> visit.browser.navigate().back());
+      assertThat(visit.find("body").getText()).as(action).contains("out of date");
+    }
   }
 
   @Test

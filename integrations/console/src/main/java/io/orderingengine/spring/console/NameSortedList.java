@@ -4,9 +4,9 @@ import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.SearchText;
 import java.text.Collator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -54,10 +54,10 @@ record NameSortedList<T>(
   }
 
   private List<T> sorted(List<T> all, PageContext context) {
-    String query = context.parameter("name").toLowerCase(Locale.ROOT);
+    String query = SearchText.foldName(context.parameter("name"));
     Collator alphabet = Collator.getInstance(context.language());
     return all.stream()
-        .filter(each -> name.apply(each).toLowerCase(Locale.ROOT).contains(query))
+        .filter(each -> SearchText.foldName(name.apply(each)).contains(query))
         .map(each -> Map.entry(alphabet.getCollationKey(name.apply(each)), each))
         .sorted(Map.Entry.comparingByKey())
         .map(Map.Entry::getValue)

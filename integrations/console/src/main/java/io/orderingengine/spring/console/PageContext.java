@@ -6,6 +6,7 @@ import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
+import io.orderingengine.value.SearchText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -44,9 +45,9 @@ record PageContext(
     return money.format(amount, language);
   }
 
-  /** Returns a request parameter, or an empty string if the parameter is missing. */
+  /** Returns a trimmed request parameter, or an empty string if the parameter is missing. */
   String parameter(String name) {
-    return parameters.getOrDefault(name, "").strip();
+    return SearchText.trim(parameters.getOrDefault(name, ""));
   }
 
   /** Returns a parameter as a number, or 0 if it is missing or not a number. */

@@ -6,6 +6,7 @@ import java.security.Principal;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpMethod;
 import org.springframework.web.servlet.function.ServerRequest;
 
 /**
@@ -14,8 +15,10 @@ import org.springframework.web.servlet.function.ServerRequest;
  * @param path the path of the page
  * @param base the path of the console
  * @param user the name of the signed-in user, or null
+ * @param isPosted whether the page is the response to a submitted form
  */
-record PageLayout(String path, String base, @Nullable String user, PageContext context) {
+record PageLayout(
+    String path, String base, @Nullable String user, boolean isPosted, PageContext context) {
   /** The titles of the pages whose first heading is missing at times, or names only a part. */
   private static final Map<String, Message> TITLES =
       Map.of(
@@ -36,6 +39,7 @@ record PageLayout(String path, String base, @Nullable String user, PageContext c
         path.endsWith("/") ? path.substring(0, path.length() - 1) : path,
         path.substring(0, path.lastIndexOf(ConsoleRoutes.PATH) + ConsoleRoutes.PATH.length()),
         request.principal().map(Principal::getName).orElse(null),
+        request.method().equals(HttpMethod.POST),
         context);
   }
 
@@ -56,6 +60,7 @@ record PageLayout(String path, String base, @Nullable String user, PageContext c
             tag("script", Map.of("type", "module", "src", "console.js"))),
         tag(
             "body",
+            isPosted ? Map.of("data-posted", true) : null,
             header(),
             refreshSeconds == 0 ? null : outdated("stopped", Message.STOPPED, null),
             refreshSeconds == 0

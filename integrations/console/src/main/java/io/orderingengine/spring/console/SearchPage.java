@@ -9,17 +9,18 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.SearchText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,8 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds entities by id, external id or payment reference. Also finds customers, products and
- * coupons by part of their name.
+ * Finds entities by id, external id, payment reference or tracking number. Also finds customers,
+ * products and coupons by part of their name.
  */
 record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     implements ConsolePage {
@@ -70,7 +71,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     List<Html> found =
         Arrays.stream(EntityType.values())
             .filter(type -> only.isEmpty() || only.equals(type.code))
-            .flatMap(type -> search(type, query, only.isEmpty(), details))
+            .flatMap(type -> search(type, query, only.isEmpty(), context, details))
             .distinct()
             .toList();
     if (!only.isEmpty()) {
@@ -121,13 +122,13 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
             title, tag("span", Map.of("class", "links"), found.stream().map(link).toList()));
   }
 
-  /** Returns the newest entities whose name contains the search text, ignoring case. */
+  /** Returns the newest entities whose name contains the search text, ignoring case and accents. */
   private static <T> List<T> named(
       String query, Function<PageRequest, Page<T>> list, Function<T, String> name) {
-    String text = query.toLowerCase(Locale.ROOT);
+    String text = SearchText.foldName(query);
     return Page.stream(PageRequest.newestFirst(PageRequest.MAX_SIZE), list)
         .limit(MAX_SCANNED)
-        .filter(each -> name.apply(each).toLowerCase(Locale.ROOT).contains(text))
+        .filter(each -> SearchText.foldName(name.apply(each)).contains(text))
         .limit(DEFAULT_LIMIT)
         .toList();
   }
@@ -168,10 +169,10 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
    * search text matches the id of one entity and the external id of another.
    */
   private Stream<Html> search(
-      EntityType type, String query, boolean byAnyId, EntityDetails details) {
+      EntityType type, String query, boolean byAnyId, PageContext context, EntityDetails details) {
     Optional<Html> own = id(query).flatMap(id -> byId(type, id, details));
-    Optional<Html> other = byAnyId ? byExternalId(type, query, details) : Optional.empty();
-    return Stream.of(own, other).flatMap(Optional::stream);
+    return Stream.concat(
+        own.stream(), byAnyId ? byExternalId(type, query, context, details) : Stream.empty());
   }
 
   private static Optional<Long> id(String query) {
@@ -193,21 +194,49 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     };
   }
 
-  private Optional<Html> byExternalId(EntityType type, String id, EntityDetails details) {
+  private Stream<Html> byExternalId(
+      EntityType type, String id, PageContext context, EntityDetails details) {
     return switch (type) {
       case ORDER ->
-          engine
-              .orders()
-              .findByExternalId(id)
-              .or(() -> engine.orders().findByPaymentReference(id))
-              .or(() -> engine.payments().findByOpenedPayment(id))
-              .or(() -> DeprecatedPayments.byRejectedPayment(engine, id))
-              .map(details::of);
-      case CUSTOMER -> engine.users().findByExternalId(id).map(details::of);
-      case PRODUCT -> engine.catalog().findByExternalId(id).map(details::of);
-      case OPTION -> engine.catalog().findOptionByExternalId(id).map(details::of);
-      case COUPON -> engine.coupons().findByExternalId(id).map(details::of);
-      case ISSUED_COUPON -> Optional.empty();
+          Stream.concat(
+              orders(id, context).stream().map(details::of), byTracking(id, context, details));
+      case CUSTOMER -> engine.users().searchByExternalId(id).stream().map(details::of);
+      case PRODUCT -> engine.catalog().searchByExternalId(id).stream().map(details::of);
+      case OPTION -> engine.catalog().searchOptionsByExternalId(id).stream().map(details::of);
+      case COUPON -> engine.coupons().searchByExternalId(id).stream().map(details::of);
+      case ISSUED_COUPON -> Stream.empty();
     };
+  }
+
+  /** Prefers exact matches. A payment reference may have been stored with invisible spaces. */
+  private List<Order> orders(String id, PageContext context) {
+    Optional<String> pasted =
+        Optional.of(context.parameters().getOrDefault("q", id).strip())
+            .filter(text -> !text.equals(id) && text.length() <= MAX_QUERY_LENGTH);
+    return pasted
+        .flatMap(this::exactOrder)
+        .or(() -> exactOrder(id))
+        .map(List::of)
+        .orElseGet(() -> engine.orders().searchByExternalId(id));
+  }
+
+  private Optional<Order> exactOrder(String id) {
+    return engine
+        .orders()
+        .findByExternalId(id)
+        .or(() -> engine.orders().findByPaymentReference(id))
+        .or(() -> engine.payments().findByOpenedPayment(id))
+        .or(() -> DeprecatedPayments.byRejectedPayment(engine, id));
+  }
+
+  private Stream<Html> byTracking(String number, PageContext context, EntityDetails details) {
+    try {
+      List<Order> orders = engine.orders().searchByShipmentReference(number, DEFAULT_LIMIT + 1);
+      Stream<Html> shown = orders.stream().limit(DEFAULT_LIMIT).map(details::of);
+      Html hint = Html.note("hint", context.translate(Message.MORE_TRACKED_ORDERS, DEFAULT_LIMIT));
+      return orders.size() > DEFAULT_LIMIT ? Stream.concat(Stream.of(hint), shown) : shown;
+    } catch (UnsupportedOperationException olderDecorator) {
+      return Stream.empty();
+    }
   }
 }

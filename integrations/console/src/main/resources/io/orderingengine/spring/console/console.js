@@ -97,7 +97,16 @@ function pinForm() {
   }
 }
 
-pinForm();
+/**
+ * Gives the response to a POST, such as a review, the address of the form's page. The browser does not store the
+ * response, so going back to it would otherwise show an error and offer to submit the form again.
+ */
+function restoreFormAddress() {
+  if (document.referrer.startsWith(document.baseURI)) history.replaceState(null, '', document.referrer);
+}
+
+if (document.body.dataset.posted) restoreFormAddress();
+else pinForm();
 localize();
 if (Number(main.dataset.refresh)) {
   setTimeout(keepFresh, 1000 * main.dataset.refresh);

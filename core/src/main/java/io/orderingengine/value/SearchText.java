@@ -1,0 +1,84 @@
+package io.orderingengine.value;
+
+import java.text.Normalizer;
+import java.util.stream.IntStream;
+
+/** The rules by which searches compare text, in every store and locale. Thread-safe. */
+public final class SearchText {
+  /** The base letters for the code points up to the end of the Latin and Greek blocks. */
+  private static final int[] BASE_LETTERS =
+      IntStream.range(0, 0x2000).map(SearchText::baseLetter).toArray();
+
+  private SearchText() {}
+
+  /**
+   * Removes white space, non-breaking and zero-width spaces, and direction marks from both ends.
+   */
+  public static String trim(String text) {
+    int start = 0;
+    int end = text.length();
+    while (start < end && isInvisible(text.charAt(start))) {
+      start++;
+    }
+    while (start < end && isInvisible(text.charAt(end - 1))) {
+      end--;
+    }
+    return text.substring(start, end);
+  }
+
+  /** Returns the form in which ids are compared: {@linkplain #trim trimmed}, and in one case. */
+  public static String foldId(String text) {
+    var folded = new StringBuilder(text.length());
+    trim(text).codePoints().forEach(each -> folded.appendCodePoint(foldCase(each)));
+    return folded.toString();
+  }
+
+  /**
+   * Returns the form in which names are compared: in one case, without accents on Latin, Greek and
+   * Cyrillic letters, and with plain apostrophes and spaces. Each code point is folded on its own,
+   * to at most one code point.
+   */
+  public static String foldName(String text) {
+    var folded = new StringBuilder(text.length());
+    text.codePoints()
+        .map(SearchText::foldCase)
+        .filter(each -> !isAccent(each))
+        .forEach(each -> folded.appendCodePoint(plain(each)));
+    return folded.toString();
+  }
+
+  private static boolean isInvisible(char character) {
+    return Character.isWhitespace(character)
+        || Character.isSpaceChar(character)
+        || Character.getType(character) == Character.FORMAT
+        || character == 0x85 // next line
+        || character == 0x3164; // Hangul filler
+  }
+
+  /** Converts to upper case first, because some letters have two lower-case forms. */
+  private static int foldCase(int character) {
+    return Character.toLowerCase(Character.toUpperCase(character));
+  }
+
+  private static boolean isAccent(int character) {
+    return character >= 0x300 && character <= 0x36F;
+  }
+
+  private static int plain(int character) {
+    int base = character < BASE_LETTERS.length ? BASE_LETTERS[character] : character;
+    return switch (base) {
+      case '’', '‘', 'ʼ', 'ʻ', '´' -> '\'';
+      case 'ø' -> 'o';
+      case 'ł' -> 'l';
+      case 'đ' -> 'd';
+      default -> Character.isSpaceChar(base) ? ' ' : base;
+    };
+  }
+
+  private static int baseLetter(int character) {
+    String parts = Normalizer.normalize(Character.toString(character), Normalizer.Form.NFD);
+    return Character.isLetter(character) && parts.length() > 1 && isAccent(parts.charAt(1))
+        ? foldCase(parts.charAt(0))
+        : character;
+  }
+}

@@ -1,0 +1,37 @@
+package io.orderingengine.jdbi.rows;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** The inverse of a text folding: the characters that fold to a given character. Immutable. */
+final class CharacterForms {
+  private static final int MAX_FOLDED_CODE_POINT = 0x1FFFF;
+
+  private final Map<String, List<String>> otherForms = new HashMap<>();
+
+  CharacterForms(UnaryOperator<String> fold) {
+    for (int codePoint = 0; codePoint <= MAX_FOLDED_CODE_POINT; codePoint++) {
+      String form = Character.toString(codePoint);
+      String folded = fold.apply(form);
+      if (!folded.equals(form)) {
+        otherForms.computeIfAbsent(folded, first -> new ArrayList<>()).add(form);
+      }
+    }
+  }
+
+  /** Returns all forms of a folded character, including itself. */
+  List<String> of(int folded) {
+    String itself = Character.toString(folded);
+    List<String> forms = new ArrayList<>(otherForms.getOrDefault(itself, List.of()));
+    forms.add(itself);
+    return forms;
+  }
+
+  /** Returns the characters that the folding removes. */
+  List<String> removed() {
+    return List.copyOf(otherForms.getOrDefault("", List.of()));
+  }
+}
