@@ -45,6 +45,13 @@ final class ActionDispatcher implements FormPage {
     var refunds = new RefundActions(engine);
     add("refund", Message.REFUND_ORDER, refunds::refund);
     add("refund-items", Message.REFUND_ITEMS, refunds::refundItems);
+    add(
+        "exchange",
+        Message.EXCHANGE,
+        context -> new ExchangeAction(OrderForm.read(engine, context)).prepare());
+    var credit = new CreditActions(engine);
+    add("add-credit", Message.ADD_CREDIT, credit::add);
+    add("take-credit", Message.TAKE_CREDIT, credit::takeBack);
     var shipments = new ShipmentActions(engine);
     add("ship", Message.SHIP, shipments::ship);
     add("already-left", Message.RECORD_LEFT, shipments::recordLeft);

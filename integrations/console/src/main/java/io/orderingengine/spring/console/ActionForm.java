@@ -4,6 +4,7 @@ import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Renders the pages of a {@link SingleAction} for one request. */
@@ -11,6 +12,11 @@ record ActionForm(Message title, PageContext context) {
 
   static final String SEEN = "seen";
   private static final String REVIEWED = "reviewed";
+  private static final String PREVIEW = "preview";
+
+  /** The actions whose forms show the effect of the entered values on request. */
+  private static final Set<Message> WITH_PREVIEW =
+      Set.of(Message.REFUND_ORDER, Message.REFUND_ITEMS);
 
   /**
    * Returns whether the entity has changed since the form was rendered. The form field {@code seen}
@@ -35,6 +41,9 @@ record ActionForm(Message title, PageContext context) {
    * has seen a preview of what the entered values will change.
    */
   boolean needsReview(PreparedAction action) {
+    if (!context.parameter(PREVIEW).isEmpty()) {
+      return true;
+    }
     return !context.parameter(SEEN).isEmpty()
         && !action.review().isEmpty()
         && !context.parameter(REVIEWED).equals(action.review());
@@ -43,7 +52,8 @@ record ActionForm(Message title, PageContext context) {
   Html render(PreparedAction action) {
     if (action.inputs() == null) {
       return withoutForm(
-          action.target(), Html.note("review", context.translate(Message.NOT_POSSIBLE)));
+          action.target(),
+          Html.note("review", context.translate(Message.NOT_POSSIBLE) + " " + action.refusal()));
     }
     var html = new LocalizedHtml(context);
     ActionTarget subject = action.target();
@@ -53,8 +63,16 @@ record ActionForm(Message title, PageContext context) {
                 "do", "id", "on", "repayment", "subject", "event", "shipment", "list"));
     fields.put(SEEN, subject.seen());
     fields.put(REVIEWED, action.review());
+    Html preview =
+        WITH_PREVIEW.contains(title)
+            ? tag(
+                "button",
+                Map.of("formaction", "act?" + PREVIEW + "=true"),
+                context.translate(Message.PREVIEW))
+            : Html.NOTHING;
     Html buttons =
-        html.buttons(title, context.translate(title), html.link(subject.address(), Message.BACK));
+        html.buttons(
+            title, context.translate(title), preview, html.link(subject.address(), Message.BACK));
     return tag(
         "div",
         html.section(title, html.form("act", fields, subject.facts(), action.inputs(), buttons)),

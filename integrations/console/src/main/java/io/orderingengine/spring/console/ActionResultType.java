@@ -16,6 +16,9 @@ enum ActionResultType {
   REFUND_GRANTED(Message.REFUND_GRANTED),
   REFUND_CANCELLED(Message.REFUND_CANCELLED),
   WAIVED(Message.WAIVE_DONE),
+  EXCHANGED(Message.EXCHANGE_DONE),
+  CREDIT_ADDED(Message.REFUND_CREDITED),
+  CREDIT_TAKEN(Message.TAKE_CREDIT_DONE),
   SHORTAGE(Message.SHORTAGE_DONE),
   CANCELLED(Message.CANCEL_DONE),
   SHIPPED(Message.SHIP_DONE),
@@ -85,13 +88,16 @@ enum ActionResultType {
   }
 
   /**
-   * Returns the result message. {@code value} is a number of units for a shipment or a shortage,
-   * and otherwise an amount of money.
+   * Returns the result message. {@code value} is a number of units for a shipment, an exchange or a
+   * shortage, and otherwise an amount of money.
    */
   String text(PageContext context, long value, boolean isRepeat) {
     String text =
         context.translate(
-            message, this == SHIPPED || this == SHORTAGE ? value : context.format(Money.of(value)));
+            message,
+            this == SHIPPED || this == EXCHANGED || this == SHORTAGE
+                ? value
+                : context.format(Money.of(value)));
     return isRepeat && isChange() ? text + " " + context.translate(Message.APPLIED_ONCE) : text;
   }
 }

@@ -154,6 +154,9 @@ record BulkAction(
         fields,
         Map.of("data-interrupted", context.translate(Message.INTERRUPTED)),
         button == Message.CANCEL_COUNT ? RestockField.render(html) : Html.NOTHING,
+        button == Message.CANCEL_COUNT || button == Message.REFUND_COUNT
+            ? html.note()
+            : Html.NOTHING,
         html.buttons(command.title, context.translate(button, count), back(html)));
   }
 

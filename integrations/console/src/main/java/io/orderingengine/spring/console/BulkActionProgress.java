@@ -78,6 +78,8 @@ final class BulkActionProgress {
         key,
         RestockField.FIELD,
         RestockField.isChosen(context),
+        "note",
+        context.note(),
         "orders",
         DisplayedOrder.encode(List.copyOf(remaining)),
         "skipped",
@@ -104,7 +106,8 @@ final class BulkActionProgress {
    */
   void runBatch(Duration time) {
     long start = System.nanoTime();
-    String reason = context.reason() + ", bulk action of " + (processed() + remaining.size());
+    String reason =
+        context.reason(", bulk action of " + (processed() + remaining.size()), context.note());
     Orders orders = RestockField.apply(context, engine.orders()).withReason(reason);
     ExecutorService threads =
         Executors.newFixedThreadPool(

@@ -1,6 +1,7 @@
 package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.value.Money;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -58,7 +59,8 @@ class ConsoleAutoConfiguration {
             money,
             attempts.getIfUnique(),
             clock,
-            properties.zone())
+            properties.zone(),
+            Money.of(properties.consoleCreditLimit()))
         .routes();
   }
 

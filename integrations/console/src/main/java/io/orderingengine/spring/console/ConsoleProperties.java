@@ -20,6 +20,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     console's time zone, or off.
  * @param consoleTimeZone The time zone in which the shop's days begin, such as Asia/Seoul. Defaults
  *     to the JVM's time zone.
+ * @param consoleCreditLimit The most credit that an operator may add or take back in one action, in
+ *     the currency's smallest unit. Zero turns both actions off.
  */
 @ConfigurationProperties("ordering-engine")
 record ConsoleProperties(
@@ -28,7 +30,8 @@ record ConsoleProperties(
     @Nullable String consoleOperatorRole,
     @Nullable Currency consoleCurrency,
     @DefaultValue("4") String consoleAuditHour,
-    @Nullable ZoneId consoleTimeZone) {
+    @Nullable ZoneId consoleTimeZone,
+    @DefaultValue("0") long consoleCreditLimit) {
   private static final int LAST_HOUR = 23;
 
   /**
@@ -38,6 +41,10 @@ record ConsoleProperties(
   private static final Set<String> OFF = Set.of("off", "false");
 
   ConsoleProperties {
+    if (consoleCreditLimit < 0) {
+      throw new IllegalArgumentException(
+          "ordering-engine.console-credit-limit must be 0 or more, but was " + consoleCreditLimit);
+    }
     if (!OFF.contains(consoleAuditHour) && !isHour(consoleAuditHour)) {
       throw new IllegalArgumentException(
           "ordering-engine.console-audit-hour must be 0 to 23, or off, but was "

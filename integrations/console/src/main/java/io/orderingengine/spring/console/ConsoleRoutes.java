@@ -4,6 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
+import io.orderingengine.value.Money;
 import java.net.URI;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -39,6 +40,7 @@ final class ConsoleRoutes {
 
   private final AccessPolicy access;
   private final MoneyFormat money;
+  private final Money creditLimit;
   private final Map<String, ConsolePage> pages = new HashMap<>();
   private final Map<String, Function<PageContext, CsvFile>> exports = new HashMap<>();
 
@@ -57,7 +59,9 @@ final class ConsoleRoutes {
       MoneyFormat money,
       @Nullable RepaymentAttempts attempts,
       Clock clock,
-      ZoneId zone) {
+      ZoneId zone,
+      Money creditLimit) {
+    this.creditLimit = creditLimit;
     this.access = access;
     this.money = money;
     var reads = new PageReadLimiter();
@@ -224,7 +228,8 @@ final class ConsoleRoutes {
     request
         .attribute("_csrf")
         .ifPresent(csrf -> parameters.remove(property(csrf, "parameterName")));
-    return new PageContext(language(request), parameters, token, money, access.operator(request));
+    return new PageContext(
+        language(request), parameters, token, money, access.operator(request), creditLimit);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
@@ -38,7 +39,8 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.EMAIL, user.email(),
                 Message.EXTERNAL_ID, user.externalId(),
                 Message.BALANCE, balance(user),
-                Message.CREATED, user.createdAt())),
+                Message.CREATED, user.createdAt()),
+            new CreditActions(engine).links(html, user.id())),
         orders(user, here + "&orders="),
         statement(user, here + "&history="),
         coupons(user, here + "&coupons="));
@@ -53,6 +55,7 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
         engine
             .orders()
             .page(OrderQuery.all().ofUser(user.id()), html.pageRequest("orders", NEWEST));
+    List<OrderWithAccount> listed = OrderWithAccount.read(engine, orders.items()).toList();
     return html.section(
         Message.ORDERS,
         html.table(
@@ -63,7 +66,8 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.REFUNDED,
                 Message.REFUND_PENDING,
                 Message.CREATED),
-            OrderWithAccount.read(engine, orders.items()).map(this::row).toList()),
+            listed.stream().map(this::row).toList()),
+        OrderWithAccount.notice(html, listed),
         html.nextPageLink(more, orders));
   }
 
@@ -71,16 +75,16 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
     Order order = listed.order();
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-        OrderDetails.status(html.context(), order, listed.account()),
+        OrderDetails.status(html.context(), listed),
         order.paymentAmount(),
-        OrderDetails.nullIfZero(order.refundedAmount().minus(listed.account().deducted())),
+        listed.nonZero(OrderAccount::refunds),
         RefundsPage.pending(engine, order).stream()
             .map(refund -> html.context().format(refund.amount()))
             .collect(Collectors.joining(" + ")),
         order.createdAt());
   }
 
-  private Html statement(User user, String more) {
+  Html statement(User user, String more) {
     Page<StatementLine> lines =
         engine
             .balances()

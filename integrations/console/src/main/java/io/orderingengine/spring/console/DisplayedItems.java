@@ -1,9 +1,12 @@
 package io.orderingengine.spring.console;
 
+import static io.orderingengine.spring.console.Html.tag;
+
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -14,8 +17,12 @@ record DisplayedItems(Order order, List<Exchange> exchanges) {
     boolean mayBeExchanged =
         order.items().stream().anyMatch(item -> !item.unitPrice().isPositive())
             && order.items().stream().anyMatch(item -> item.refunded() > 0);
-    return new DisplayedItems(
-        order, mayBeExchanged ? engine.orders().exchanges(order.id()) : List.of());
+    try {
+      return new DisplayedItems(
+          order, mayBeExchanged ? engine.orders().exchanges(order.id()) : List.of());
+    } catch (UnsupportedOperationException notForwarded) {
+      return new DisplayedItems(order, List.of());
+    }
   }
 
   /** Lists the ordered units, with replacements in place of the exchanged units. */
@@ -31,6 +38,24 @@ record DisplayedItems(Order order, List<Exchange> exchanges) {
         .filter(exchange -> exchange.returnedItemId() == item.id())
         .mapToLong(Exchange::quantity)
         .sum();
+  }
+
+  /** Returns the price of a form's row, or a list if the row has several items. */
+  Object prices(OptionUnits units, PageContext context) {
+    List<Object> prices =
+        units.items().stream()
+            .filter(item -> units.count(item) > 0)
+            .map(item -> price(item, context))
+            .toList();
+    return prices.size() == 1
+        ? prices.get(0)
+        : tag(
+            "div",
+            prices.stream()
+                .map(
+                    price ->
+                        tag("div", price instanceof Money money ? context.format(money) : price))
+                .toList());
   }
 
   /** Returns the unit price, or a text with the value of a replacement. */

@@ -34,6 +34,7 @@ record LocalizedHtml(PageContext context) {
       Set.of(
           Message.CANCEL_ORDER,
           Message.WAIVE,
+          Message.TAKE_CREDIT,
           Message.CANCEL_ORDERS,
           Message.REFUND_ORDER,
           Message.REFUND_ORDERS,
@@ -52,7 +53,12 @@ record LocalizedHtml(PageContext context) {
    * a shipment.
    */
   private static final Set<Message> CONFIRMED_BY_BUTTON =
-      Set.of(Message.SHIP, Message.RECORD_LEFT, Message.SHIP_ORDERS, Message.VOID_SHIPMENT);
+      Set.of(
+          Message.SHIP,
+          Message.RECORD_LEFT,
+          Message.SHIP_ORDERS,
+          Message.VOID_SHIPMENT,
+          Message.EXCHANGE);
 
   private static final String CONFIRMED = "confirmed";
 
@@ -179,10 +185,14 @@ record LocalizedHtml(PageContext context) {
 
   /** Renders the input for the operator's note, which {@link PageContext#note} reads. */
   Html note() {
+    return note(Message.NOTE);
+  }
+
+  Html note(Message label) {
     return tag(
         "label",
         Map.of("class", "wide"),
-        context.translate(Message.NOTE),
+        context.translate(label),
         tag(
             "input",
             Map.of(
@@ -196,23 +206,25 @@ record LocalizedHtml(PageContext context) {
 
   /** Renders a drop-down list from a map of values to labels. */
   Html dropDown(String name, Message label, Map<String, ?> options, String chosen) {
+    return tag("label", context.translate(label), select(Map.of("name", name), options, chosen));
+  }
+
+  /** Renders a drop-down list without a visible label. */
+  Html select(Map<String, ?> attributes, Map<String, ?> options, String chosen) {
     return tag(
-        "label",
-        context.translate(label),
-        tag(
-            "select",
-            Map.of("name", name),
-            options.entrySet().stream()
-                .map(
-                    option ->
-                        tag(
-                            "option",
-                            Map.of("value", option.getKey()),
-                            option.getKey().equals(chosen) ? Map.of("selected", "") : null,
-                            option.getValue() instanceof Enum<?> constant
-                                ? context.label(constant)
-                                : option.getValue()))
-                .toList()));
+        "select",
+        attributes,
+        options.entrySet().stream()
+            .map(
+                option ->
+                    tag(
+                        "option",
+                        Map.of("value", option.getKey()),
+                        option.getKey().equals(chosen) ? Map.of("selected", "") : null,
+                        option.getValue() instanceof Enum<?> constant
+                            ? context.label(constant)
+                            : option.getValue()))
+            .toList());
   }
 
   Html hint(Message text, Object... values) {
@@ -283,8 +295,8 @@ record LocalizedHtml(PageContext context) {
     return tag("form", Stream.concat(Stream.of(parts), Stream.of(content)).toArray());
   }
 
-  /** Renders an action's submit button, followed by the back link. */
-  Html buttons(Message action, String text, Html back) {
+  /** Renders an action's submit button, followed by other controls, such as the back link. */
+  Html buttons(Message action, String text, Html... others) {
     return tag(
         "p",
         Map.of("class", "buttons"),
@@ -293,7 +305,7 @@ record LocalizedHtml(PageContext context) {
             Map.of("class", "primary " + style(action)),
             CONFIRMED_BY_BUTTON.contains(action) ? Map.of("name", CONFIRMED, "value", true) : null,
             text),
-        back);
+        List.of(others));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.orderingengine.spring.console;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.ResourceBundle;
 
 /** The keys of the console's localized texts. Each language has its own resource bundle. */
@@ -342,6 +343,38 @@ enum Message {
   REFUND_STILL_PENDING,
   BULK_REFUND_HINT,
   SHORTAGE_DONE,
+  EXCHANGE,
+  EXCHANGE_HINT,
+  EXCHANGE_FOR,
+  EXCHANGE_ONE_ROW,
+  EXCHANGE_DONE,
+  UNITS_TO_EXCHANGE,
+  OLD_UNITS,
+  OPTION_WITH_STOCK,
+  NO_REPLACEMENT,
+  REFUND_TO,
+  ORIGINAL_METHOD,
+  STORE_CREDIT,
+  REFUND_SPLIT,
+  PREVIEW,
+  ADD_CREDIT,
+  ADD_CREDIT_HINT,
+  TAKE_CREDIT,
+  TAKE_CREDIT_HINT,
+  TAKE_CREDIT_DONE,
+  CREDIT_OFF,
+  ABOVE_CREDIT_LIMIT,
+  REQUIRED_NOTE,
+  NOTE_MISSING,
+  WAIVE_OR_WRITE_OFF,
+  PAYMENT_DIFFERS,
+  NO_EFFECT,
+  NO_UNITS_LEFT,
+  NOTHING_TO_REFUND,
+  NOTHING_TO_SHIP,
+  ONLY_AFTER_REVERSAL,
+  NOT_SUPPORTED,
+  NOT_FORWARDED,
   CANCEL_ORDERS,
   CANCEL_ORDERS_HINT,
   REFUND_ORDERS,
@@ -384,6 +417,11 @@ enum Message {
   String in(Locale language, Object... values) {
     String text = ResourceBundle.getBundle(TEXTS, language).getString(name());
     return values.length == 0 ? text : String.format(Locale.ENGLISH, text, values);
+  }
+
+  /** Returns the cause of a rejection whose label does not state it. */
+  static Optional<String> explanation(String code, Locale language) {
+    return Optional.of(label("Cause", code, language)).filter(text -> !text.equals(code));
   }
 
   /**

@@ -5,9 +5,12 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Refund;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Prepares the actions that cancel an order, accept it unpaid, or waive its amount due. */
@@ -20,7 +23,7 @@ record OrderActions(OrderingEngine engine) {
             form,
             form.preview().cancel(),
             Html.NOTHING,
-            () -> RestockField.apply(context, form.keyedOrders()).cancel(id, context.keyOrNew()))
+            () -> view(context, form.keyedOrders()).cancel(id, context.keyOrNew()))
         .withEngineReplay();
   }
 
@@ -30,7 +33,7 @@ record OrderActions(OrderingEngine engine) {
         form,
         form.preview().returnUnpaid(),
         Html.NOTHING,
-        () -> RestockField.apply(context, form.orders()).returnUnpaid(form.order().id()));
+        () -> view(context, form.orders()).returnUnpaid(form.order().id()));
   }
 
   PreparedAction returnAllUnpaid(PageContext context) {
@@ -39,68 +42,98 @@ record OrderActions(OrderingEngine engine) {
         form,
         form.preview().returnAllUnpaid(),
         Html.note("review", context.translate(Message.RETURN_ALL_HINT)),
-        () -> RestockField.apply(context, form.orders()).returnAllUnpaid(form.order().id()));
+        () -> view(context, form.orders()).returnAllUnpaid(form.order().id()));
+  }
+
+  private static Orders view(PageContext context, Orders orders) {
+    return RefundDestination.chosen(context).apply(RestockField.apply(context, orders));
   }
 
   private PreparedAction cancellation(
-      OrderForm form, Optional<Order> preview, Html warning, Supplier<Outcome<Order>> command) {
+      OrderForm form, Preview<Order> preview, Html warning, Supplier<Outcome<Order>> command) {
     PageContext context = form.context();
-    String refund = context.format(preview.map(form.preview()::released).orElse(Money.ZERO));
     boolean tracksRefunds = engine.payments().tracksRefunds();
     Html inputs =
         tag(
             "div",
             form.items(),
             warning,
-            Html.note("review", context.translate(Message.CANCEL_HINT, refund)),
+            preview.result().map(after -> refundInputs(form, after)).orElse(null),
             ShipmentActions.canRecordLeft(form.order())
                 ? Html.note("review", context.translate(Message.REVERSED_ADVICE))
                 : null,
-            RestockField.render(form.html()));
+            RestockField.render(form.html()),
+            form.html().note());
     return new PreparedAction(
-        form.target(),
-        preview.isPresent() ? inputs : null,
-        () ->
-            ActionResult.from(
-                command.get(),
-                order ->
-                    form.withPending(
-                            ActionResult.of(order, tracksRefunds), form.order().heldFromProviders())
-                        .withNotice(
-                            Message.REFUND_CREDITED,
-                            form.order().heldFromBalance().minus(order.heldFromBalance()))
-                        .withDetail(refund)));
+            form.target(),
+            inputs,
+            () -> ActionResult.from(command.get(), after -> result(form, after, tracksRefunds)))
+        .offeredIf(preview, context);
+  }
+
+  /** Renders a cancellation's refund, and where each destination sends the money. */
+  private static Html refundInputs(OrderForm form, Order after) {
+    PageContext context = form.context();
+    Money refund = form.preview().released(after);
+    Html total =
+        Html.note("review", context.translate(Message.CANCEL_HINT, context.format(refund)));
+    if (!form.preview().offersStoreCredit()) {
+      return total;
+    }
+    List<Html> splits = new ArrayList<>();
+    for (RefundDestination destination : RefundDestination.values()) {
+      Money credited = credited(form, after, destination);
+      splits.add(tag("p", destination.describe(context, credited, refund.minus(credited))));
+    }
+    return tag("div", total, splits, RefundDestination.render(form.html()));
+  }
+
+  private static Money credited(OrderForm form, Order after, RefundDestination destination) {
+    return destination == RefundDestination.CREDIT
+        ? form.preview().released(after)
+        : form.order().heldFromBalance().minus(after.heldFromBalance());
+  }
+
+  private static ActionResult result(OrderForm form, Order after, boolean tracksRefunds) {
+    Money refund = form.preview().released(after);
+    Money credited = credited(form, after, RefundDestination.chosen(form.context()));
+    return form.withPending(ActionResult.of(after, tracksRefunds), refund.minus(credited))
+        .withNotice(Message.REFUND_CREDITED, credited)
+        .withDetail(form.context().format(refund));
   }
 
   PreparedAction acceptUnpaid(PageContext context) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
     return new PreparedAction(
-        form.target(),
-        form.preview().acceptUnpaid().isPresent()
-            ? tag("div", form.items(), form.html().hint(Message.ACCEPT_UNPAID_HINT))
-            : null,
-        () ->
-            form.orders()
-                .acceptUnpaid(order.id())
-                .map(after -> ActionResult.fromVersions(order, after)));
+            form.target(),
+            tag("div", form.items(), form.html().hint(Message.ACCEPT_UNPAID_HINT)),
+            () ->
+                form.orders()
+                    .acceptUnpaid(order.id())
+                    .map(after -> ActionResult.fromVersions(order, after)))
+        .offeredIf(form.preview().acceptUnpaid(), context);
   }
 
   PreparedAction waive(PageContext context) {
     var form = OrderForm.read(engine, context);
+    Preview<Refund> preview = form.preview().waive();
+    Money waived = preview.result().map(Refund::deducted).orElse(form.order().toPay());
     Html inputs =
-        form.preview()
-            .waive()
-            .map(waiver -> context.translate(Message.WAIVE_HINT, context.format(waiver.deducted())))
-            .map(hint -> tag("div", form.items(), Html.note("review", hint)))
-            .orElse(null);
+        tag(
+            "div",
+            form.items(),
+            Html.note("review", context.translate(Message.WAIVE_HINT, context.format(waived))),
+            form.html().hint(Message.WAIVE_OR_WRITE_OFF),
+            form.html().note());
     return new PreparedAction(
             form.target(),
             inputs,
             () ->
                 ActionResult.from(
-                    form.keyedOrders().waive(form.order().id(), context.keyOrNew()),
+                    WaiverFallback.waive(form),
                     waiver -> ActionResult.of(ActionResultType.WAIVED, waiver.deducted().amount())))
+        .offeredIf(preview, context)
         .withEngineReplay();
   }
 }

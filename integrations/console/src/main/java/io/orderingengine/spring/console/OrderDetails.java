@@ -27,7 +27,7 @@ record OrderDetails(
     Order order,
     List<PendingRefund> pending,
     List<String> openPayments,
-    OrderAccount account) {
+    OrderWithAccount books) {
   static OrderDetails of(OrderingEngine engine, LocalizedHtml html, Order order) {
     return new OrderDetails(
         engine,
@@ -35,7 +35,7 @@ record OrderDetails(
         order,
         RefundsPage.pending(engine, order),
         engine.payments().openPayments(order.id()),
-        engine.orders().account(order.id()).orElseThrow());
+        OrderWithAccount.read(engine, List.of(order)).findAny().orElseThrow());
   }
 
   static @Nullable Money nullIfZero(Money money) {
@@ -45,14 +45,16 @@ record OrderDetails(
   Html page() {
     return tag(
         "div",
-        html.section(Message.ORDER, facts(), actions()),
+        html.section(
+            Message.ORDER, facts(), actions(), OrderWithAccount.notice(html, List.of(books))),
         history(),
         html.section(Message.ITEMS, amounts(), items()),
         shipments());
   }
 
   Html history() {
-    return new OrderHistoryTable(engine, html, order, pending, openPayments, account).section();
+    return new OrderHistoryTable(engine, html, order, pending, openPayments, books.isWrittenOff())
+        .section();
   }
 
   Html facts() {
@@ -60,7 +62,7 @@ record OrderDetails(
         Message.ID,
         "" + order.id(),
         Message.STATUS,
-        status(html.context(), order, account),
+        status(html.context(), books),
         Message.CUSTOMER,
         customer(engine, order),
         Message.EXTERNAL_ID,
@@ -69,12 +71,12 @@ record OrderDetails(
         order.issuedCouponId() == null ? null : coupon(order.issuedCouponId()),
         Message.TOTAL,
         order.paymentAmount(),
-        account.writtenOff().isPositive() ? OrderHistoryType.WRITTEN_OFF : Message.AMOUNT_DUE,
+        books.isWrittenOff() ? OrderHistoryType.WRITTEN_OFF : Message.AMOUNT_DUE,
         nullIfZero(order.toPay()),
         Message.DUE_REDUCED,
-        nullIfZero(account.deducted()),
+        books.nonZero(OrderAccount::deducted),
         Message.REFUNDED,
-        nullIfZero(order.refundedAmount().minus(account.deducted())),
+        books.nonZero(OrderAccount::refunds),
         Message.PAYMENT,
         paymentStatus(),
         Message.HELD_FROM_BALANCE,
@@ -84,8 +86,9 @@ record OrderDetails(
   }
 
   /** Returns the order's state, with a mark if its amount due is written off. */
-  static Object status(PageContext context, Order order, OrderAccount account) {
-    return account.writtenOff().isPositive()
+  static Object status(PageContext context, OrderWithAccount books) {
+    Order order = books.order();
+    return books.isWrittenOff()
         ? tag(
             "span",
             StatusBadge.CLOSED.of(order.state(), context),
@@ -99,10 +102,6 @@ record OrderDetails(
       return Html.note("review", html.context().translate(Message.REVERSED_ADVICE));
     }
     return canReturnAll ? html.hint(Message.RETURN_PARCELS_HINT) : null;
-  }
-
-  private boolean isOnlyReduced() {
-    return account.deducted().equals(order.refundedAmount());
   }
 
   /**
@@ -123,6 +122,10 @@ record OrderDetails(
     if (order.toPay().isPositive() || (!held.isPositive() && wasEmptiedByChargeback())) {
       return held.isPositive() ? Message.PARTLY_REVERSED : Message.FULLY_REVERSED;
     }
+    OrderAccount account = books.account();
+    if (account == null) {
+      return order.payment().status();
+    }
     if (order.status() == OrderStatus.PAID
         && held.compareTo(order.paymentAmount().minus(account.deducted())) < 0) {
       return held.isPositive() ? PaymentStatus.PARTLY_REFUNDED : PaymentStatus.REFUNDED;
@@ -142,9 +145,10 @@ record OrderDetails(
   /** Renders links to the actions that the order's current state allows. */
   private List<@Nullable Html> actions() {
     var preview = new OrderPreview(engine, order);
-    boolean canCancel = preview.cancel().isPresent();
-    boolean canReturn = !canCancel && preview.returnUnpaid().isPresent();
-    boolean canReturnAll = !canCancel && !canReturn && preview.returnAllUnpaid().isPresent();
+    var exchange = new ExchangeAction(new OrderForm(engine, html.context(), order));
+    boolean canCancel = preview.cancel().isOffered();
+    boolean canReturn = !canCancel && preview.returnUnpaid().isOffered();
+    boolean canReturnAll = !canCancel && !canReturn && preview.returnAllUnpaid().isOffered();
     boolean expectsPayment = order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED;
     Html links =
         tag(
@@ -153,14 +157,21 @@ record OrderDetails(
             linkIf(ShipmentActions.canShip(order), "ship", Message.SHIP),
             linkIf(ShipmentActions.canRecordLeft(order), "already-left", Message.RECORD_LEFT),
             linkIf(expectsPayment, "confirm", Message.RECORD_PAYMENT),
-            linkIf(preview.writeOff().isPresent(), "write-off", Message.WRITE_OFF),
-            linkIf(preview.acceptUnpaid().isPresent(), "accept", Message.ACCEPT_UNPAID),
-            linkIf(preview.waive().isPresent(), "waive", Message.WAIVE),
+            linkIf(preview.writeOff().isOffered(), "write-off", Message.WRITE_OFF),
+            linkIf(preview.acceptUnpaid().isOffered(), "accept", Message.ACCEPT_UNPAID),
+            linkIf(preview.waive().isOffered(), "waive", Message.WAIVE),
             linkIf(canCancel, "cancel", Message.CANCEL_ORDER),
             linkIf(canReturn, "take-back", Message.RETURN_UNPAID),
             linkIf(canReturnAll, "take-back-all", Message.RETURN_ALL),
             linkIf(RefundActions.offersRefund(order), "refund", Message.REFUND_ORDER),
-            linkIf(preview.refundAnItem().isPresent(), "refund-items", Message.REFUND_ITEMS));
+            linkIf(
+                preview.refundAnItem().filter(Preview::isOffered).isPresent(),
+                "refund-items",
+                Message.REFUND_ITEMS),
+            linkIf(
+                exchange.preview().filter(Preview::isOffered).isPresent(),
+                "exchange",
+                Message.EXCHANGE));
     return Arrays.asList(advice(canReturnAll), links);
   }
 
@@ -182,7 +193,7 @@ record OrderDetails(
         Message.SUBTOTAL, order.totalAmount(),
         Message.FEE, nullIfZero(order.feeAmount()),
         Message.DISCOUNT, nullIfZero(order.discountAmount()),
-        Message.WITHOUT_UNITS, isOnlyReduced() ? null : nullIfZero(order.otherRefunds()));
+        Message.WITHOUT_UNITS, books.refundedWithoutUnits());
   }
 
   /**
@@ -259,12 +270,14 @@ record OrderDetails(
         shipment.createdAt(),
         ShipmentActions.items(order, shipment),
         shipment.voidedAt() == null ? shipment.reference() : Message.VOIDED,
-        ShipmentActions.canVoid(order, shipment)
+        ShipmentActions.isActive(order, shipment)
             ? tag(
                 "span",
                 Map.of("class", "links"),
                 html.actionLink("tracking", Message.CHANGE_TRACKING, order, ids),
-                html.actionLink("void-shipment", Message.VOID_SHIPMENT, order, ids))
+                new OrderPreview(engine, order).voidShipment(shipment).isOffered()
+                    ? html.actionLink("void-shipment", Message.VOID_SHIPMENT, order, ids)
+                    : null)
             : null);
   }
 }

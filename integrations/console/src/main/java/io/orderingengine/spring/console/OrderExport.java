@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,19 +59,15 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
   private Stream<List<@Nullable Object>> rows(List<Order> batch) {
     Map<UserId, String> names = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
-        .map(
-            each ->
-                row(
-                    each.order(),
-                    each.account(),
-                    names.computeIfAbsent(each.order().userId(), this::name)));
+        .map(each -> row(each, names.computeIfAbsent(each.order().userId(), this::name)));
   }
 
   private String name(UserId customer) {
     return engine.users().find(customer).map(User::name).orElse("");
   }
 
-  private List<@Nullable Object> row(Order order, OrderAccount account, String customer) {
+  private List<@Nullable Object> row(OrderWithAccount listed, String customer) {
+    Order order = listed.order();
     return Arrays.asList(
         order.id().value(),
         order.externalId(),
@@ -82,12 +79,12 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
         order.discountAmount(),
         order.feeAmount(),
         order.paymentAmount(),
-        account.refunds(),
-        account.amountDue(),
-        account.sales(),
-        account.chargebacks(),
-        account.recovered(),
-        account.net(),
-        account.writtenOff());
+        listed.amount(OrderAccount::refunds),
+        Objects.requireNonNullElse(listed.amount(OrderAccount::amountDue), order.toPay()),
+        listed.amount(OrderAccount::sales),
+        listed.amount(OrderAccount::chargebacks),
+        listed.amount(OrderAccount::recovered),
+        listed.amount(OrderAccount::net),
+        listed.amount(OrderAccount::writtenOff));
   }
 }

@@ -50,7 +50,7 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
    * form was displayed. Each change is recorded with the operator's name.
    */
   Orders orders() {
-    return engine.orders().ifVersion(version()).withReason(context.reason());
+    return engine.orders().ifVersion(version()).withReason(reason());
   }
 
   /**
@@ -59,12 +59,16 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
    */
   Orders keyedOrders() {
     return isScripted() && !context.key().isEmpty()
-        ? engine.orders().withReason(context.reason())
+        ? engine.orders().withReason(reason())
         : orders();
   }
 
+  String reason() {
+    return context.reason(context.note());
+  }
+
   Payments payments() {
-    return engine.payments().ifVersion(version()).withReason(context.reason());
+    return engine.payments().ifVersion(version()).withReason(reason());
   }
 
   ActionTarget target() {

@@ -6,7 +6,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Events;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryEntry.OtherChange;
 import io.orderingengine.order.OrderHistoryType;
@@ -33,7 +32,7 @@ record OrderHistoryTable(
     Order order,
     List<PendingRefund> pending,
     List<String> openPayments,
-    OrderAccount account) {
+    boolean isWrittenOff) {
 
   Html section() {
     List<List<@Nullable Object>> rows = new ArrayList<>();
@@ -106,7 +105,7 @@ record OrderHistoryTable(
     List<List<@Nullable Object>> rows = new ArrayList<>();
     pending.forEach(refund -> rows.add(row(refund)));
     openPayments.forEach(id -> rows.add(currentStateRow(Message.PAYMENT_OPEN, null, id)));
-    if (account.outstanding().isPositive()) {
+    if (order.toPay().isPositive() && !isWrittenOff) {
       Instant deadline =
           order.state() == OrderState.AWAITING_PAYMENT && openPayments.isEmpty()
               ? order.expiresAt()

@@ -1,73 +1,90 @@
 package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.order.ReturnedItem.Origin;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * The results of the engine's dry runs for one order. A result is empty if the command would be
- * rejected, or would change nothing. Each call queries the store, so lists do not use this class.
+ * The results of the engine's dry runs for one order. Each call queries the store, so lists do not
+ * use this class.
  */
 record OrderPreview(OrderingEngine engine, Order order) {
-  Optional<Order> cancel() {
-    return changed(orders().cancel(order.id()));
+  Preview<Order> cancel() {
+    return change(() -> orders().cancel(order.id())).ifUnknown(BulkCommand.CANCEL.appliesTo(order));
   }
 
-  Optional<Order> returnUnpaid() {
-    return changed(orders().returnUnpaid(order.id()));
+  Preview<Order> returnUnpaid() {
+    return change(() -> orders().returnUnpaid(order.id()))
+        .ifUnknown(order.status() == OrderStatus.PLACED && ShipmentActions.hasShippedUnits(order));
   }
 
-  Optional<Order> returnAllUnpaid() {
-    return changed(orders().returnAllUnpaid(order.id()));
+  Preview<Order> returnAllUnpaid() {
+    return change(() -> orders().returnAllUnpaid(order.id()));
   }
 
-  Optional<Order> acceptUnpaid() {
-    return changed(orders().acceptUnpaid(order.id()));
+  Preview<Order> acceptUnpaid() {
+    return change(() -> orders().acceptUnpaid(order.id()))
+        .ifUnknown(order.state() == OrderState.AWAITING_PAYMENT);
   }
 
-  Optional<Order> writeOff() {
-    return changed(engine.payments().dryRun().writeOff(order.id()));
+  Preview<Order> voidShipment(Shipment shipment) {
+    return change(() -> orders().voidShipment(order.id(), shipment.id()))
+        .ifUnknown(ShipmentActions.isActive(order, shipment));
   }
 
-  Optional<Order> receive(String reference, Money total) {
-    try {
-      return changed(
-          engine.payments().dryRun().record(order.id(), PaymentEvent.received(reference, total)));
-    } catch (InvalidArgumentException reportedOnSubmit) {
-      return Optional.empty();
-    }
+  Preview<Order> writeOff() {
+    return change(() -> engine.payments().dryRun().writeOff(order.id()))
+        .ifUnknown(order.toPay().isPositive());
   }
 
-  Optional<Refund> waive() {
-    return accepted(orders().waive(order.id(), "preview"));
+  Preview<Order> receive(PaymentEvent payment) {
+    return change(() -> engine.payments().dryRun().record(order.id(), payment));
+  }
+
+  Preview<Order> exchange(ReturnedItem units, ProductOptionId replacement) {
+    return change(() -> orders().exchange(order.id(), units, replacement, "preview"));
+  }
+
+  Preview<Refund> waive() {
+    return Preview.of(() -> orders().waive(order.id(), "preview"))
+        .ifUnknown(WaiverFallback.appliesTo(order));
   }
 
   Optional<Refund> refundRest() {
     Money rest = order.refundableAmount();
-    return rest.isPositive() ? accepted(orders().refund(order.id(), rest)) : Optional.empty();
+    return rest.isPositive()
+        ? Preview.of(() -> orders().refund(order.id(), rest)).result()
+        : Optional.empty();
   }
 
-  Optional<Refund> refundAnItem() {
-    return order.items().stream()
-        .filter(item -> item.refunded() < item.quantity())
+  /** Previews the refund of one unit. The result is empty if the order has no unit left. */
+  Optional<Preview<Refund>> refundAnItem() {
+    return OptionUnits.remaining(order)
         .findFirst()
-        .map(OrderPreview::oneUnit)
-        .flatMap(units -> accepted(orders().refundItems(order.id(), List.of(units))));
+        .map(
+            units ->
+                Preview.of(() -> orders().refundItems(order.id(), List.of(units.returned(1, true))))
+                    .ifUnknown(
+                        order.status() != OrderStatus.CANCELLED
+                            && order.state() != OrderState.AWAITING_PAYMENT));
   }
 
-  private static ReturnedItem oneUnit(OrderItem item) {
-    Origin origin = item.toShip() > 0 ? Origin.NEVER_SHIPPED : Origin.FROM_CUSTOMER;
-    return new ReturnedItem(item.optionId(), 1, true, Money.ZERO, origin);
+  /** Returns whether the order holds provider money, and the application supports store credit. */
+  boolean offersStoreCredit() {
+    return order.heldFromProviders().isPositive()
+        && Preview.of(() -> orders().asStoreCredit().cancel(order.id())).isKnown();
   }
 
   /** Returns how much less money the order holds after a command. */
@@ -83,11 +100,7 @@ record OrderPreview(OrderingEngine engine, Order order) {
     return engine.orders().dryRun();
   }
 
-  private Optional<Order> changed(Outcome<Order> outcome) {
-    return accepted(outcome).filter(after -> after.version() != order.version());
-  }
-
-  private static <T> Optional<T> accepted(Outcome<T> outcome) {
-    return outcome.fold(Optional::of, rejection -> Optional.empty());
+  private Preview<Order> change(Supplier<Outcome<Order>> dryRun) {
+    return Preview.of(dryRun).onlyIf(after -> after.version() != order.version());
   }
 }

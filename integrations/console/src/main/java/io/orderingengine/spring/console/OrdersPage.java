@@ -134,7 +134,7 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         order.createdAt(),
         OrderDetails.customer(engine, order),
-        OrderDetails.status(context, order, listed.account()),
+        OrderDetails.status(context, listed),
         DisplayedItems.of(engine, order).summary(),
         order.paymentAmount());
   }

@@ -24,18 +24,29 @@ import org.jspecify.annotations.Nullable;
  * @param csrfField the hidden form field with the application's CSRF token
  * @param money the format for displaying and parsing amounts
  * @param operator the user's name, or null if the user has read-only access
+ * @param creditLimit the most credit that one action may add or take back; zero turns both off
  */
 record PageContext(
     Locale language,
     Map<String, String> parameters,
     Html csrfField,
     MoneyFormat money,
-    @Nullable String operator) {
+    @Nullable String operator,
+    Money creditLimit) {
   private static final Money EXAMPLE = Money.of(120_000);
   private static final int MAX_NAME = 200;
   private static final int MAX_REASON = 255;
   static final int MAX_NOTE = 200;
   static final String KEY = "key";
+
+  PageContext(
+      Locale language,
+      Map<String, String> parameters,
+      Html csrfField,
+      MoneyFormat money,
+      @Nullable String operator) {
+    this(language, parameters, csrfField, money, operator, Money.ZERO);
+  }
 
   boolean mayAct() {
     return operator != null;
@@ -137,8 +148,12 @@ record PageContext(
   }
 
   String reason(String note) {
+    return reason("", note);
+  }
+
+  String reason(String scope, String note) {
     String name = Objects.requireNonNull(operator);
-    String rest = note.isEmpty() ? " (console)" : " (console): " + note;
+    String rest = " (console)" + scope + (note.isEmpty() ? "" : ": " + note);
     int length = Math.min(name.length(), Math.min(MAX_NAME, MAX_REASON - rest.length()));
     return (name.substring(0, length) + rest).replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
   }
@@ -147,7 +162,7 @@ record PageContext(
   PageContext without(String name) {
     Map<String, String> others = new HashMap<>(parameters);
     others.remove(name);
-    return new PageContext(language, others, csrfField, money, operator);
+    return new PageContext(language, others, csrfField, money, operator, creditLimit);
   }
 
   /**
@@ -172,7 +187,9 @@ record PageContext(
     if (rejection instanceof ExternalIdTaken taken) {
       return translate(Message.EXTERNAL_ID_HOLDER, taken.externalId(), "" + taken.takenBy());
     }
-    return Message.label("Result", rejection.code(), language) + ".";
+    return Message.label("Result", rejection.code(), language)
+        + "."
+        + Message.explanation(rejection.code(), language).map(text -> " " + text).orElse("");
   }
 
   /**

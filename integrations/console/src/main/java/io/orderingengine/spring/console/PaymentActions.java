@@ -3,6 +3,7 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
@@ -46,11 +47,7 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
             .filter(
                 amount ->
                     isTracked && !reference.isEmpty() && amount.compareTo(alreadyRecorded) > 0)
-            .flatMap(
-                amount ->
-                    form.preview()
-                        .receive(reference, amount)
-                        .map(after -> difference(form, after, alreadyRecorded, amount)))
+            .map(amount -> review(form, reference, alreadyRecorded, amount))
             .orElse("");
     ActionResult repeat = ActionResult.of(ActionResultType.PAYMENT_KNOWN, alreadyRecorded.amount());
     return new PreparedAction(
@@ -98,7 +95,29 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
         form.html().field("reference", Message.REFERENCE, ""),
         form.html()
             .field("amount", Message.AMOUNT, due.isPositive() ? context.money().plain(due) : ""),
+        form.html().note(),
         difference.isEmpty() ? null : Html.note("review", difference));
+  }
+
+  /**
+   * Returns what the operator must confirm about a payment, or "" if it just pays the amount due.
+   */
+  private static String review(
+      OrderForm form, String reference, Money alreadyRecorded, Money amount) {
+    Preview<Order> preview;
+    try {
+      preview = form.preview().receive(PaymentEvent.received(reference, amount));
+    } catch (InvalidArgumentException reportedOnSubmit) {
+      return "";
+    }
+    if (!preview.isKnown()
+        && (alreadyRecorded.isPositive() || !amount.equals(form.order().toPay()))) {
+      return form.context().translate(Message.PAYMENT_DIFFERS, form.context().format(amount));
+    }
+    return preview
+        .result()
+        .map(after -> difference(form, after, alreadyRecorded, amount))
+        .orElse("");
   }
 
   /**
@@ -158,14 +177,13 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
             ? Message.WRITE_OFF_INVOICE_HINT
             : Message.WRITE_OFF_HINT;
     return new PreparedAction(
-        form.target(),
-        form.preview().writeOff().isPresent()
-            ? Html.note("review", context.translate(hint, due))
-            : null,
-        () ->
-            form.payments()
-                .writeOff(order.id())
-                .map(after -> ActionResult.fromVersions(order, after).withDetail(due)));
+            form.target(),
+            tag("div", Html.note("review", context.translate(hint, due)), form.html().note()),
+            () ->
+                form.payments()
+                    .writeOff(order.id())
+                    .map(after -> ActionResult.fromVersions(order, after).withDetail(due)))
+        .offeredIf(form.preview().writeOff(), context);
   }
 
   PreparedAction markRefunded(PageContext context) {
@@ -226,7 +244,8 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
         tag(
             "div",
             error == null ? null : Html.note("review", context.translate(Message.CHECK_PROVIDER)),
-            tag("p", context.translate(hint, context.format(refund.amount())))),
+            tag("p", context.translate(hint, context.format(refund.amount()))),
+            html.note()),
         () -> command.apply(form.payments(), refund.id()).map(changed -> done));
   }
 }

@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  *     runs; empty if the action has no review step
  * @param command makes the change, provided that the entity has not changed since it was displayed
  * @param replay looks up the result of an earlier submission of a stale form, without changing data
+ * @param refusal why the action is not available
  */
 record PreparedAction(
     ActionTarget target,
     @Nullable Html inputs,
     String review,
     Supplier<Outcome<ActionResult>> command,
-    Supplier<Optional<ActionResult>> replay) {
+    Supplier<Optional<ActionResult>> replay,
+    String refusal) {
 
   /**
    * The entity that an action changes.
@@ -46,15 +48,28 @@ record PreparedAction(
 
   PreparedAction(
       ActionTarget subject, @Nullable Html inputs, Supplier<Outcome<ActionResult>> command) {
-    this(subject, inputs, "", command, Optional::empty);
+    this(subject, inputs, "", command, Optional::empty, "");
   }
 
   PreparedAction withReview(String values) {
-    return new PreparedAction(target, inputs, values, command, replay);
+    return new PreparedAction(target, inputs, values, command, replay, refusal);
   }
 
   PreparedAction withReplay(Supplier<Optional<ActionResult>> earlier) {
-    return new PreparedAction(target, inputs, review, command, earlier);
+    return new PreparedAction(target, inputs, review, command, earlier, refusal);
+  }
+
+  /** Returns a copy that shows a reason instead of the form. */
+  PreparedAction refused(String reason) {
+    return new PreparedAction(target, null, "", command, replay, reason);
+  }
+
+  PreparedAction offeredIf(boolean isOffered, String reason) {
+    return isOffered ? this : refused(reason);
+  }
+
+  PreparedAction offeredIf(Preview<?> preview, PageContext context) {
+    return offeredIf(preview.isOffered(), preview.refusal(context));
   }
 
   /**

@@ -3,19 +3,17 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.order.ReturnedItem.Origin;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the actions that refund an amount, or refund specific items of an order. */
@@ -42,11 +40,11 @@ record RefundActions(OrderingEngine engine) {
             warning(form),
             form.html().hint(Message.REFUND_HINT));
     return confirmation(
-        form,
-        offersRefund(order) ? inputs : null,
-        () ->
-            form.keyedOrders()
-                .refund(order.id(), context.positiveAmount("amount"), context.keyOrNew()));
+            form,
+            inputs,
+            orders ->
+                orders.refund(order.id(), context.positiveAmount("amount"), context.keyOrNew()))
+        .offeredIf(offersRefund(order), context.translate(Message.NOTHING_TO_REFUND));
   }
 
   PreparedAction refundItems(PageContext context) {
@@ -59,38 +57,80 @@ record RefundActions(OrderingEngine engine) {
             html.table(
                 List.of(
                     Message.ITEM, Message.PRICE, Message.REFUNDABLE_UNITS, Message.UNITS_TO_REFUND),
-                form.order().items().stream()
-                    .flatMap(item -> rows(html, item, items.price(item, context)))
+                OptionUnits.remaining(form.order())
+                    .map(
+                        units ->
+                            List.of(
+                                units.label(context),
+                                items.prices(units, context),
+                                units.count(),
+                                units.input(html)))
                     .toList()),
             html.hint(Message.REFUND_ITEMS_HINT),
             form.order().status() == OrderStatus.PLACED
                 ? html.hint(Message.REFUND_MAY_CANCEL)
                 : null,
             warning(form),
-            RestockField.render(html),
-            html.note());
-    return confirmation(
-        form,
-        form.preview().refundAnItem().isPresent() ? inputs : null,
-        () ->
-            form.keyedOrders()
-                .withReason(context.reason(context.note()))
-                .refundItems(form.order().id(), entered(form), context.keyOrNew()));
+            RestockField.render(html));
+    PreparedAction action =
+        confirmation(
+            form,
+            inputs,
+            orders -> orders.refundItems(form.order().id(), entered(form), context.keyOrNew()));
+    return form.preview()
+        .refundAnItem()
+        .map(preview -> action.offeredIf(preview, context))
+        .orElseGet(() -> action.refused(context.translate(Message.NO_UNITS_LEFT)));
   }
 
+  /**
+   * Completes a refund's form. Store credit takes effect only after the operator has seen its
+   * preview.
+   */
   private PreparedAction confirmation(
-      OrderForm form, @Nullable Html inputs, Supplier<Outcome<Refund>> command) {
+      OrderForm form, Html inputs, Function<Orders, Outcome<Refund>> command) {
+    PageContext context = form.context();
+    Function<Orders, Outcome<Refund>> chosen =
+        orders -> command.apply(RefundDestination.chosen(context).apply(orders));
+    String preview = preview(context, chosen);
+    Html fields =
+        tag(
+            "div",
+            inputs,
+            form.preview().offersStoreCredit() ? RefundDestination.render(form.html()) : null,
+            form.html().note(),
+            preview.isEmpty() ? null : Html.note("review", preview));
     boolean tracksRefunds = engine.payments().tracksRefunds();
     return new PreparedAction(
             form.target(),
-            inputs,
+            fields,
             () ->
                 ActionResult.from(
-                    command.get(),
+                    chosen.apply(form.keyedOrders()),
                     refund ->
                         form.withPending(
                             result(form.order(), refund, tracksRefunds), throughProvider(refund))))
+        .withReview(RefundDestination.isCredit(context) ? preview : "")
         .withEngineReplay();
+  }
+
+  /**
+   * Describes where the entered refund goes, or why it is rejected. Returns "" without valid input.
+   */
+  private String preview(PageContext context, Function<Orders, Outcome<Refund>> command) {
+    try {
+      return command
+          .apply(engine.orders().dryRun())
+          .fold(
+              refund ->
+                  RefundDestination.chosen(context)
+                      .describe(context, refund.toBalance(), throughProvider(refund)),
+              context::describe);
+    } catch (InvalidInputException
+        | InvalidArgumentException
+        | UnsupportedOperationException reportedOnSubmit) {
+      return "";
+    }
   }
 
   /** Describes a refund. Refunding the last unit of an unpaid order can cancel that order. */
@@ -137,50 +177,10 @@ record RefundActions(OrderingEngine engine) {
         .orElse(null);
   }
 
-  /**
-   * Returns the form rows for an item. A partly shipped item has one row for shipped units and one
-   * for unshipped units, because the refund must specify which units it covers.
-   */
-  private static Stream<List<Object>> rows(LocalizedHtml html, OrderItem item, Object price) {
-    return Stream.of(Origin.values())
-        .filter(origin -> units(item, origin) > 0)
-        .map(
-            origin -> {
-              String name =
-                  html.context()
-                      .translate(
-                          origin == Origin.FROM_CUSTOMER
-                              ? Message.ITEM_SHIPPED
-                              : Message.ITEM_NOT_SHIPPED,
-                          OrderDetails.name(item));
-              long units = units(item, origin);
-              return List.of(name, price, units, html.units(field(item, origin), name, 0, units));
-            });
-  }
-
-  private static long units(OrderItem item, Origin origin) {
-    return origin == Origin.NEVER_SHIPPED
-        ? item.toShip()
-        : item.quantity() - item.refunded() - item.toShip();
-  }
-
-  private static String field(OrderItem item, Origin origin) {
-    return (origin == Origin.FROM_CUSTOMER ? "shipped-" : "unshipped-") + item.id();
-  }
-
   private static List<ReturnedItem> entered(OrderForm form) {
     PageContext context = form.context();
-    List<ReturnedItem> items = new ArrayList<>();
-    for (OrderItem item : form.order().items()) {
-      for (Origin origin : Origin.values()) {
-        long units = context.quantityOrZero(field(item, origin));
-        if (units > 0) {
-          items.add(
-              new ReturnedItem(
-                  item.optionId(), units, RestockField.isChosen(context), Money.ZERO, origin));
-        }
-      }
-    }
+    List<ReturnedItem> items =
+        OptionUnits.all(form.order()).flatMap(units -> units.entered(context).stream()).toList();
     if (items.isEmpty()) {
       throw new InvalidInputException(context.translate(Message.NO_UNITS));
     }

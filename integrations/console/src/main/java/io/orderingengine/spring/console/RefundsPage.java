@@ -125,7 +125,8 @@ record RefundsPage(
         Message.MARK_REFUNDED,
         Map.of("id", order.id(), "repayment", refund.id(), ActionForm.SEEN, order.version()),
         hasFailed ? Html.note("review", html.context().translate(Message.CHECK_PROVIDER)) : null,
-        html.hint(Message.MARK_REFUNDED_HINT, html.context().format(refund.amount())));
+        html.hint(Message.MARK_REFUNDED_HINT, html.context().format(refund.amount())),
+        html.note());
   }
 
   /**

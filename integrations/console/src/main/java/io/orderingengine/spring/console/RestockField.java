@@ -31,12 +31,13 @@ final class RestockField {
   }
 
   static Html render(LocalizedHtml html) {
+    return tag("div", dropDown(html, Message.STOCK), html.hint(Message.RESTOCK_HINT));
+  }
+
+  static Html dropDown(LocalizedHtml html, Message label) {
     Map<String, Enum<?>> options = new LinkedHashMap<>();
     options.put("true", Message.RESTOCK);
     options.put("false", Message.DO_NOT_RESTOCK);
-    return tag(
-        "div",
-        html.dropDown(FIELD, Message.STOCK, options, html.context().parameter(FIELD)),
-        html.hint(Message.RESTOCK_HINT));
+    return html.dropDown(FIELD, label, options, html.context().parameter(FIELD));
   }
 }

@@ -46,7 +46,7 @@ record ShipmentActions(OrderingEngine engine) {
     return order.shippedAt() != null || order.items().stream().anyMatch(item -> item.shipped() > 0);
   }
 
-  static boolean canVoid(Order order, Shipment shipment) {
+  static boolean isActive(Order order, Shipment shipment) {
     return shipment.voidedAt() == null && order.status() != OrderStatus.CANCELLED;
   }
 
@@ -71,28 +71,29 @@ record ShipmentActions(OrderingEngine engine) {
                     Message.ITEM,
                     Message.LEFT_TO_SHIP,
                     hasLeft ? Message.SHIPPED_UNITS : Message.UNITS_TO_SHIP),
-                order.items().stream()
-                    .filter(item -> item.toShip() > 0)
-                    .map(item -> row(html, item))
-                    .toList()),
+                OptionUnits.toShip(order).map(units -> row(html, units)).toList()),
             hasLeft
                 ? Html.note("review", context.translate(Message.RECORD_LEFT_HINT))
                 : html.hint(Message.SHIP_HINT));
     boolean isPossible = hasLeft ? canRecordLeft(order) : canShip(order);
     return new PreparedAction(
             context.parameter("list").isEmpty() ? form.target() : form.target(ShippingList.URL),
-            isPossible ? inputs : null,
+            inputs,
             () ->
                 ActionResult.from(
                     form.keyedOrders().ship(order.id(), entered(form, hasLeft), context.keyOrNew()),
                     ActionResult::of))
+        .offeredIf(
+            isPossible,
+            context.translate(hasLeft ? Message.ONLY_AFTER_REVERSAL : Message.NOTHING_TO_SHIP))
         .withEngineReplay();
   }
 
-  private static List<Object> row(LocalizedHtml html, OrderItem item) {
-    String name = OrderDetails.name(item);
+  private static List<Object> row(LocalizedHtml html, OptionUnits units) {
     return List.of(
-        name, item.toShip(), html.units(UNITS + item.id(), name, item.toShip(), item.toShip()));
+        units.name(),
+        units.count(),
+        html.units(UNITS + units.first().id(), units.name(), units.count(), units.count()));
   }
 
   /**
@@ -121,12 +122,13 @@ record ShipmentActions(OrderingEngine engine) {
     Html inputs =
         tag("div", Html.note("review", items), form.html().hint(Message.VOID_SHIPMENT_HINT));
     return new PreparedAction(
-        form.target(),
-        canVoid(order, shipment) ? inputs : null,
-        () ->
-            form.orders()
-                .voidShipment(order.id(), shipment.id())
-                .map(after -> ActionResult.fromVersions(order, after)));
+            form.target(),
+            inputs,
+            () ->
+                form.orders()
+                    .voidShipment(order.id(), shipment.id())
+                    .map(after -> ActionResult.fromVersions(order, after)))
+        .offeredIf(form.preview().voidShipment(shipment), context);
   }
 
   PreparedAction changeTracking(PageContext context) {

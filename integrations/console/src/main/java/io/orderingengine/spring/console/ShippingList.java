@@ -48,13 +48,12 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
     }
   }
 
-  /** Lists the units that are left to ship, one item per line. */
+  /** Lists the units that are left to ship, one option per line. */
   static Html items(Order order) {
     return tag(
         "div",
-        order.items().stream()
-            .filter(item -> item.toShip() > 0)
-            .map(item -> tag("div", item.toShip() + " × " + OrderDetails.name(item)))
+        OptionUnits.toShip(order)
+            .map(units -> tag("div", units.count() + " × " + units.name()))
             .toList());
   }
 

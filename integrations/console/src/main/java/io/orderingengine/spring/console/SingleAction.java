@@ -86,7 +86,7 @@ record SingleAction(
           form.render(action));
     }
     try {
-      return run(action, submission)
+      return run(context, action, submission)
           .fold(
               done -> done(context, action.target(), done, submission),
               rejection -> rejected(form, rejection, submission));
@@ -113,11 +113,15 @@ record SingleAction(
     }
   }
 
-  private static Outcome<ActionResult> run(PreparedAction action, Submission submission) {
+  private static Outcome<ActionResult> run(
+      PageContext context, PreparedAction action, Submission submission) {
     try {
       return action.command().get();
     } catch (StoreException | InvalidInputException | InvalidArgumentException nothingWritten) {
       throw nothingWritten;
+    } catch (UnsupportedOperationException olderApplication) {
+      throw new InvalidInputException(
+          context.translate(Message.NOT_SUPPORTED) + " (" + olderApplication.getMessage() + ")");
     } catch (RuntimeException other) {
       submission.isInDoubt = true;
       throw other;
@@ -139,7 +143,9 @@ record SingleAction(
   private static Optional<ActionResult> replay(ActionForm form, PreparedAction action) {
     try {
       return form.context().key().isEmpty() ? Optional.empty() : action.replay().get();
-    } catch (InvalidInputException | InvalidArgumentException neverAccepted) {
+    } catch (InvalidInputException
+        | InvalidArgumentException
+        | UnsupportedOperationException neverAccepted) {
       return Optional.empty();
     }
   }

@@ -7,10 +7,12 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.Reports;
 import io.orderingengine.spi.OrderingStore;
@@ -26,6 +28,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Currency;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -114,11 +117,20 @@ final class ConsoleFixture {
                             : method.invoke(engine, arguments)));
   }
 
-  private ConsoleFixture(
+  ConsoleFixture(
       OrderingStore store,
       UnaryOperator<OrderingEngineBuilder> settings,
       MoneyFormat money,
       UnaryOperator<OrderingEngine> wrapper) {
+    this(store, settings, money, wrapper, Money.ZERO);
+  }
+
+  private ConsoleFixture(
+      OrderingStore store,
+      UnaryOperator<OrderingEngineBuilder> settings,
+      MoneyFormat money,
+      UnaryOperator<OrderingEngine> wrapper,
+      Money creditLimit) {
     var recent = new RecentActivity(nanos::get);
     OrderingEngineBuilder builder =
         settings.apply(OrderingEngine.builder().store(store).clock(clock));
@@ -133,7 +145,8 @@ final class ConsoleFixture {
             money,
             attempts,
             clock,
-            ZONE);
+            ZONE,
+            creditLimit);
     routes = console.routes();
     web = MockMvcBuilders.routerFunctions(routes).build();
   }
@@ -145,6 +158,15 @@ final class ConsoleFixture {
   static ConsoleFixture inDollars(OrderingStore store) {
     return new ConsoleFixture(
         store, builder -> builder.repayments(true), new MoneyFormat(Currency.getInstance("USD")));
+  }
+
+  static ConsoleFixture withCreditLimit(OrderingStore store, long limit) {
+    return new ConsoleFixture(
+        store,
+        builder -> builder.repayments(true),
+        new MoneyFormat(null),
+        UnaryOperator.identity(),
+        Money.of(limit));
   }
 
   Order find(Order order) {
@@ -175,6 +197,52 @@ final class ConsoleFixture {
   ProductOptionId mug(long price) {
     NewProduct mug = NewProduct.named("Mug", Money.of(price), 1_000);
     return engine.catalog().add(mug).orElseThrow().onlyOption().id();
+  }
+
+  /** Adds a shirt with ten units of each size, and returns the sizes S and M. */
+  List<ProductOptionId> shirt(long price) {
+    NewProduct shirt =
+        NewProduct.named("Shirt").option("S", Money.of(price), 10).option("M", Money.of(price), 10);
+    return engine.catalog().add(shirt).orElseThrow().options().stream()
+        .map(ProductOption::id)
+        .toList();
+  }
+
+  String orderPage(OrderId order) throws Exception {
+    return page(EntityType.ORDER.url(order.value()));
+  }
+
+  /**
+   * Returns an amount of the shop's only order: on its page, its customer's page and in the export.
+   */
+  List<String> amounts(OrderId id, String label) throws Exception {
+    UserId customer = engine.orders().find(id).orElseThrow().userId();
+    return List.of(
+        fact(orderPage(id), label),
+        amount(
+            page(EntityType.CUSTOMER.url(customer.value())), "data-label=\"" + label + "\"[^>]*>"),
+        exported(label));
+  }
+
+  static String fact(String page, String label) {
+    return amount(page, "<dt>" + label + "</dt><dd>");
+  }
+
+  private static String amount(String page, String before) {
+    Matcher amount = Pattern.compile(before + "([^<]+)").matcher(page);
+    return amount.find() ? amount.group(1).replace(",", "") : "0";
+  }
+
+  /** Returns a cell of the first exported order. */
+  String exported(String column) throws Exception {
+    List<List<String>> rows =
+        page("orders.csv")
+            .replace(", ", " ")
+            .replace("\"", "")
+            .lines()
+            .map(line -> List.of(line.split(",", -1)))
+            .toList();
+    return rows.get(1).get(rows.get(0).indexOf(column));
   }
 
   /** Places an order, and pays it through a provider. */

@@ -62,7 +62,8 @@ class ConsoleRoutesTest {
                       new MoneyFormat(null),
                       null,
                       Clock.systemUTC(),
-                      ZoneOffset.UTC)
+                      ZoneOffset.UTC,
+                      Money.ZERO)
                   .routes())
           .build();
 

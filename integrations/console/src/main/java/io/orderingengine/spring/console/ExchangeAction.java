@@ -1,0 +1,128 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.NotExchangeable;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.value.Outcome;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Prepares the action that exchanges units for another option of the same product. */
+record ExchangeAction(OrderForm form) {
+  private static final String REPLACEMENT = "replacement-";
+
+  /** Limits the dry runs of one page. */
+  private static final int MAX_PREVIEWS = 20;
+
+  /** Previews an exchange of one unit. The result is empty if no replacement is in stock. */
+  Optional<Preview<Order>> preview() {
+    List<Supplier<Preview<Order>>> candidates =
+        OptionUnits.remaining(form.order()).flatMap(this::candidates).limit(MAX_PREVIEWS).toList();
+    Preview<Order> preview = null;
+    for (Supplier<Preview<Order>> candidate : candidates) {
+      preview = candidate.get();
+      Outcome<Order> outcome = preview.outcome();
+      if (outcome == null || outcome.fold(order -> true, NotExchangeable.class::isInstance)) {
+        break;
+      }
+    }
+    return Optional.ofNullable(preview);
+  }
+
+  private Stream<Supplier<Preview<Order>>> candidates(OptionUnits units) {
+    return otherOptions(units)
+        .filter(option -> option.forSale() && option.stock() > 0)
+        .map(option -> () -> form.preview().exchange(units.returned(1, true), option.id()));
+  }
+
+  private Stream<ProductOption> otherOptions(OptionUnits units) {
+    Catalog catalog = form.engine().catalog();
+    ProductOptionId old = units.first().optionId();
+    return catalog.findOption(old).flatMap(option -> catalog.find(option.productId())).stream()
+        .flatMap(product -> product.options().stream())
+        .filter(option -> !option.id().equals(old));
+  }
+
+  PreparedAction prepare() {
+    LocalizedHtml html = form.html();
+    Html inputs =
+        tag(
+            "div",
+            html.table(
+                List.of(
+                    Message.ITEM,
+                    Message.QUANTITY,
+                    Message.UNITS_TO_EXCHANGE,
+                    Message.EXCHANGE_FOR),
+                OptionUnits.remaining(form.order()).flatMap(units -> row(units).stream()).toList()),
+            html.hint(Message.EXCHANGE_HINT),
+            RestockField.dropDown(html, Message.OLD_UNITS),
+            html.note());
+    var action = new PreparedAction(form.target(), inputs, this::exchange).withEngineReplay();
+    return preview()
+        .map(preview -> action.offeredIf(preview, form.context()))
+        .orElseGet(() -> action.refused(form.context().translate(Message.NO_REPLACEMENT)));
+  }
+
+  private Optional<List<Object>> row(OptionUnits units) {
+    PageContext context = form.context();
+    Map<String, String> options = new LinkedHashMap<>(Map.of("", "–"));
+    otherOptions(units)
+        .filter(ProductOption::forSale)
+        .forEach(
+            option ->
+                options.put(
+                    "" + option.id(),
+                    context.translate(
+                        Message.OPTION_WITH_STOCK,
+                        option.value(),
+                        option.stock(),
+                        context.format(option.price()))));
+    String field = REPLACEMENT + units.field();
+    Html select =
+        form.html()
+            .select(
+                Map.of("name", field, "aria-label", context.translate(Message.EXCHANGE_FOR)),
+                options,
+                context.parameter(field));
+    return options.size() == 1
+        ? Optional.empty()
+        : Optional.of(
+            List.of(units.label(context), units.count(), units.input(form.html()), select));
+  }
+
+  private Outcome<ActionResult> exchange() {
+    PageContext context = form.context();
+    List<OptionUnits> rows =
+        OptionUnits.all(form.order()).filter(units -> units.entered(context).isPresent()).toList();
+    if (rows.size() != 1) {
+      throw incomplete();
+    }
+    OptionUnits units = rows.get(0);
+    ReturnedItem returned = units.entered(context).orElseThrow();
+    ProductOption replacement =
+        otherOptions(units)
+            .filter(option -> option.id().value() == context.number(REPLACEMENT + units.field()))
+            .findAny()
+            .orElseThrow(this::incomplete);
+    return ActionResult.from(
+        form.keyedOrders()
+            .exchange(form.order().id(), returned, replacement.id(), context.keyOrNew()),
+        order ->
+            ActionResult.of(ActionResultType.EXCHANGED, returned.quantity())
+                .withDetail(units.name() + " → " + replacement.value()));
+  }
+
+  private InvalidInputException incomplete() {
+    return new InvalidInputException(form.context().translate(Message.EXCHANGE_ONE_ROW));
+  }
+}

@@ -1,0 +1,54 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.order.Orders;
+import io.orderingengine.value.Money;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Where a refund of provider money goes, as chosen in a form. */
+enum RefundDestination {
+  ORIGINAL("original", Message.ORIGINAL_METHOD),
+  CREDIT("credit", Message.STORE_CREDIT);
+
+  private static final String FIELD = "refundTo";
+
+  private final String code;
+  private final Message label;
+
+  RefundDestination(String code, Message label) {
+    this.code = code;
+    this.label = label;
+  }
+
+  static boolean isCredit(PageContext context) {
+    return context.parameter(FIELD).equals(CREDIT.code);
+  }
+
+  /** Returns the request's choice, by default the original payment method. */
+  static RefundDestination chosen(PageContext context) {
+    return switch (context.parameter(FIELD)) {
+      case "", "original" -> ORIGINAL;
+      case "credit" -> CREDIT;
+      default -> throw new InvalidInputException(context.translate(Message.DAMAGED_FORM));
+    };
+  }
+
+  Orders apply(Orders orders) {
+    return this == CREDIT ? orders.asStoreCredit() : orders;
+  }
+
+  String describe(PageContext context, Money toBalance, Money throughProvider) {
+    return context.translate(
+        Message.REFUND_SPLIT,
+        context.translate(label),
+        context.format(toBalance),
+        context.format(throughProvider));
+  }
+
+  static Html render(LocalizedHtml html) {
+    Map<String, Message> options = new LinkedHashMap<>();
+    Stream.of(values()).forEach(each -> options.put(each.code, each.label));
+    return html.dropDown(FIELD, Message.REFUND_TO, options, html.context().parameter(FIELD));
+  }
+}

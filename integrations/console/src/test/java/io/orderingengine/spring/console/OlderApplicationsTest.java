@@ -1,0 +1,160 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.Orders;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the console with decorators and stores that were written for schema version 8. */
+final class OlderApplicationsTest {
+  private static final Set<String> NEWER_METHODS =
+      Set.of(
+          "account",
+          "accounts",
+          "exchange",
+          "exchanges",
+          "dryRun",
+          "waive",
+          "asStoreCredit",
+          "returnAllUnpaid");
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  /** Forwards only the older methods, and also decorates the views that they return. */
+  private static <T> T decorated(Class<T> type, Object target) {
+    return proxy(
+        type,
+        (proxy, method, arguments) -> {
+          if (NEWER_METHODS.contains(method.getName())) {
+            return InvocationHandler.invokeDefault(proxy, method, arguments);
+          }
+          try {
+            Object result = method.invoke(target, arguments);
+            return result instanceof Orders || result instanceof Payments
+                ? decorated(method.getReturnType(), result)
+                : result;
+          } catch (InvocationTargetException failure) {
+            throw failure.getCause();
+          }
+        });
+  }
+
+  private static ConsoleFixture withDecorators() {
+    return new ConsoleFixture(
+        InMemoryStore.create(),
+        builder -> builder.repayments(true),
+        new MoneyFormat(null),
+        engine -> decorated(OrderingEngine.class, engine));
+  }
+
+  private static final class OlderStore extends ForwardingStore {
+    OlderStore() {
+      super(InMemoryStore.create());
+    }
+
+    private static void requireKnown(Object argument) {
+      if (argument instanceof Table<?> table
+          && table != Table.COMMAND_KEYS
+          && table.ordinal() >= Table.WRITE_OFF_ENDS.ordinal()) {
+        throw new IllegalArgumentException("unknown table " + table);
+      }
+    }
+
+    @Override
+    public void commit(Changes changes) {
+      Table.ALL.stream()
+          .filter(table -> !changes.inserts(table).isEmpty())
+          .forEach(OlderStore::requireKnown);
+      super.commit(changes);
+    }
+
+    @Override
+    public StoreQueries queries() {
+      return proxy(
+          StoreQueries.class,
+          (proxy, method, arguments) -> {
+            Stream.ofNullable(arguments).flatMap(Arrays::stream).forEach(OlderStore::requireKnown);
+            return method.invoke(super.queries(), arguments);
+          });
+    }
+
+    @Override
+    public <R> R atOneMoment(Function<StoreQueries, R> reads) {
+      return reads.apply(queries());
+    }
+  }
+
+  @Test
+  void releasedActionsWorkThroughOlderDecorators() throws Exception {
+    runReleasedActions(withDecorators());
+  }
+
+  @Test
+  void releasedActionsWorkOnAnOlderStore() throws Exception {
+    runReleasedActions(new ConsoleFixture(new OlderStore()));
+  }
+
+  private static void runReleasedActions(ConsoleFixture shop) throws Exception {
+    Checkout cart =
+        Checkout.by(shop.customer("Ada", 0)).item(shop.shirt(50).get(0), 2).item(shop.mug(0), 1);
+    Order order = shop.engine.orders().place(cart).orElseThrow();
+    String review = act(shop, order, "Record payment", "reference", "bank", "amount", "98");
+    assertThat(shop.submitForm(review)).contains("Recorded a payment of 98");
+    assertThat(act(shop, order, "Waive")).contains("Waived 2.").doesNotContain("do=exchange");
+    assertThat(shop.page("act?do=refund&id=" + order.id())).doesNotContain("Store credit");
+    assertThat(act(shop, order, "Cancel order", "refundTo", "credit"))
+        .contains("Nothing was changed", "does not support");
+    assertThat(act(shop, order, "Refund", "amount", "5")).contains("Granted a refund of 5.");
+    assertThat(act(shop, order, "Refund items", "unshipped-" + order.items().get(0).id(), "1"))
+        .contains("Granted a refund of 50.");
+    assertThat(act(shop, order, "Cancel order")).contains("The order was cancelled.");
+
+    Order invoice = shop.engine.orders().place(cart).orElseThrow();
+    for (String action :
+        List.of(
+            "Allow shipping", "Ship", "Void shipment", "Ship", "Write off", "Cancel returned")) {
+      assertThat(act(shop, invoice, action)).as(action).contains("banner good");
+    }
+    for (String page :
+        List.of(
+            "orders", "orders.csv", "repayments", EntityType.CUSTOMER.url(cart.userId().value()))) {
+      assertThat(shop.page(page)).contains("" + order.id()).doesNotContain("Error");
+    }
+  }
+
+  private static String act(ConsoleFixture shop, Order order, String link, String... typed)
+      throws Exception {
+    return shop.submitForm(shop.page(linkOf(shop.orderPage(order.id()), link)), typed);
+  }
+
+  @Test
+  void unknownAmountsAreLeftOut() throws Exception {
+    ConsoleFixture shop = withDecorators();
+    Order order =
+        shop.payByCard(Checkout.by(shop.customer("Ada", 0)).item(shop.mug(50), 1), "card");
+
+    assertThat(shop.exported("Sales")).isEmpty();
+    assertThat(shop.orderPage(order.id())).contains("must forward");
+    assertThat(shop.page("act?do=cancel&id=" + order.id())).doesNotContain("is refunded 0");
+  }
+}

@@ -1,0 +1,96 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.ConsoleFixture.textOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.value.Money;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests that an order's page agrees with the engine, the customer's page and the export. */
+final class OrderPageConsistencyTest {
+  private final ConsoleFixture shop = new ConsoleFixture();
+  private final Orders orders = shop.engine.orders();
+  private final List<ProductOptionId> sizes = shop.shirt(50);
+  private final Checkout cart = Checkout.by(shop.customer("Ada", 0)).item(sizes.get(0), 2);
+  private final List<ReturnedItem> everything = List.of(ReturnedItem.toStock(sizes.get(0), 2));
+
+  private OrderId waived() {
+    OrderId id = orders.place(cart).orElseThrow().id();
+    shop.engine.payments().record(id, PaymentEvent.received("bank", Money.of(98))).orElseThrow();
+    orders.waive(id, "waive").orElseThrow();
+    return id;
+  }
+
+  @Test
+  void cancellationCountsAsRefundedEverywhere() throws Exception {
+    OrderId id = waived();
+    orders.cancel(id).orElseThrow();
+
+    assertThat(shop.amounts(id, "Refunded")).containsOnly("98");
+  }
+
+  @Test
+  void chargebackCountsAsRefundedNowhere() throws Exception {
+    OrderId id = shop.payByCard(cart, "card").id();
+    shop.engine
+        .payments()
+        .record(id, PaymentEvent.reversed("card", "dispute", Money.of(100)))
+        .orElseThrow();
+    orders.refundItems(id, everything).orElseThrow();
+
+    assertThat(shop.amounts(id, "Refunded")).containsOnly("0");
+  }
+
+  @Test
+  void waiverAppearsOnce() throws Exception {
+    OrderId id = waived();
+    orders.ship(id).orElseThrow();
+    orders.refundItems(id, everything).orElseThrow();
+
+    assertThat(textOf(shop.orderPage(id)))
+        .contains("|Amount due reduced|2|")
+        .doesNotContain("without a return");
+  }
+
+  @Test
+  void returnedShipmentCannotBeVoidedAndTheFormGivesTheReason() throws Exception {
+    OrderId id = waived();
+    long shipment = orders.ship(id, NewShipment.ofRest(), "ship").orElseThrow().id();
+    orders.refundItems(id, everything).orElseThrow();
+
+    assertThat(shop.orderPage(id))
+        .contains("Change tracking number")
+        .doesNotContain("Void shipment");
+    assertThat(shop.text("act?do=void-shipment&id=" + id + "&shipment=" + shipment))
+        .contains("units were returned");
+  }
+
+  @Test
+  void formsHaveOneRowPerOption() throws Exception {
+    OrderId id = shop.payByCard(cart.item(sizes.get(1), 1), "card").id();
+    orders.exchange(id, everything.get(0), sizes.get(1), "exchange").orElseThrow();
+
+    assertThat(shop.page("act?do=refund-items&id=" + id)).containsOnlyOnce("type=\"number\"");
+    assertThat(shop.page("act?do=ship&id=" + id)).containsOnlyOnce("type=\"number\"");
+    assertThat(shop.performAction("act?do=ship&id=" + id)).contains("Units shipped: 3.");
+  }
+
+  @Test
+  void orderWithReleasedClaimIsShown() throws Exception {
+    CouponId code = shop.engine.coupons().create(NewCoupon.of(Money.of(10), 9)).orElseThrow().id();
+    OrderId id = orders.place(cart.claimCoupon(code)).orElseThrow().id();
+
+    assertThat(shop.performAction("act?do=cancel&id=" + id)).contains("|Status|Cancelled|");
+    assertThat(shop.amounts(id, "Total")).containsOnly("90");
+  }
+}
