@@ -125,7 +125,7 @@ final class PaymentActionsTest {
     assertThat(textOf(shop.submitForm(form))).contains("no longer pending");
     assertThat(shop.text("find?q=%23" + order.id()))
         .containsOnlyOnce("|Chargeback or reversal|$38.00|")
-        .doesNotContain("Refunded by provider", "|Refunded|");
+        .doesNotContain("Refunded by provider", "Refunded manually");
   }
 
   @Test

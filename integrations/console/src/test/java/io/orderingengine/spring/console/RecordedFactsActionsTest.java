@@ -129,7 +129,8 @@ final class RecordedFactsActionsTest {
 
     assertThat(takeBack(order, 2))
         .contains("is now cancelled", "$0.50 was credited", "$9.50 of the refund reduced");
-    assertThat(textOf(page(order))).contains("|Amount due reduced|$9.50|Refunded|$0.50|");
+    assertThat(textOf(page(order)))
+        .contains("|Amount due reduced|$9.50|Payment|", "|Refund issued|$0.50|");
   }
 
   @ParameterizedTest

@@ -1,0 +1,135 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.ConsoleFixture.textOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.web.util.HtmlUtils;
+
+/**
+ * Submits every offered action in random states of an order, and compares the amounts of the pages
+ * and the export. {@code -Dstates.from} selects the first seed, and {@code -Dstates.seeds} their
+ * number.
+ */
+@Tag("everything")
+final class SampledStatesTest {
+  private static final List<String> LISTS =
+      List.of("reversed-orders", "unpaid-invoices", "refunded-unshipped-orders", "overdue-orders");
+  private static final Set<String> WITHOUT_MONEY =
+      Set.of("ship", "already-left", "accept", "tracking", "void-shipment");
+
+  @Test
+  void offeredActionsAreAcceptedAndAmountsAgree() throws Exception {
+    Set<List<Object>> states = new HashSet<>();
+    Map<String, Integer> actions = new TreeMap<>();
+    long first = Long.getLong("states.from", 0);
+    for (long seed = first; seed < first + Long.getLong("states.seeds", 40); seed++) {
+      var sample = new SampledOrderFixture(seed);
+      if (states.add(sample.state())) {
+        String name = "seed " + seed + " " + sample.log;
+        compareAmounts(sample, name);
+        for (String link : offered(sample)) {
+          String action = matches("do=([\\w-]+)", link).findFirst().orElseThrow();
+          actions.merge(action, 1, Integer::sum);
+          submit(
+              new SampledOrderFixture(seed),
+              link,
+              WITHOUT_MONEY.contains(action),
+              name + " " + link);
+        }
+      }
+    }
+    assertThat(actions).isNotEmpty();
+    System.out.println(states.size() + " distinct states, accepted actions: " + actions);
+  }
+
+  private static Stream<String> matches(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1));
+  }
+
+  private static List<String> offered(SampledOrderFixture sample) throws Exception {
+    var pages = new StringBuilder(sample.shop.orderPage(sample.id));
+    for (String list : LISTS) {
+      pages.append(sample.shop.page(list));
+    }
+    return matches("href=\"(act\\?[^\"]*)", pages.toString())
+        .map(HtmlUtils::htmlUnescape)
+        .distinct()
+        .toList();
+  }
+
+  private static void compareAmounts(SampledOrderFixture sample, String name) throws Exception {
+    ConsoleFixture shop = sample.shop;
+    for (String label : List.of("Total", "Refunded")) {
+      assertThat(Set.copyOf(shop.amounts(sample.id, label))).as("%s: %s", name, label).hasSize(1);
+    }
+    String page = shop.orderPage(sample.id);
+    String writtenOff = ConsoleFixture.fact(page, "Written off");
+    assertThat(shop.exported("Written off")).as(name).isEqualTo(writtenOff);
+    assertThat(shop.exported("Amount due"))
+        .as(name)
+        .isEqualTo(writtenOff.equals("0") ? ConsoleFixture.fact(page, "Amount due") : writtenOff);
+  }
+
+  private static void submit(
+      SampledOrderFixture sample, String link, boolean isWithoutMoney, String name)
+      throws Exception {
+    long version = sample.order().version();
+    long balance = sample.balance();
+    String form = sample.shop.page(link);
+    assertThat(textOf(form)).as(name).doesNotContain("is not available");
+    boolean asCredit = form.contains("\"refundTo\"") && version % 2 == 0;
+    String[] typed = fill(form, asCredit);
+    String result = sample.shop.submitForm(form, typed);
+    if (result.contains("Review the details")) {
+      form = result;
+      result = sample.shop.submitForm(form, typed);
+    }
+
+    assertThat(sample.order().version()).as("%s: %s", name, textOf(result)).isGreaterThan(version);
+    if (asCredit) {
+      assertThat(textOf(form))
+          .as(name)
+          .contains(
+              "Store credit: "
+                  + (sample.balance() - balance)
+                  + " goes to the balance, and 0 through");
+    }
+    if (!isWithoutMoney) {
+      assertThat(form).as(name).contains("name=\"note\"");
+      assertThat(textOf(sample.shop.orderPage(sample.id))).as(name).contains("ticket 7");
+    }
+  }
+
+  /** Keeps a form's defaults, and enters one unit and a value for each empty field. */
+  private static String[] fill(String form, boolean asCredit) {
+    List<String> typed =
+        new ArrayList<>(
+            List.of(
+                "note",
+                "ticket 7",
+                "reference",
+                "bank",
+                "tracking",
+                "T1",
+                "refundTo",
+                asCredit ? "credit" : ""));
+    if (form.contains("name=\"reference\"")) {
+      typed.addAll(List.of("amount", "30"));
+    }
+    String replacement = matches("<option value=\"(\\d+)", form).findFirst().orElse("");
+    matches("name=\"((?:un)?shipped-\\d+)", form)
+        .findFirst()
+        .ifPresent(row -> typed.addAll(List.of(row, "1", "replacement-" + row, replacement)));
+    return typed.toArray(String[]::new);
+  }
+}
