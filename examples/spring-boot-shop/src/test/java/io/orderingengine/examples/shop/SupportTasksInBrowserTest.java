@@ -91,7 +91,12 @@ final class SupportTasksInBrowserTest {
   private void settle(Object id, String action, Runnable fill, String result) throws IOException {
     for (String tab : List.of(secondTab, firstTab)) {
       visit.browser.switchTo().window(tab);
-      visit.open("/ordering-engine/find?q=" + id);
+      visit.until(
+          "the page loads within the console's time limit",
+          () -> {
+            visit.open("/ordering-engine/find?q=" + id);
+            return visit.text().contains(action);
+          });
       visit.follow(action);
       visit.fill("note", "ticket 7");
       fill.run();
