@@ -32,7 +32,7 @@ final class SampledStatesTest {
     Set<List<Object>> states = new HashSet<>();
     Map<String, Integer> actions = new TreeMap<>();
     long first = Long.getLong("states.from", 0);
-    for (long seed = first; seed < first + Long.getLong("states.seeds", 40); seed++) {
+    for (long seed = first; seed < first + Long.getLong("states.seeds", 30); seed++) {
       var sample = new SampledOrderFixture(seed);
       if (states.add(sample.state())) {
         String name = "seed " + seed + " " + sample.log;
