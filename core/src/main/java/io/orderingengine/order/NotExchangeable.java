@@ -26,11 +26,11 @@ public record NotExchangeable(OrderId orderId, OrderState state) implements Reje
   }
 
   private String remedy() {
-    return switch (state) {
-      case AWAITING_PAYMENT ->
-          "call acceptUnpaid first if it has units left, or cancel it and order again";
-      case CANCELLED, EXPIRED -> "place a new order";
-      default -> "call refundItems for any units that came back, and place a new order";
-    };
+    if (state == OrderState.AWAITING_PAYMENT) {
+      return "call acceptUnpaid first if it has units left, or cancel it and order again";
+    }
+    return state == OrderState.CANCELLED || state == OrderState.EXPIRED
+        ? "place a new order"
+        : "call refundItems for any units that came back, and place a new order";
   }
 }

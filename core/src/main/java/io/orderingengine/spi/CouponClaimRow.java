@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of {@code coupon_claim}: a coupon that was issued together with an unpaid order. If that
  * order gives it up unpaid, the claim is released: the coupon's quantity rises, and the issued
- * coupon stays {@code USED}, so that no process can use it. Issuing it to the same user again
- * reuses both rows.
+ * coupon loses its time of use but stays {@code USED}, so that no process can use it. Issuing it to
+ * the same user again reuses both rows.
  *
  * @param orderId the order that can release the claim, or null
  * @param releasedAt when the claim was released, or null while the user holds the coupon

@@ -18,6 +18,10 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TooManyReturned;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.Totals;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.EventRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.Table;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -250,5 +254,41 @@ public abstract class ExchangesContract extends AbstractInvoiceContract {
     assertThat(ids(engine.reports().refundedUnshippedOrders(PAGE))).containsExactly(order);
     giveBack(large);
     assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0));
+  }
+
+  @Test
+  void goodwillThatVersion8PaidOutOfTheKeptAmountLowersTheLaterRefund() {
+    engine.orders().pay(order).orElseThrow();
+    exchange(medium, large);
+    refund(300);
+    OrderRow row = store.queries().order(order.value()).order();
+    Object[] values =
+        Table.ORDERS.columns().stream()
+            .map(column -> column.name().equals("other_refunds") ? null : column.get(row))
+            .toArray();
+    store.commit(Changes.builder().update(Table.ORDERS, row, Table.ORDERS.row(values)).build());
+    assertThat(store.queries().order(order.value()).order().otherRefunds()).isNull();
+    assertThat(giveBack(large)).isEqualTo(500);
+  }
+
+  @Test
+  void eventCountsOnlyTheUnitsOfItsExchange() {
+    accept(cart(ada, medium, 3));
+    exchange(medium, large);
+    tryExchange(medium, large, 2).orElseThrow();
+    assertThat(StoreInvariants.rows(store.queries(), Table.EVENTS))
+        .filteredOn(event -> event.type() == EventType.ORDER_EXCHANGED)
+        .extracting(EventRow::amount)
+        .containsExactly(1L, 2L);
+  }
+
+  @Test
+  void returnFeeIsAtMostTheValueOfItsOwnUnits() {
+    order = engine.orders().checkout(cart(ada, large, 1).item(medium, 1)).orElseThrow().id();
+    exchange(medium, large);
+    ReturnedItem one = ReturnedItem.toStock(large, 1);
+    var both = List.of(one.keep(Money.of(9_999)), one);
+    assertThat(engine.orders().refundItems(order, both).orElseThrow().amount())
+        .isEqualTo(Money.of(1_500));
   }
 }

@@ -110,6 +110,7 @@ final class AuditRules {
     long released = row.releasedAt() == null ? 0 : 1;
     quantity.expected(row.couponId(), released);
     uses.expected(row.issuedCouponId(), released);
+    usedAt.expected(row.issuedCouponId(), -released);
   }
 
   void limit(CustomerLimitRow row) {

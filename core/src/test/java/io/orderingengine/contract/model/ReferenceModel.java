@@ -399,6 +399,7 @@ class ReferenceModel {
     if (issued.claimedBy != null
         && (issued.claimedBy.paidAt == null || issued.claimedBy.isSaleTakenBack)) {
       issued.isReleased = true;
+      issued.usedAt = null;
       issued.coupon.quantity++;
       issued.coupon.modified = modified(issued.coupon.modified);
       return;

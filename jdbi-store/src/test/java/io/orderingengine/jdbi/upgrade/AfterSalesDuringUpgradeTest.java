@@ -190,7 +190,7 @@ class AfterSalesDuringUpgradeTest {
     assertEverythingIsBack(Kind.CLAIMED);
     assertThat(engine.coupons().findIssued(code, user)).isEmpty();
     assertThat(engine.coupons().find(code).orElseThrow().remaining()).isOne();
-    assertThat(older.drifts()).hasSize(2).allMatch(drift -> drift.contains("coupon"));
+    assertThat(older.drifts()).hasSize(3).allMatch(drift -> drift.contains("coupon"));
   }
 
   @Test

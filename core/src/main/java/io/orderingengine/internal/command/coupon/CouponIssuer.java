@@ -42,13 +42,15 @@ public record CouponIssuer(
 
   /** Returns whether only its claim can tell if the user holds this issued coupon. */
   public static boolean mayBeReleased(IssuedCouponRow issued) {
-    return issued.status() == IssuedCouponStatus.USED;
+    return issued.status() == IssuedCouponStatus.USED && issued.usedAt() == null;
   }
 
   /** Makes a claimed coupon available to everybody again. */
   public static void release(CouponClaimRow claim, DecisionContext context) {
     CouponRow coupon = context.get(Table.COUPONS, claim.couponId());
     context.update(Table.COUPONS, coupon, coupon.plus(1, context.now()));
+    IssuedCouponRow issued = context.get(Table.ISSUED_COUPONS, claim.issuedCouponId());
+    context.update(Table.ISSUED_COUPONS, issued, issued.with(IssuedCouponStatus.USED, null));
     context.update(Table.COUPON_CLAIMS, claim, claim.released(context.now()));
   }
 
