@@ -120,7 +120,8 @@ public interface Coupons {
    * campaign and must be repeated if it fails.
    *
    * <p>To stop issuing but keep issued coupons valid, remove the remaining quantity with {@link
-   * #addQuantity(CouponId, long)}.
+   * #addQuantity(CouponId, long)}. Unpaid orders return the coupons that they have claimed to the
+   * quantity, so also clear a code with {@link #changeExternalId}.
    *
    * <p>Rejections: {@link CouponNotFound}.
    */
@@ -129,7 +130,10 @@ public interface Coupons {
   /** Returns the coupon with the given id, or empty if there is none. */
   Optional<Coupon> find(CouponId id);
 
-  /** Returns the issued coupon with the given id, or empty if there is none. */
+  /**
+   * Returns the issued coupon with the given id, or empty if there is none. A claimed coupon that
+   * its unpaid order has given up is expired, and the other queries omit it.
+   */
   Optional<IssuedCoupon> findIssued(IssuedCouponId id);
 
   /** Returns the user's issued coupon, or empty if the coupon was not issued to that user. */

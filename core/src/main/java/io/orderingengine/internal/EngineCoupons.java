@@ -136,7 +136,7 @@ public final class EngineCoupons implements Coupons {
   public Optional<IssuedCoupon> findIssued(IssuedCouponId id) {
     Require.present("id", id);
     return gateway.find(
-        queries -> HeldCoupons.orNull(queries.find(Table.ISSUED_COUPONS, id.value()), queries),
+        queries -> HeldCoupons.orExpired(queries.find(Table.ISSUED_COUPONS, id.value()), queries),
         this::withTerms);
   }
 

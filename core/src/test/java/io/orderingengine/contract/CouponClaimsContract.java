@@ -7,6 +7,7 @@ import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponSoldOut;
+import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.order.Checkout;
@@ -66,6 +67,8 @@ public abstract class CouponClaimsContract extends AbstractInvoiceContract {
 
       assertThat(left()).isOne();
       assertThat(engine.coupons().findIssued(code, user)).isEmpty();
+      assertThat(engine.coupons().findIssued(claimed.issuedCouponId()).map(IssuedCoupon::status))
+          .contains(IssuedCouponStatus.EXPIRED);
       assertThat(engine.coupons().holders(code, PAGE).items()).isEmpty();
       assertRejected(
           () -> engine.orders().place(cart(user, mug, 1).coupon(claimed.issuedCouponId())), used);

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.query;
 
+import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.internal.command.coupon.CouponIssuer;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.spi.CouponClaimRow;
@@ -9,6 +10,7 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,6 +24,19 @@ public final class HeldCoupons {
   public static @Nullable IssuedCouponRow orNull(
       @Nullable IssuedCouponRow row, StoreQueries queries) {
     return row == null ? null : among(List.of(row), queries).findAny().orElse(null);
+  }
+
+  /** Shows a released coupon as expired, because its order and its event still refer to its id. */
+  public static @Nullable IssuedCouponRow orExpired(
+      @Nullable IssuedCouponRow row, StoreQueries queries) {
+    if (row == null || !CouponIssuer.mayBeReleased(row)) {
+      return row;
+    }
+    CouponClaimRow claim = CouponIssuer.claimOf(row.id(), queries);
+    Instant releasedAt = claim == null ? null : claim.releasedAt();
+    return releasedAt == null
+        ? row
+        : row.with(IssuedCouponStatus.ISSUED, null).expiringAt(releasedAt);
   }
 
   public static CommandGateway.PageQuery<IssuedCouponRow> of(

@@ -46,6 +46,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -383,7 +384,12 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public <R extends OrderFactRow> List<R> ofOrders(Table<R> table, RowIds orderIds) {
-    return batches.byOrder(runner.mapping(table), orderIds);
+    return runner.lock.isEmpty()
+        ? batches.byOrder(runner.mapping(table), orderIds)
+        : LongStream.of(orderIds.toArray())
+            .boxed()
+            .flatMap(id -> rows(table, RowSelection.whereEquals("order_id", "?", id)).stream())
+            .toList();
   }
 
   @Override
