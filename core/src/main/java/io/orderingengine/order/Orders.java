@@ -645,8 +645,8 @@ public interface Orders {
   }
 
   /**
-   * Returns the accounts of several orders, such as those of a page, with a fixed number of
-   * queries. The map has the sequence of the ids, and omits orders that do not exist.
+   * Returns the accounts of several orders, such as those of a page, with a fixed number of queries
+   * per 100 orders. The map has the sequence of the ids, and omits orders that do not exist.
    *
    * @param orderIds at most {@link PageRequest#MAX_SIZE} ids
    */

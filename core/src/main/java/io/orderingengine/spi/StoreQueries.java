@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -177,10 +178,13 @@ public interface StoreQueries {
    * before {@code from}, or after their order's {@code modified_at}, may be omitted. The default
    * implementation runs one query per order.
    */
-  default List<BalanceHistoryRow> balanceEntriesOf(List<OrderRow> orders, Instant from) {
+  default List<BalanceHistoryRow> balanceEntriesOf(
+      List<OrderRow> orders, Function<OrderRow, Instant> from) {
     return orders.stream()
         .flatMap(
-            order -> balanceHistory(order.userId(), order.id(), from, order.modifiedAt()).stream())
+            order ->
+                balanceHistory(order.userId(), order.id(), from.apply(order), order.modifiedAt())
+                    .stream())
         .toList();
   }
 
@@ -478,15 +482,16 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns the write-offs that were created before {@code before}. Those of orders whose {@code
-   * modified_at} is before {@code changedSince} may be omitted. The default implementation scans
-   * the whole table.
+   * Returns the ids of the orders that have write-offs. The default implementation scans that
+   * table.
+   *
+   * <p>An order may be omitted if {@link #refundedOrders} returns it, or if none of these times is
+   * in the period: those of its {@code write_off}, {@code outside_payment}, {@code order_change},
+   * {@code refund} and {@code balance_history} rows, its payment's {@code paid_at}, and a cancelled
+   * payment's {@code modified_at}.
    */
-  default List<WriteOffRow> writeOffsBefore(Instant before, Instant changedSince) {
-    return new TableScans(this)
-        .all(Table.WRITE_OFFS)
-        .filter(row -> row.createdAt().isBefore(before))
-        .toList();
+  default RowIds writtenOffOrders(Instant from, Instant before) {
+    return RowIds.of(new TableScans(this).all(Table.WRITE_OFFS).toList(), WriteOffRow::orderId);
   }
 
   /**

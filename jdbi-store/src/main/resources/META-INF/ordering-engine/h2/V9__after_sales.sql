@@ -51,5 +51,7 @@ CREATE INDEX IF NOT EXISTS ${prefix}write_off_end_order_id ON ${prefix}write_off
 
 CREATE INDEX IF NOT EXISTS ${prefix}shipment_item_reference ON ${prefix}shipment_item (reference, order_id);
 
+CREATE INDEX IF NOT EXISTS ${prefix}write_off_created_at ON ${prefix}write_off (created_at);
+
 INSERT INTO ${prefix}schema_version (version, installed_at)
 SELECT -9, CURRENT_TIMESTAMP WHERE NOT EXISTS (SELECT 1 FROM ${prefix}schema_version WHERE version = -9);

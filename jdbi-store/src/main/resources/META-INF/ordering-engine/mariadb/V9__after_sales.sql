@@ -51,4 +51,6 @@ CREATE TABLE IF NOT EXISTS ${prefix}write_off_end (
 
 ALTER TABLE ${prefix}shipment_item ADD INDEX IF NOT EXISTS ${prefix}shipment_item_reference (reference, order_id);
 
+ALTER TABLE ${prefix}write_off ADD INDEX IF NOT EXISTS ${prefix}write_off_created_at (created_at);
+
 INSERT IGNORE INTO ${prefix}schema_version (version, installed_at) VALUES (-9, UTC_TIMESTAMP(6));

@@ -58,4 +58,13 @@ PREPARE change_table FROM @change;
 EXECUTE change_table;
 DEALLOCATE PREPARE change_table;
 
+SET @change = IF(
+  EXISTS (SELECT 1 FROM INFORMATION_SCHEMA.STATISTICS
+    WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '${prefix}write_off' AND INDEX_NAME = '${prefix}write_off_created_at'),
+  'DO 0',
+  'ALTER TABLE ${prefix}write_off ADD INDEX ${prefix}write_off_created_at (created_at)');
+PREPARE change_table FROM @change;
+EXECUTE change_table;
+DEALLOCATE PREPARE change_table;
+
 INSERT IGNORE INTO ${prefix}schema_version (version, installed_at) VALUES (-9, UTC_TIMESTAMP(6));

@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,7 @@ record HistoryRows(
    * The margin for clock skew between processes: a balance entry may be dated this much earlier
    * than its order.
    */
-  static final Duration CLOCK_SKEW = Duration.ofDays(1);
+  private static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
   /**
    * Reads all other rows of an order.
@@ -130,12 +129,7 @@ record HistoryRows(
   private static Map<Long, List<BalanceHistoryRow>> balanceEntries(
       List<OrderRow> orders, StoreQueries queries) {
     Map<Long, List<BalanceHistoryRow>> entries = new HashMap<>();
-    List<BalanceHistoryRow> all =
-        orders.stream()
-            .map(HistoryRows::earliestEntry)
-            .min(Comparator.naturalOrder())
-            .map(from -> queries.balanceEntriesOf(orders, from))
-            .orElse(List.of());
+    List<BalanceHistoryRow> all = queries.balanceEntriesOf(orders, HistoryRows::earliestEntry);
     orders.forEach(
         order ->
             entries.put(order.id(), all.stream().filter(row -> belongsTo(order, row)).toList()));
@@ -157,13 +151,17 @@ record HistoryRows(
     return OptionalTables.read(Table.ORDER_CHANGES, queries, () -> queries.orderChanges(ids));
   }
 
-  /** Returns the times by which {@link StoreQueries#refundedOrders} finds the order. */
+  /**
+   * Returns the times by which {@link StoreQueries#refundedOrders} or {@link
+   * StoreQueries#writtenOffOrders} finds the order.
+   */
   NavigableSet<Instant> searchableTimes() {
     List<@Nullable Instant> times = new ArrayList<>();
     PaymentRow payment = rows().payment();
     times.add(payment.paidAt());
     if (payment.status() == PaymentStatus.PARTLY_REFUNDED
-        || payment.status() == PaymentStatus.REFUNDED) {
+        || payment.status() == PaymentStatus.REFUNDED
+        || (payment.status() == PaymentStatus.CANCELLED && !writeOffs.rows().isEmpty())) {
       times.add(payment.modifiedAt());
     }
     refunds.forEach(row -> times.add(row.createdAt()));
@@ -172,7 +170,8 @@ record HistoryRows(
       times.add(row.doneAt());
       times.add(row.failedAt());
     }
-    if (!ledger.entries().isEmpty()) {
+    writeOffs.rows().forEach(row -> times.add(row.createdAt()));
+    if (!ledger.entries().isEmpty() || !writeOffs.rows().isEmpty()) {
       ledger.payments().forEach(row -> times.addAll(List.of(row.createdAt(), row.modifiedAt())));
       changes.forEach(row -> times.add(row.createdAt()));
       balanceEntries.forEach(row -> times.add(row.createdAt()));

@@ -12,7 +12,6 @@ import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.Money;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -97,12 +96,8 @@ final class OrderRevenue {
   }
 
   private Instant timeOf(OrderHistoryEntry entry, NavigableSet<Instant> times) {
-    if (isWrittenOffInvoice) {
-      Instant byWriteOff = Collections.min(List.of(entry.time(), rows.rows().order().modifiedAt()));
-      Instant byLedger = Objects.requireNonNullElse(times.floor(entry.time()), byWriteOff);
-      return entry.type() == OrderHistoryType.PAID
-          ? Objects.requireNonNull(rows.rows().payment().paidAt())
-          : Collections.max(List.of(byWriteOff, byLedger));
+    if (isWrittenOffInvoice && entry.type() == OrderHistoryType.PAID) {
+      return Objects.requireNonNull(rows.rows().payment().paidAt());
     }
     return times.isEmpty()
         ? entry.time()

@@ -10,7 +10,6 @@ import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.WriteOffRow;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Calculates the shop's totals for a period. The store sums the sales, which never change. {@link
@@ -82,15 +82,13 @@ public final class TotalsQuery {
   private RowIds changedOrders(StoreQueries queries) {
     Instant from = bounds.get(0);
     Instant before = bounds.get(dates.size());
-    List<WriteOffRow> writeOffs =
-        OptionalTables.read(
-            Table.WRITE_OFFS,
-            queries,
-            () -> queries.writeOffsBefore(storable(before.plus(HistoryRows.CLOCK_SKEW)), from));
+    RowIds writtenOff =
+        OptionalTables.exists(Table.WRITE_OFFS, queries)
+            ? queries.writtenOffOrders(from, before)
+            : RowIds.of();
     return RowIds.of(
-        LongStream.concat(
-                LongStream.of(queries.refundedOrders(from, before).toArray()),
-                writeOffs.stream().mapToLong(WriteOffRow::orderId))
+        Stream.of(queries.refundedOrders(from, before), writtenOff)
+            .flatMapToLong(ids -> LongStream.of(ids.toArray()))
             .toArray());
   }
 

@@ -6,7 +6,10 @@ import io.orderingengine.contract.books.ShopFacade.Operation;
 public enum ApiVersion {
   /** The current version. */
   CURRENT,
-  /** Schema version 7, which stores no history note for a changed deadline. */
+  /**
+   * Schema version 7, which stores no history note for a changed deadline, and cancels no order by
+   * a refund.
+   */
   VERSION_7,
   /** Schema version 6 with the payment ledger. */
   LEDGER,

@@ -357,7 +357,7 @@ final class ExpectedOrder {
 
   /** Returns whether no unit and no price is left, and all that was received were points. */
   private boolean isUndone() {
-    return !money.api.isVersion6()
+    return money.api == ApiVersion.CURRENT
         && invoice.sum(Item::left) == 0
         && invoice.refunded() == invoice.amount()
         && invoice.amount() - money.deducted == money.paidFromBalance;

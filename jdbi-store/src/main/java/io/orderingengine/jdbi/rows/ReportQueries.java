@@ -2,12 +2,12 @@ package io.orderingengine.jdbi.rows;
 
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StatementRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.WriteOffRow;
 import io.orderingengine.value.Position;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,10 +15,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the totals report and the running balance. */
 record ReportQueries(SelectRunner runner) {
+  /** The most parts of one UNION, because parsers recurse into them. */
+  private static final int MAX_UNION = 100;
 
   /** Returns the {@link PaidSums} of each interval between consecutive bounds. */
   List<PaidSums> paidSums(List<Instant> bounds) {
@@ -69,33 +72,25 @@ record ReportQueries(SelectRunner runner) {
 
   /**
    * Implements {@link StoreQueries#refundedOrders}. Each part of the query reads the period from
-   * one index. Ledger rows are found with a scalar subquery, because a planner would turn EXISTS
-   * into a scan of all ledger rows.
+   * one index. Ledger rows and write-offs are found with a scalar subquery, because a planner would
+   * turn EXISTS into a scan of all ledger rows.
    */
   RowIds refundedOrders(Instant from, Instant before) {
     String refunded = "t.status IN ('PARTLY_REFUNDED', 'REFUNDED')";
-    String hasLedger =
-        "(SELECT COUNT(*) FROM %s AS r WHERE r.order_id = t.order_id) > 0"
-            .formatted(runner.name(Table.REPAYMENTS));
-    SqlQuery query =
-        SqlQuery.unionAll(
-            Stream.of(
-                    inPeriod(Table.PAYMENTS, "paid_at", "(" + refunded + " OR " + hasLedger + ")"),
-                    inPeriod(Table.PAYMENTS, "modified_at", refunded),
-                    inPeriod(Table.REFUNDS, "created_at", "TRUE"),
-                    inPeriod(Table.REPAYMENTS, "done_at", "TRUE"),
-                    inPeriod(Table.REPAYMENTS, "failed_at", "TRUE"),
-                    inPeriod(
-                        Table.OUTSIDE_PAYMENTS,
-                        "created_at",
-                        "t.created_at <> t.modified_at AND " + hasLedger),
-                    inPeriod(Table.OUTSIDE_PAYMENTS, "modified_at", hasLedger),
-                    inPeriod(Table.ORDER_CHANGES, "created_at", hasLedger),
-                    inPeriod(Table.BALANCE_HISTORIES, "created_at", hasLedger))
-                .map(sql -> new SqlQuery(sql, List.of(from, before)))
-                .toList());
-    return RowIds.of(
-        runner.search(query.sql(), query.arguments(), (row, context) -> row.getLong(1)), id -> id);
+    String hasLedger = "(" + hasRows(Table.REPAYMENTS) + " OR " + hasRows(Table.WRITE_OFFS) + ")";
+    return orderIds(
+        from,
+        before,
+        inPeriod(Table.PAYMENTS, "paid_at", "(" + refunded + " OR " + hasLedger + ")"),
+        inPeriod(Table.PAYMENTS, "modified_at", refunded),
+        inPeriod(Table.REFUNDS, "created_at", "TRUE"),
+        inPeriod(Table.REPAYMENTS, "done_at", "TRUE"),
+        inPeriod(Table.REPAYMENTS, "failed_at", "TRUE"),
+        inPeriod(
+            Table.OUTSIDE_PAYMENTS, "created_at", "t.created_at <> t.modified_at AND " + hasLedger),
+        inPeriod(Table.OUTSIDE_PAYMENTS, "modified_at", hasLedger),
+        inPeriod(Table.ORDER_CHANGES, "created_at", hasLedger),
+        inPeriod(Table.BALANCE_HISTORIES, "created_at", hasLedger));
   }
 
   private String inPeriod(Table<?> table, String time, String condition) {
@@ -103,22 +98,57 @@ record ReportQueries(SelectRunner runner) {
         .formatted(runner.name(table), time, condition, runner.syntax.noCacheCondition());
   }
 
+  /** Returns the written-off orders that {@link #refundedOrders} does not find. */
+  RowIds writtenOffOrders(Instant from, Instant before) {
+    return orderIds(
+        from,
+        before,
+        inPeriod(Table.WRITE_OFFS, "created_at", "TRUE"),
+        inPeriod(
+            Table.PAYMENTS,
+            "modified_at",
+            "t.status = 'CANCELLED' AND " + hasRows(Table.WRITE_OFFS)));
+  }
+
+  private String hasRows(Table<?> table) {
+    return "(SELECT COUNT(*) FROM %s AS r WHERE r.order_id = t.order_id) > 0"
+        .formatted(runner.name(table));
+  }
+
+  private RowIds orderIds(Instant from, Instant before, String... selects) {
+    SqlQuery query =
+        SqlQuery.unionAll(
+            Stream.of(selects).map(sql -> new SqlQuery(sql, List.of(from, before))).toList());
+    return RowIds.of(
+        runner.search(query.sql(), query.arguments(), (row, context) -> row.getLong(1)), id -> id);
+  }
+
   /**
-   * Implements {@link StoreQueries#writeOffsBefore}. Reads all write-offs, and each one's order by
-   * its primary key: write-offs are rare, and an index on the orders' {@code modified_at} would
-   * slow down every command. Unlike a join, the scalar subquery cannot become a scan of the orders.
+   * Reads each order's period from its user's history. One condition for all orders would let a
+   * planner read that period from every user's history.
    */
-  List<WriteOffRow> writeOffsBefore(Instant before, Instant changedSince) {
-    String sql =
-        "SELECT %s WHERE t.created_at < ? AND (SELECT o.modified_at FROM %s AS o WHERE o.id = t.order_id) >= ?%s"
-            .formatted(
-                runner.columnsFrom(Table.WRITE_OFFS),
-                runner.name(Table.ORDERS),
-                runner.syntax.noCacheCondition());
-    return runner.search(
-        sql,
-        List.of(before, changedSince),
-        (row, context) -> runner.mapping(Table.WRITE_OFFS).read(row, 1));
+  List<BalanceHistoryRow> balanceEntriesOf(
+      List<OrderRow> orders, Function<OrderRow, Instant> from) {
+    List<SqlQuery> parts =
+        orders.stream().map(order -> balanceEntries(order, from.apply(order))).toList();
+    List<BalanceHistoryRow> entries = new ArrayList<>();
+    for (int i = 0; i < parts.size(); i += MAX_UNION) {
+      SqlQuery query = SqlQuery.unionAll(parts.subList(i, Math.min(i + MAX_UNION, parts.size())));
+      entries.addAll(
+          runner.list(
+              query.sql(),
+              query.arguments(),
+              (row, context) -> runner.mapping(Table.BALANCE_HISTORIES).read(row, 1)));
+    }
+    return entries;
+  }
+
+  private SqlQuery balanceEntries(OrderRow order, Instant from) {
+    RowSelection rows =
+        RowSelection.balanceEntries(order.userId(), order.id(), from, order.modifiedAt());
+    return new SqlQuery(
+        "SELECT " + runner.columnsFrom(Table.BALANCE_HISTORIES) + rows.sql(runner.syntax),
+        rows.arguments());
   }
 
   StatementRows statement(long userId, Keyset keyset) {

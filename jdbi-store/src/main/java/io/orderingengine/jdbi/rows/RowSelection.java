@@ -5,7 +5,6 @@ import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.Keyset;
-import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.value.Position;
 import java.time.Instant;
@@ -53,23 +52,19 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
     return new RowSelection("t.id = ?", List.of("id"), List.of(id, 1));
   }
 
-  static RowSelection byIds(RowIds ids) {
-    List<Object> arguments = new ArrayList<>();
-    String where = in("id", ids, arguments);
-    arguments.add(ids.size());
-    return new RowSelection(where, List.of("id"), arguments);
-  }
-
   /**
-   * Returns an IN condition, and appends the ids to {@code arguments}. The list is padded to a
-   * power of two by repeating the last id, so that statement caches see few distinct SQL texts.
+   * Selects the rows with the given ids. The list is padded to a power of two by repeating the last
+   * id, so that statement caches see few distinct SQL texts.
    */
-  private static String in(String column, RowIds ids, List<Object> arguments) {
+  static RowSelection byIds(RowIds ids) {
     int marks = Integer.highestOneBit(2 * ids.size() - 1);
+    List<Object> arguments = new ArrayList<>();
     for (int i = 0; i < marks; i++) {
       arguments.add(ids.get(Math.min(i, ids.size() - 1)));
     }
-    return "t." + column + " IN (?" + ", ?".repeat(marks - 1) + ")";
+    arguments.add(ids.size());
+    String in = "t.id IN (?" + ", ?".repeat(marks - 1) + ")";
+    return new RowSelection(in, List.of("id"), arguments);
   }
 
   static RowSelection chunk(long afterId, int limit) {
@@ -101,22 +96,6 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
         "t.balance_id = ? AND t.order_id = ? AND t.created_at >= ? AND t.created_at <= ?",
         List.of("created_at", "id"),
         List.of(userId, orderId, from, until, MAX_ROWS));
-  }
-
-  /**
-   * Selects the balance entries of several orders. No index has {@code order_id}, so this reads the
-   * period from each user's history, once.
-   */
-  static RowSelection balanceEntries(List<OrderRow> orders, Instant from) {
-    Instant until = orders.stream().map(OrderRow::modifiedAt).max(Instant::compareTo).orElseThrow();
-    List<Object> arguments = new ArrayList<>();
-    String where =
-        "%s AND %s AND t.created_at >= ? AND t.created_at <= ?"
-            .formatted(
-                in("balance_id", RowIds.of(orders, OrderRow::userId), arguments),
-                in("order_id", RowIds.of(orders, OrderRow::id), arguments));
-    arguments.addAll(List.of(from, until, MAX_ROWS));
-    return new RowSelection(where, List.of("balance_id", "created_at", "id"), arguments);
   }
 
   /**

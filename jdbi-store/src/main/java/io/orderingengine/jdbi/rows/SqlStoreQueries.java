@@ -45,6 +45,7 @@ import io.orderingengine.spi.WriteOffRow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -198,10 +199,9 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   @Override
-  public List<BalanceHistoryRow> balanceEntriesOf(List<OrderRow> orders, Instant from) {
-    return orders.size() > 1
-        ? rows(Table.BALANCE_HISTORIES, RowSelection.balanceEntries(orders, from))
-        : StoreQueries.super.balanceEntriesOf(orders, from);
+  public List<BalanceHistoryRow> balanceEntriesOf(
+      List<OrderRow> orders, Function<OrderRow, Instant> from) {
+    return reports.balanceEntriesOf(orders, from);
   }
 
   @Override
@@ -398,8 +398,8 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   @Override
-  public List<WriteOffRow> writeOffsBefore(Instant before, Instant changedSince) {
-    return reports.writeOffsBefore(before, changedSince);
+  public RowIds writtenOffOrders(Instant from, Instant before) {
+    return reports.writtenOffOrders(from, before);
   }
 
   @Override

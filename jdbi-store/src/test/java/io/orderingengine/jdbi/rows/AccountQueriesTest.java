@@ -14,7 +14,6 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.spi.WriteOffRow;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
@@ -60,9 +59,10 @@ class AccountQueriesTest {
   }
 
   private static void assertOnlyChangedInvoicesAreRead(StoreQueries queries, List<OrderId> page) {
-    assertThat(queries.writeOffsBefore(START.plusSeconds(4), START.plusSeconds(3)))
-        .map(WriteOffRow::orderId)
-        .containsExactlyInAnyOrder(page.get(0).value(), page.get(3).value());
+    assertThat(queries.writtenOffOrders(START.plusSeconds(3), START.plusSeconds(4)).toArray())
+        .containsExactly(page.get(3).value());
+    assertThat(queries.refundedOrders(START.plusSeconds(11), START.plusSeconds(12)).toArray())
+        .containsExactly(page.get(0).value());
   }
 
   private static int statements(

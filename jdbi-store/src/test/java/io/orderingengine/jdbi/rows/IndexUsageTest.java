@@ -234,7 +234,7 @@ class IndexUsageTest {
     queries.refunds(RowIds.of(id));
     queries.orderChanges(RowIds.of(id, id + 1));
     queries.balanceHistory(id, id, START, START);
-    queries.balanceEntriesOf(queries.chunk(Table.ORDERS, id, 3), START);
+    queries.balanceEntriesOf(queries.chunk(Table.ORDERS, id, 3), order -> START);
     queries.ofOrders(Table.WRITE_OFF_ENDS, RowIds.of(id, id + 1));
     queries.ofOrders(Table.STORE_CREDITS, RowIds.of(id, id + 1));
     queries.ofOrders(Table.ITEM_EXCHANGES, RowIds.of(id, id + 1));

@@ -562,7 +562,7 @@ class JoinedTransactionFailuresTest {
       assertThatThrownBy(use)
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("TransactionAwareDataSourceProxy")
-          .hasMessageContaining("JdbiStore.of(target).joining(...)");
+          .hasMessageContaining("JdbiStore.of(target).joining(SpringTransactions.of(");
     }
   }
 }
