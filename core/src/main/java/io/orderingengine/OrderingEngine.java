@@ -127,6 +127,9 @@ public interface OrderingEngine extends AutoCloseable {
    *   <li>Each call returns a new {@code Maintenance}, which {@link #close} does not stop.
    *   <li>Reports count refund attempts instead of accepted refunds, and omit handler failures.
    * </ul>
+   *
+   * <p>On Spring Boot, if a decorator does not forward this method, shutdown waits for a batch of
+   * up to five refunds.
    */
   default Maintenance maintenance() {
     return EngineMaintenance.forCustomEngine(this);

@@ -67,6 +67,8 @@ public interface Catalog {
    *
    * <p>Rejections: {@link ProductNotFound}, {@link ExternalIdTaken}.
    *
+   * <p>Correct any feed that still sends the old id. The change emits {@code PRODUCT_RENAMED}.
+   *
    * @param externalId 1 to 255 characters, or null to clear the external id
    * @throws UnsupportedOperationException if a custom store cannot replace keys
    */
@@ -79,6 +81,9 @@ public interface Catalog {
    * Orders and stock stay with the option, and do not follow the SKU.
    *
    * <p>Rejections: {@link ProductOptionNotFound}, {@link ExternalIdTaken}.
+   *
+   * <p>Order items do not store the SKU: look options up by id, and ship open orders first if your
+   * warehouse picks by SKU.
    */
   default Outcome<ProductOption> changeOptionExternalId(
       ProductOptionId id, @Nullable String externalId) {
@@ -155,6 +160,9 @@ public interface Catalog {
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
    *
+   * <p>On MySQL and MariaDB, calling {@code setStockOnHand} inside your own REPEATABLE READ
+   * transaction locks the option and unshipped orders until you commit.
+   *
    * @param units 0 to {@link NewProductOption#MAX_STOCK}
    */
   default Outcome<StockLevel> setStockOnHand(ProductOptionId id, long units) {
@@ -174,6 +182,8 @@ public interface Catalog {
    *
    * <p>Rejections: {@link ProductOptionNotFound}; {@link CountTooOld}, if the count is more than
    * seven days old.
+   *
+   * <p>A count reads all unshipped orders twice, and all orders that were shipped since the count.
    *
    * @param units 0 to {@link NewProductOption#MAX_STOCK}
    * @param countedAt when the shelf held these units; at most five minutes ahead of the engine's
@@ -304,6 +314,8 @@ public interface Catalog {
    * Returns the products whose external id equals {@code text}, ignoring {@linkplain
    * SearchText#foldId case and surrounding spaces}. The default implementation finds only the exact
    * id.
+   *
+   * <p>Databases use their index, and the in-memory store scans.
    *
    * @param text 1 to 255 characters, not blank
    */

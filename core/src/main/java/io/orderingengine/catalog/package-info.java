@@ -5,7 +5,8 @@
  * <pre>{@code
  * NewProduct shirt = NewProduct.named("Shirt").option("red, M", Money.of(2_500), 40);
  * Product product = engine.catalog().add(shirt).orElseThrow();
- * engine.catalog().adjustStock(product.option("red, M").id(), 10, "delivery-17").orElseThrow();
+ * ProductOptionId option = product.option("red, M").id();
+ * engine.catalog().adjustStock(option, 10, option + "/delivery-17").orElseThrow();
  * }</pre>
  */
 @CheckReturnValue

@@ -83,6 +83,8 @@ public interface Coupons {
    *
    * <p>Rejections: {@link CouponNotFound}, {@link ExternalIdTaken}.
    *
+   * <p>The change emits an event with the subtype {@code COUPON_RENAMED}.
+   *
    * @param externalId 1 to 255 characters, or null to clear the external id
    * @throws UnsupportedOperationException if a custom store cannot replace keys
    */

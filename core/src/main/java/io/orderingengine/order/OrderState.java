@@ -4,6 +4,22 @@ package io.orderingengine.order;
  * The lifecycle state of an order. Each order is in exactly one state, which is derived from its
  * status, shipment and amounts. A minor version may add states, so a {@code switch} needs a default
  * case.
+ *
+ * <p>Besides the usual steps from payment to shipment, these transitions can occur:
+ *
+ * <ul>
+ *   <li>A {@code PAYMENT_REVERSED} order becomes {@code AWAITING_SHIPMENT}, {@code SHIPPED} or
+ *       {@code REFUNDED} once nothing is due.
+ *   <li>{@code PAYMENT_REVERSED} and {@code REFUNDED} orders can be cancelled unless any unit was
+ *       shipped.
+ *   <li>An invoice that became paid only through returns can still be returned unpaid.
+ *   <li>A shipped order returns to {@code AWAITING_SHIPMENT} if one of its shipments is voided, or
+ *       units are exchanged.
+ *   <li>The order's fee remains payable after all units are returned. If the fee is still due on an
+ *       order that was accepted unpaid and not shipped, the order returns to {@code
+ *       AWAITING_PAYMENT}.
+ *   <li>A {@code REFUNDED} order becomes {@code PAYMENT_REVERSED} if its fee is charged back.
+ * </ul>
  */
 public enum OrderState {
   /**

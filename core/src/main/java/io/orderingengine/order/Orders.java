@@ -157,6 +157,9 @@ public interface Orders {
    * NotAwaitingPayment}; {@link NotPayable}, if the order is overdue; {@link CouponNotChangeable},
    * {@link IssuedCouponNotFound}, {@link CouponAlreadyUsed}, {@link CouponExpired}, {@link
    * BelowMinimumOrder}, {@link AmountOutOfRange}.
+   *
+   * <p>The coupon cannot change once the order is overdue, accepted unpaid, partly waived, or
+   * partly paid through a provider, or if the order has a coupon without a discount.
    */
   default Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
     throw new UnsupportedOperationException("these orders cannot change their coupon");
@@ -254,6 +257,8 @@ public interface Orders {
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotRefundable}, {@link TooManyReturned}, {@link AmbiguousReturn}, {@link AmountOutOfRange}.
    *
+   * <p>If the balance has repaid a chargeback, that money is refunded before the provider's part.
+   *
    * @param items the units to refund; must not be empty
    */
   Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items);
@@ -295,6 +300,9 @@ public interface Orders {
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotExchangeable}, {@link TooManyReturned}, {@link AmbiguousReturn}, {@link
    * ProductOptionNotFound}, {@link NotForSale}, {@link OutOfStock}, {@link CustomerLimitReached}.
+   *
+   * <p>The old item's {@code refunded()} includes the exchanged units, and {@link #exchanges} links
+   * both items.
    *
    * @param returned the old units, and whether they are restocked; it must keep no money
    * @param replacement another option than that of the old units
@@ -424,6 +432,9 @@ public interface Orders {
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * ShipmentNotFound}, {@link ShipmentNotVoidable}.
+   *
+   * <p>Emits {@code ORDER_SHIPMENT_VOIDED}. A shipment cannot be voided if its units were returned
+   * or the order is cancelled.
    */
   default Outcome<Order> voidShipment(OrderId orderId, long shipmentId) {
     throw new UnsupportedOperationException("these orders have no shipments");
@@ -553,6 +564,8 @@ public interface Orders {
    * payment or shipment, or whose payment was reversed. Other queries by state can be slow if few
    * orders match, because the store may scan all paid or all cancelled orders in the query's time
    * range.
+   *
+   * <p>No index covers the state {@code REFUNDED}, so add a time range when you filter by it.
    */
   default Page<Order> page(OrderQuery query, PageRequest request) {
     throw new UnsupportedOperationException("these orders cannot be queried");

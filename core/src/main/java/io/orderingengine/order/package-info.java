@@ -14,7 +14,8 @@
  *
  * // The customer returns one unit.
  * List<ReturnedItem> returned = List.of(ReturnedItem.toStock(optionId, 1));
- * Refund refund = engine.orders().refundItems(order.id(), returned, "return-4").orElseThrow();
+ * String key = order.id() + "/return-1";
+ * Refund refund = engine.orders().refundItems(order.id(), returned, key).orElseThrow();
  * }</pre>
  */
 @CheckReturnValue

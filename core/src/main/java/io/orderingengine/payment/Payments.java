@@ -35,6 +35,9 @@ import java.util.Optional;
  *
  * <p>{@link #record} and the methods for pending refunds throw an {@link IllegalStateException}
  * unless the engine {@linkplain #tracksRefunds tracks refunds}. Thread-safe.
+ *
+ * <p>Later events never return a paid order to {@code AWAITING_PAYMENT}, and never undo a refund to
+ * the balance.
  */
 public interface Payments {
   /**
@@ -103,6 +106,8 @@ public interface Payments {
    * Returns an order's payment events, oldest first. Each payment has one {@code RECEIVED} event,
    * with the largest recorded total. A chargeback that was recorded through the deprecated {@code
    * Repayments} API appears as a refund.
+   *
+   * <p>Store credit is omitted.
    */
   List<RecordedPaymentEvent> history(OrderId orderId);
 
@@ -166,6 +171,14 @@ public interface Payments {
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * WriteOffRefused}.
+   *
+   * <p>A chargeback can make a dashboard refund count as due. Of a payment of 3,000, you refund 300
+   * in the dashboard, and 2,000 are charged back. The customer then repays 2,000 by card, or
+   * returns goods worth 2,000. Either way, 300 remain due.
+   *
+   * <p>If the 300 were goodwill, grant them with {@code orders().refund}, which sends nothing. If
+   * that credits the balance, collect the credit with {@code orders().pay}. On a cancelled or fully
+   * refunded order, write the 300 off instead.
    */
   default Outcome<Order> writeOff(OrderId orderId) {
     throw new UnsupportedOperationException("these payments cannot be written off");

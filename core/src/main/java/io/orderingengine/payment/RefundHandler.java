@@ -18,12 +18,18 @@ import java.util.Optional;
  *
  * <p>Every attempt that does not complete its refund counts, including one in which {@link #events}
  * fails. After ten attempts, the refund needs an operator.
+ *
+ * <p>An overpayment is refunded through the payment that caused it. Any other refund goes through
+ * the payment with the largest net amount.
  */
 @FunctionalInterface
 public interface RefundHandler {
   /**
    * Sends a refund to the provider. Pass {@link RefundRequest#key} as the provider's idempotency
    * key.
+   *
+   * <p>If a refund of 300 returns {@code re_1} and the webhook reports {@code re_2}, the ledger
+   * counts 600, unless the event carries the request's key ({@code withRefundKey}).
    *
    * @return the provider's id of the refund, as its webhooks report it. If the payment's ledger has
    *     this id for another refund, this refund needs an operator at once. Any other wrong id looks

@@ -39,6 +39,9 @@ public interface Reports {
    * after a chargeback or another reversal. An order leaves the list when the customer pays again,
    * the provider reinstates the money, or the shop {@linkplain
    * io.orderingengine.payment.Payments#writeOff writes the amount off}.
+   *
+   * <p>A written-off order returns to the list after a reversal, a higher amount due or a voided
+   * shipment.
    */
   Page<Order> reversedOrders(PageRequest request);
 

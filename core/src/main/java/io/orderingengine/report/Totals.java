@@ -9,6 +9,11 @@ import io.orderingengine.value.Money;
  * that expires, and duplicate or late payments, are neither sales nor refunds. Only chargebacks,
  * and other losses beyond what was received, also count for unpaid orders. Immutable.
  *
+ * <p>Instalments count together, when the order becomes paid. A waiver lowers the sale, and an
+ * exchange changes no total. What a written-off invoice has received counts on the day of the
+ * write-off, and later money on its own day. A refund whose money a chargeback has already taken is
+ * omitted; winning that dispute lowers {@code recovered}.
+ *
  * @param orders the number of orders that began to count
  * @param sales what those orders cost: after discounts and returns before payment, and including
  *     charges and fees

@@ -6,6 +6,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
@@ -48,9 +49,10 @@ public final class DeliveryAndTaxMain {
 
       // tag::back[]
       List<ReturnedItem> pair = List.of(ReturnedItem.toStock(socks, 1));
-      Refund returned = engine.orders().refundItems(order.id(), pair, "return-5").orElseThrow();
-      Refund fee = engine.orders().refund(order.id(), order.feeAmount(), "late-5").orElseThrow();
-      Order cancelled = engine.orders().cancel(order.id(), "cancel-17").orElseThrow();
+      OrderId id = order.id();
+      Refund returned = engine.orders().refundItems(id, pair, id + "/return-1").orElseThrow();
+      Refund fee = engine.orders().refund(id, order.feeAmount(), id + "/fee").orElseThrow();
+      Order cancelled = engine.orders().cancel(id, id + "/cancel").orElseThrow();
       // end::back[]
       print("one pair of socks returned", returned);
       print("the fee given back", fee);

@@ -35,7 +35,7 @@ public final class NightlyJobMain {
 
     Catalog catalog = engine.catalog();
     ProductOption red = catalog.findOptionByExternalId("MUG-R").orElseThrow();
-    red = catalog.adjustStock(red.id(), 100, "delivery D-1042").orElseThrow();
+    red = catalog.adjustStock(red.id(), 100, red.id() + "/delivery D-1042").orElseThrow();
     System.out.println("in stock: " + red.stock() + " " + red.externalId());
 
     Page.stream(PageRequest.oldestFirst(500), catalog::page)

@@ -22,6 +22,35 @@ import org.jspecify.annotations.Nullable;
  *   <li>Never return null inside a transaction. Otherwise, the engine commits the command in a
  *       separate transaction and reports no error.
  * </ul>
+ *
+ * <h2>Locks of joined commands</h2>
+ *
+ * <p>H2, MariaDB and MySQL detect deadlocks at once. On PostgreSQL, a blocked command releases its
+ * locks after half the {@code deadlock_timeout} and tries again, which resolves most deadlocks
+ * without an error. The server detects the others after about 1.5 seconds.
+ *
+ * <p>On PostgreSQL, joined checkouts of one process that compete for a product option queue on a
+ * transaction-level advisory lock, which costs the server less than waiting for the row. In {@code
+ * pg_locks}, its {@code classid} is the OID of the options' table. Only a transaction that has not
+ * yet written or locked a row joins the queue, so call the engine before you write your own rows. A
+ * customer's first purchase of an option with a purchase limit waits for the row instead, and so
+ * does every checkout if the role may not call {@code pg_advisory_xact_lock}.
+ *
+ * <p>At REPEATABLE READ on MySQL and MariaDB:
+ *
+ * <ul>
+ *   <li>If the snapshot is stale, or if the snapshot's data would cause a rejection, the engine
+ *       locks the rows and uses their latest state. A rejected command may therefore hold locks
+ *       too.
+ *   <li>A command takes a gap lock on its idempotency key if it loses a race or is not the first
+ *       command in its transaction. The lock delays commands whose idempotency keys sort next to
+ *       that key. Two transactions that hold gap locks can deadlock if each sends another command
+ *       with an idempotency key.
+ *   <li>MariaDB's {@code innodb_snapshot_isolation}, on by default from 11.6.2, is turned off for
+ *       the engine's statements only.
+ *   <li>Duplicate payment events and rejected commands change nothing, so they return normally even
+ *       if the order has changed since the snapshot.
+ * </ul>
  */
 @FunctionalInterface
 public interface HostConnection {
@@ -39,6 +68,19 @@ public interface HostConnection {
    * functions that call {@code DataSourceUtils.getConnection}: it closes a connection that the
    * function borrows outside a transaction, and commits the connection of a finished transaction
    * after a command in a callback.
+   *
+   * <p>Such a function works outside transactions and in after-commit callbacks, and may need a
+   * second connection there. Wherever its connection might be in a transaction, the command joins,
+   * so that a rollback undoes it. With autoCommit off, the store then logs a warning, and the
+   * command is lost if nobody commits: in a callback while two transactions are bound, in a scope
+   * where your code holds the connection, and, except with HikariCP, in another manager's
+   * transaction or its callbacks.
+   *
+   * <p>A command in a callback throws if its transaction can only roll back, or if Hibernate or JTA
+   * has released its connection; use {@code REQUIRES_NEW} there. The callback of a nested
+   * transaction that binds no resource to the thread is mistaken for a callback of your own
+   * transaction, so its command survives your rollback; only {@code SpringTransactions.of} can tell
+   * them apart.
    */
   default boolean tracksTransactions() {
     return false;

@@ -68,6 +68,28 @@ import org.jspecify.annotations.Nullable;
  *   <li>When the last store on a pool is closed, the reserved connections are returned and the
  *       reserve's threads stop.
  * </ul>
+ *
+ * <p>Replacing the reserved connections lets the pool enforce their maximum lifetime, and avoids
+ * leak warnings. If you change the pool at run time:
+ *
+ * <ul>
+ *   <li>HikariCP's {@code suspendPool()} and Druid's {@code setEnable(false)} suspend the pool.
+ *       Running transactions finish, and commands in your transactions are unaffected. When the
+ *       pool resumes, the reserve is refilled, and waiting calls continue.
+ *   <li>Closing the pool ends the store's threads; with UCP, they end only when you close the
+ *       store. Agroal and C3P0 count as closed once they refuse a connection for that reason,
+ *       normally within a second. If you reopen Tomcat's pool, calls work again.
+ *   <li>A new size or {@code minimumIdle} adjusts the reserve, but not the maximum number of commit
+ *       threads.
+ *   <li>After HikariCP's {@code softEvictConnections()}, the store uses the old connections until
+ *       their next replacement, normally within a second.
+ *   <li>HikariCP's {@code suspendPool()} blocks while any thread waits for a connection. That
+ *       includes the store's thread that swaps the reserve, if your application holds all other
+ *       connections.
+ *   <li>Before Druid's {@code restart()}, disable the pool and wait until no connection is active.
+ * </ul>
+ *
+ * <p>Using a closed {@code JdbiStore} reserves connections again.
  */
 public final class JdbiStore implements OrderingStore {
   private final TransactionStrategy transactions;

@@ -109,6 +109,9 @@ public final class JdbiStoreBuilder {
    * <p>Prefer {@link #joiningJta(IntSupplier, Runnable)}. This method can abort a lost transaction
    * only in the store's database, so the transaction's other resources may still commit.
    *
+   * <p>MariaDB and MySQL refuse a rollback inside an XA transaction. Without {@code
+   * setRollbackOnly}, the store therefore ends the connection's session.
+   *
    * @param status returns the status of the calling thread's transaction; pass {@code
    *     registry::getTransactionStatus}, where {@code registry} is the {@code
    *     TransactionSynchronizationRegistry}

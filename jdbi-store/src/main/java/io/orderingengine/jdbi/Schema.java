@@ -104,6 +104,30 @@ public final class Schema {
    * <p>Before an upgrade, stop all processes that use schema version 4 or earlier, because their
    * commands fail after the upgrade.
    *
+   * <p>A new column breaks these statements, in a trigger or in a routine that it calls:
+   *
+   * <ul>
+   *   <li>On PostgreSQL, MariaDB and MySQL, an {@code INSERT} of {@code SELECT *}, {@code NEW.*} or
+   *       {@code OLD.*} from the table.
+   *   <li>On MariaDB and MySQL, {@code SELECT * INTO} variables, or an {@code INSERT} into the
+   *       table without a column list.
+   * </ul>
+   *
+   * <p>Name the columns in such statements before you upgrade. On PostgreSQL, if the {@code INSERT}
+   * has no column list, you can instead append the new columns to your audit table, with the names
+   * and in the order of the script. {@code to_jsonb(NEW)}, {@code count(*)} and {@code EXISTS
+   * (SELECT * ...)} are not affected.
+   *
+   * <p>The check for objects that an upgrade would break misses dynamic SQL, rows that a trigger
+   * copies through a cursor, a loop variable or a routine's parameter, positional copies in
+   * routines that no trigger calls, H2's triggers and materialized views, and definitions hidden
+   * from a MariaDB or MySQL user (grant {@code SHOW VIEW} and {@code TRIGGER}). On H2 2.3 and 2.4,
+   * it also misses generated columns if the database has a materialized view.
+   *
+   * <p>A failed {@code ALTER TABLE} on H2 can leave copies such as {@code ORDERING_ORDER_COPY_3_7},
+   * and {@code validate()} then reports foreign keys that refer to the copies. Check that {@code
+   * ordering_order} has your rows, then remove the copies with {@code DROP TABLE ... CASCADE}.
+   *
    * @throws SchemaException if the upgrade would break one of your views, triggers or other
    *     objects, or if the schema version is too new or unknown; nothing is changed in either case
    */

@@ -3,6 +3,7 @@ package io.orderingengine.examples.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.CustomerLimitReached;
 import io.orderingengine.catalog.NewProduct;
@@ -21,6 +22,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -101,6 +103,16 @@ final class CatalogPageTest {
 
     catalog.liftLimit(List.of(small, large)).orElseThrow();
     buy(large, 1).orElseThrow();
+  }
+
+  @Test
+  void bestSellersCountAllOptionsOfAProduct() {
+    buy(small, 2).orElseThrow();
+    buy(large, 1).orElseThrow();
+    // tag::best[]
+    List<BestSeller> topTen = catalog.bestSellers(Duration.ofDays(7), 10);
+    // end::best[]
+    assertThat(topTen).extracting(BestSeller::units).containsExactly(3L);
   }
 
   @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Follows the advice of docs/refunds.md for a dashboard refund that counts as due. */
+/** Follows the advice of {@code Payments.writeOff} for a dashboard refund that counts as due. */
 @ExtendWith(OrderingEngineExtension.class)
 final class GoodwillAfterChargebackTest {
   private static final Money GOODWILL = Money.of(300);

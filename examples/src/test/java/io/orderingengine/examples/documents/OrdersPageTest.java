@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.BalanceEntry;
+import io.orderingengine.balance.Balances;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderQuery;
@@ -22,6 +26,8 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
+import io.orderingengine.order.UserOrders;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
@@ -42,6 +48,7 @@ final class OrdersPageTest {
   private final OrderingEngine engine;
   private final TestShop shop;
   private final User ada;
+  private final String requestId = "request-1";
 
   OrdersPageTest(TestShop shop) {
     this.shop = shop;
@@ -59,6 +66,51 @@ final class OrdersPageTest {
   }
 
   // end::page[]
+
+  @Test
+  void customerOrdersWithAFixedCouponAndSeesOnlyOwnOrders() {
+    ProductOption mug = shop.product("Mug", 4_000, 5);
+    Checkout bobs = Checkout.by(shop.user("Bob", 4_000).id()).item(mug.id(), 1);
+    engine.orders().checkout(bobs, requestId).orElseThrow();
+    // tag::fixed[]
+    NewCoupon welcome = NewCoupon.of(Money.of(1_000), 100); // 1,000 off, for 100 users
+    Coupon coupon = engine.coupons().create(welcome).orElseThrow();
+    IssuedCoupon issued = engine.coupons().issue(coupon.id(), ada.id()).orElseThrow();
+    // end::fixed[]
+    IssuedCouponId issuedCouponId = issued.id();
+    // tag::checkout[]
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 2);
+    cart = cart.coupon(issuedCouponId);
+    Order order = engine.orders().checkout(cart, requestId).orElseThrow();
+    // end::checkout[]
+    // tag::own[]
+    UserOrders own = engine.orders().forUser(ada.id());
+    Page<Order> newest = own.page(OrderQuery.all(), PageRequest.newestFirst(20));
+    // end::own[]
+    assertThat(shop.balance(ada)).isEqualTo(993_000);
+    assertThat(newest.items()).containsExactly(order);
+  }
+
+  @Test
+  void parcelThatLeftBeforeAChargebackIsRecorded() {
+    ProductOption mug = shop.product("Mug", 4_000, 5);
+    for (User buyer : List.of(ada, shop.user("Bob", 0))) {
+      Order order = engine.orders().place(Checkout.by(buyer.id()).item(mug.id(), 1)).orElseThrow();
+      String payment = "pi_" + order.id();
+      PaymentEvent paid = PaymentEvent.received(payment, order.toPay());
+      engine.payments().record(order.id(), paid).orElseThrow();
+      PaymentEvent chargeback = PaymentEvent.reversed(payment, "dp_" + order.id(), order.toPay());
+      engine.payments().record(order.id(), chargeback).orElseThrow();
+      assertThat(engine.orders().ship(order.id()).rejection())
+          .containsInstanceOf(NotShippable.class);
+      // tag::left[]
+      NewShipment gone = NewShipment.ofRest().alreadyLeft();
+      engine.orders().ship(order.id(), gone, order.id() + "/last-parcel").orElseThrow();
+      // end::left[]
+      assertThat(engine.orders().find(order.id()).orElseThrow().toPay()).isEqualTo(Money.of(4_000));
+    }
+    assertThat(engine.catalog().stockLevel(mug.id()).orElseThrow().onHand()).isEqualTo(3);
+  }
 
   @Test
   void percentageCouponIsListedUntilStopped() {
@@ -117,14 +169,15 @@ final class OrdersPageTest {
     StockLevel counted = engine.catalog().setStockOnHand(mug.id(), 12).orElseThrow();
     long forSale = counted.available(); // 12, less the reserved units
     Catalog broken = engine.catalog().withReason("broken in the warehouse");
-    broken.adjustStock(mug.id(), -1, "broken-3").orElseThrow();
+    broken.adjustStock(mug.id(), -1, mug.id() + "/" + requestId).orElseThrow();
     // end::stock[]
     assertThat(forSale).isEqualTo(11);
     assertThat(stockPage(mug.id()))
         .containsExactly(
             "-1 broken in the warehouse", "7 null", "-1 order " + order.id(), "5 null");
     // tag::balance[]
-    engine.balances().withReason("ticket 4711").topUp(ada.id(), Money.of(500), "t-1").orElseThrow();
+    Balances balances = engine.balances().withReason("ticket 4711");
+    balances.topUp(ada.id(), Money.of(500), requestId).orElseThrow();
     // end::balance[]
     assertThat(engine.balances().history(ada.id(), PageRequest.newestFirst(1)).items())
         .extracting(BalanceEntry::reason)
@@ -137,12 +190,13 @@ final class OrdersPageTest {
     Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 4)).orElseThrow();
     // tag::parcel[]
     NewShipment parcel = NewShipment.of(mug.id(), 1).reference("1Z999AA10123456784");
-    Shipment first = engine.orders().ship(order.id(), parcel, "parcel-1").orElseThrow();
+    String key = order.id() + "/parcel-1";
+    Shipment first = engine.orders().ship(order.id(), parcel, key).orElseThrow();
     // end::parcel[]
     assertThat(engine.orders().find(order.id()).orElseThrow().items().get(0).toShip()).isEqualTo(3);
     // tag::backorder[]
     ReturnedItem rest = ReturnedItem.toStock(mug.id(), 3).neverShipped();
-    engine.orders().refundItems(order.id(), List.of(rest), "backorder-1").orElseThrow();
+    engine.orders().refundItems(order.id(), List.of(rest), order.id() + "/backorder").orElseThrow();
     // end::backorder[]
     assertThat(engine.orders().find(order.id()).orElseThrow().state())
         .isEqualTo(OrderState.SHIPPED);

@@ -115,8 +115,9 @@ final class PaymentsPageTest {
   }
 
   private Order placeOrder() {
+    String requestId = "request-1";
     // tag::place[]
-    Order order = engine.orders().place(cart, "cart-17").orElseThrow();
+    Order order = engine.orders().place(cart, requestId).orElseThrow();
     if (order.state() == OrderState.AWAITING_PAYMENT) { // a retry may find it paid or cancelled
       gateway.charge(order.id(), order.toPay());
     }
@@ -200,6 +201,28 @@ final class PaymentsPageTest {
       engine.maintenance().runOnce();
     }
     assertEquals(OrderState.EXPIRED, engine.orders().find(order).orElseThrow().state());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void orderIsKeptForTwoHoursAfterAnOutage(boolean doesProviderRecover) {
+    OrderId order = placeOrderWithOpenPayment();
+    gateway.charges.clear(); // makes the closer throw
+    assertEquals(OrderState.AWAITING_PAYMENT, stateAfterHours(1, order), "Monday, 12:00");
+    assertEquals(OrderState.AWAITING_PAYMENT, stateAfterHours(45, order), "Wednesday, 09:00");
+    assertEquals(OrderState.AWAITING_PAYMENT, stateAfterHours(1, order), "Wednesday, 10:00");
+    if (doesProviderRecover) {
+      gateway.charge(order, Money.of(7_000));
+      gateway.status = Status.PAID;
+    }
+    OrderState expected = doesProviderRecover ? OrderState.AWAITING_SHIPMENT : OrderState.EXPIRED;
+    assertEquals(expected, stateAfterHours(1, order), "Wednesday, 11:00");
+  }
+
+  private OrderState stateAfterHours(int hours, OrderId order) {
+    shop.clock().advance(Duration.ofHours(hours));
+    engine.maintenance().runOnce();
+    return engine.orders().find(order).orElseThrow().state();
   }
 
   @Test

@@ -70,7 +70,8 @@ final class RefundsPageTest {
     payAndShip();
     List<ReturnedItem> returned = List.of(mugs(1));
     // tag::storeCredit[]
-    Refund refund = orders.asStoreCredit().refundItems(order, returned, "return-7").orElseThrow();
+    String key = order + "/return-2";
+    Refund refund = orders.asStoreCredit().refundItems(order, returned, key).orElseThrow();
     // end::storeCredit[]
     assertThat(sent()).isEmpty();
     assertThat(shop.balance(ada)).isEqualTo(6_000);
@@ -89,7 +90,7 @@ final class RefundsPageTest {
     ship(1);
     // tag::exchange[]
     ReturnedItem tooSmall = ReturnedItem.toStock(medium, 1);
-    orders.exchange(order, tooSmall, large, "exchange-7").orElseThrow();
+    orders.exchange(order, tooSmall, large, order + "/exchange-1").orElseThrow();
     // end::exchange[]
     assertThat(state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(sent()).isEmpty();

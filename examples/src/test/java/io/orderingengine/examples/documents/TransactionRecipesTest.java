@@ -107,9 +107,10 @@ final class TransactionRecipesTest {
 
   @Test
   void transferReturnsTheSendersBalance() {
+    String requestId = "request-1";
     // tag::transfer[]
     Money gift = Money.of(300);
-    Balance left = engine.balances().transfer(ada.id(), bob.id(), gift, "gift-1").orElseThrow();
+    Balance left = engine.balances().transfer(ada.id(), bob.id(), gift, requestId).orElseThrow();
     // end::transfer[]
     assertThat(left.amount()).isEqualTo(Money.of(9_700));
     assertThat(shop.balance(bob)).isEqualTo(10_300);

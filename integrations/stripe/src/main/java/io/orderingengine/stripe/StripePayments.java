@@ -163,6 +163,31 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
   /**
    * Closes a PaymentIntent or a Checkout Session. The engine's maintenance calls this method.
    *
+   * <p>The result depends on whether the order is at its deadline, or needs no money because it is
+   * cancelled or paid:
+   *
+   * <ul>
+   *   <li>A payment that has succeeded is recorded, and any excess is refunded.
+   *   <li>A processing payment, such as a SEPA debit, keeps its order, and is checked every hour.
+   *       If it is not needed, it is <a
+   *       href="https://docs.stripe.com/api/payment_intents/cancel">cancelled if Stripe allows
+   *       it</a>, or else refunded once it succeeds.
+   *   <li>An authorized payment keeps its order until you capture it or the authorization ends. If
+   *       it is not needed, it is cancelled, which releases the hold.
+   *   <li>A voucher that Stripe cannot cancel, such as OXXO or Boleto, keeps its order until it is
+   *       paid or expires. If it is paid but not needed, it is refunded.
+   *   <li>A bank transfer through Checkout keeps its order for 14 to 15 days after the customer
+   *       confirms the page, with pauses between checks that grow from an hour to a day. A transfer
+   *       that is later or not needed is refunded.
+   *   <li>A payment that is not in this Stripe account keeps its order for the grace period,
+   *       because the key may be wrong. If it is not needed, it is checked again for up to 180
+   *       days.
+   *   <li>Any other payment is cancelled, and an overdue order then expires.
+   * </ul>
+   *
+   * <p>If a card is authorized in the instant in which its PaymentIntent is cancelled, the hold is
+   * released, and the customer pays nothing.
+   *
    * @throws UnknownPaymentException if the id is not one of Stripe's
    */
   @Override
@@ -173,6 +198,21 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
   /**
    * Verifies a webhook's signature and records the payment that it reports. Call this method
    * outside any transaction.
+   *
+   * <p>Amounts are recorded as follows:
+   *
+   * <ul>
+   *   <li>For a partial capture, only the captured amount counts as received.
+   *   <li>A refund that is pending at Stripe counts as refunded unless it later fails.
+   *   <li>A dispute <a
+   *       href="https://docs.stripe.com/disputes/how-disputes-work#inquiries">inquiry</a> changes
+   *       no amounts.
+   *   <li>ISK, UGX and MGA amounts are converted to <a
+   *       href="https://docs.stripe.com/currencies#special-cases">Stripe's units</a>.
+   *   <li>If your account settles in another currency, and Stripe returns part of a <a
+   *       href="https://docs.stripe.com/disputes/best-practices#partial-refund-bp">lost
+   *       dispute</a>, the amount recorded as {@code reinstated} can vary with the exchange rate.
+   * </ul>
    *
    * @param body the raw request body, at most 1 MiB
    * @param signature the {@code Stripe-Signature} header, or null if there is none
@@ -186,6 +226,18 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
 
   /**
    * Creates a refund at Stripe.
+   *
+   * <p>Status 400 or 402, or a refund that fails at once, is a definite refusal, which gets a new
+   * key because Stripe <a href="https://docs.stripe.com/error-low-level">replays errors</a>.
+   * However, {@code charge_already_refunded}, an invalid amount, an idempotency conflict, any other
+   * status and a timeout count as unknown outcomes.
+   *
+   * <p>A handler that delegates to {@code StripePayments} must pass on its {@code
+   * RefundRefusedException} and {@code UnknownPaymentException}.
+   *
+   * <p>If a refund request fails with status 500, Stripe <a
+   * href="https://docs.stripe.com/idempotency">returns the same error</a> to retries for a day, so
+   * the refund may need an operator.
    *
    * @throws UnknownPaymentException if the payment is not a PaymentIntent of this account
    * @throws RefundRefusedException if Stripe has definitely refused the refund
@@ -301,6 +353,9 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
     /**
      * Creates the Stripe integration for the given engine, and sets it as the engine's {@link
      * PaymentCloser}. Call this method before you start maintenance. Makes no request to Stripe.
+     *
+     * <p>A decorator of the engine must forward {@code payments()} and {@code maintenance()};
+     * otherwise the module records no open payments, and closes none.
      *
      * @throws IllegalStateException if a setting is missing or malformed, or stripe-java is older
      *     than 29.5.0

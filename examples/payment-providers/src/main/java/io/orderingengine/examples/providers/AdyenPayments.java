@@ -48,6 +48,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An authorisation counts as a received payment, whether it is captured immediately or later.
  * Multiple partial captures and authorisation adjustments are not supported. Thread-safe.
+ *
+ * <p>Refused requests (status 400, 403 or 422 with an error code) are retried with a new
+ * idempotency key. Error 704, "already processed or in progress", keeps the key. Error 167 counts
+ * as an unknown payment.
+ *
+ * <p>An event without {@code originalReference} is logged for an operator if it cannot be matched
+ * to exactly one payment.
+ *
+ * <p>These assumptions are unconfirmed:
+ *
+ * <ul>
+ *   <li>{@code REFUNDED_REVERSED} has the refund's {@code pspReference}.
+ *   <li>{@code EXPIRE} without {@code originalReference} has the payment's {@code pspReference}.
+ *   <li>A lost pre-arbitration debits the shop only through {@code SECOND_CHARGEBACK}.
+ *   <li>Error 167 is never temporary, and only error 704 reports a conflict of idempotency keys.
+ *   <li>A refund's webhook includes the {@code reference} of the refund request.
+ * </ul>
  */
 public final class AdyenPayments implements RefundHandler {
   private static final Logger LOGGER = System.getLogger(AdyenPayments.class.getName());

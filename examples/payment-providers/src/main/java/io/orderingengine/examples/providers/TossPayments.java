@@ -44,6 +44,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Anyone can send a webhook, so its body is used only to identify a payment. This class fetches
  * that payment with the secret key, and records the events that the ledger is missing. Thread-safe.
+ *
+ * <p>Refused cancellations, such as for a wrong refund account, are retried with a new idempotency
+ * key. {@code REFUSALS} lists their error codes; every other error keeps the key.
+ *
+ * <p>Not verified: the code assumes that Toss returns the error codes in {@code DECLINES} and
+ * {@code REFUSALS} only if no money moved, never completes an {@code ABORTED} or {@code EXPIRED}
+ * payment, supports a lookup by {@code orderId}, and gives a failed cancellation the status {@code
+ * ABORTED}.
+ *
+ * <p>After an error response that is not in {@code DECLINES}, such as 409 or 504, {@code confirm}
+ * looks the payment up.
  */
 public final class TossPayments implements RefundHandler {
   private static final Logger LOGGER = System.getLogger(TossPayments.class.getName());

@@ -32,6 +32,29 @@ import javax.sql.DataSource;
  * <p>The source tables can be in any database with a JDBC driver. The import only reads them, using
  * up to 8 connections at once. Stop all writes to the source tables during the import. If a copy is
  * interrupted, call {@link #copyTo} again to resume it.
+ *
+ * <h2>How columns are interpreted</h2>
+ *
+ * <ul>
+ *   <li>Shops differ in whether {@code payment_amount} and discounts include points, and whether
+ *       prices include tax. The import chooses the interpretation under which the most orders add
+ *       up, and lists that choice as the first assumption in the report. The import raises a
+ *       question if an order does not add up, or if two interpretations fit equally well but give
+ *       different amounts.
+ *   <li>Discounts come from the coupons table. The engine issues a coupon only once per user. The
+ *       import therefore duplicates a coupon for each further copy that one user holds. An end date
+ *       without a time, or at midnight, means the end of that day.
+ *   <li>Issued coupons without an expiry date are valid for the coupon's {@code valid_days}.
+ *       Without that too, they never expire, and coupons issued later are valid for a year or until
+ *       the coupon ends.
+ *   <li>Payments count as paid from the balance if a balance history entry matches. An entry
+ *       matches if it references the order, or if it has the same amount and was made within a
+ *       minute of the payment. All other payments are provider payments, identified by {@code
+ *       reference}.
+ *   <li>Deleted users are imported without their names. Deleted or hidden products are not for
+ *       sale. Deleted orders raise a question.
+ *   <li>Best sellers include the last two months of orders.
+ * </ul>
  */
 public final class ShopImport {
   private static final int MAX_DECIMALS = 9;
