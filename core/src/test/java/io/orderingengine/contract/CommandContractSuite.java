@@ -3,11 +3,13 @@ package io.orderingengine.contract;
 import io.orderingengine.contract.books.BooksContract;
 import io.orderingengine.contract.model.ModelContract;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The store contract without the group commit tests. Extend this class for a store that never
  * groups commands, such as a store that joins the application's transactions.
  */
+@ExtendWith(LogOnFailureExtension.class)
 public abstract class CommandContractSuite {
   /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();

@@ -37,11 +37,13 @@ import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Base class for contract tests. Opens an engine on an empty store before each test. After each
  * test, reopens the store and checks that its rows are consistent.
  */
+@ExtendWith(LogOnFailureExtension.class)
 public abstract class StoreContract {
   static final Instant START = Instant.parse("2026-03-01T10:00:00.123456Z");
   static final Duration UNPAID_FOR = Duration.ofMinutes(30);
