@@ -64,7 +64,7 @@ public final class JdbiStoreBuilder {
    *   <li>{@code Async} methods throw an {@link UnsupportedOperationException}.
    *   <li>Commands throw an {@link IllegalStateException} if the database is a file-based H2
    *       database, or if the isolation level is READ UNCOMMITTED on a database other than
-   *       PostgreSQL.
+   *       PostgreSQL. For an H2 file, {@link #build} logs a warning.
    * </ul>
    *
    * @param host returns the connection of the open transaction, or null. On Spring, pass the
@@ -166,7 +166,20 @@ public final class JdbiStoreBuilder {
    * Sets whether the store may allow multi-statement queries on a MySQL connection while its own
    * statements run, by default true. This saves most round trips if the URL lacks {@code
    * allowMultiQueries=true}, and the application's statements stay protected. Has no effect on
-   * other databases.
+   * other databases. Turn the switch off if a JDBC proxy or a query interceptor runs SQL of its own
+   * during the store's statements.
+   *
+   * <p>The switch uses methods of Connector/J that are not its public API; it is tested with
+   * 8.0.33, 8.4.0, 9.7.0 and 26.10.0. If switching off cannot be confirmed, the store closes the
+   * connection. {@link #build} tries the switch once, and logs a warning if the store must do
+   * without it:
+   *
+   * <ul>
+   *   <li>The URL has several hosts, load balancing or replication, or the connections are XA
+   *       connections.
+   *   <li>A wrapper hides the driver's connection.
+   *   <li>A proxy answers the handshake itself, or does not pass the switch on.
+   * </ul>
    */
   public JdbiStoreBuilder switchMultiQueries(boolean enabled) {
     switchMultiQueries = enabled;

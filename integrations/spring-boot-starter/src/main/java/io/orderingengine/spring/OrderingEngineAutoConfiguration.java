@@ -74,7 +74,6 @@ class OrderingEngineAutoConfiguration {
         DataSources.transactionUnaware(marked.getIfAvailable(dataSource::getObject));
     DataSource primary = PrimaryDataSource.of(database, properties.primaryDataSource());
     properties.runSchemaAction(primary);
-    H2FileCheck.logIfFileDatabase(primary);
     JdbiStoreBuilder builder =
         JdbiStore.of(primary)
             .tablePrefix(properties.tablePrefix())

@@ -10,6 +10,8 @@ import io.orderingengine.jdbi.sql.SqlStatement.Delete;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import io.orderingengine.spi.Grouping;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -25,6 +27,7 @@ import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 
 /** Support for H2 2.3.232 or newer, whether in memory, in a file or in server mode. */
 public final class H2 implements Database {
+  private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
 
   private static final int ADMIN_RIGHTS_REQUIRED = 90_040;
   private static final String ISOLATION =
@@ -64,6 +67,17 @@ public final class H2 implements Database {
   public Database check(Handle handle) throws SQLException {
     String path = H2SettingsCheck.check(handle);
     return path == null ? this : new H2(WriteLock.forFile(path));
+  }
+
+  @Override
+  public void warnAboutJoining(Handle handle) {
+    if (writeLock != WriteLock.NONE) {
+      LOG.log(
+          Level.WARNING,
+          "the ordering engine cannot join transactions on an H2 file, so a command inside one of"
+              + " your transactions will throw: call the engine outside of them and keep your own"
+              + " tables in another file, or use H2 in memory or another database");
+    }
   }
 
   @Override
