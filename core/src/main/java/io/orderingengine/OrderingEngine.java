@@ -56,9 +56,10 @@ import java.util.function.DoubleConsumer;
  * </ul>
  *
  * <p>Each user has a separate set of keys for checking out, placing an order, topping up,
- * withdrawing or issuing a coupon, and for all commands of {@link Orders#forUser}. All other
- * commands use the shop's set of keys. A key matches only within its set, so {@code
- * orders().pay(id, key)} is not a retry of {@code orders().forUser(user).pay(id, key)}.
+ * withdrawing, sending a transfer or issuing a coupon, and for all commands of {@link
+ * Orders#forUser}. All other commands use the shop's set of keys. A key matches only within its
+ * set, so {@code orders().pay(id, key)} is not a retry of {@code orders().forUser(user).pay(id,
+ * key)}.
  *
  * <p>Different commands may use the same key, except {@code checkout} and {@code place}, which both
  * create an order. Keys are kept forever unless {@link OrderingEngineBuilder#forgetKeysAfter} is
@@ -152,6 +153,10 @@ public interface OrderingEngine extends AutoCloseable {
    * Checks that the stored data is consistent: balances match their histories, stock matches its
    * adjustments and orders, coupon counts match the issued and used coupons, and orders match their
    * items, payments and refunds.
+   *
+   * <p>The audit cannot check a value that is stored only once, such as a price or the amount of a
+   * failed refund. If units were written off after a stock count, it checks only that the shortage
+   * is within its possible range.
    *
    * <p>The audit reads all rows from one snapshot. It uses a constant amount of memory, but can
    * take minutes. Commands keep running meanwhile, except on the in-memory store, which blocks

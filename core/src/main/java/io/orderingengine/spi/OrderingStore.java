@@ -60,6 +60,11 @@ public interface OrderingStore extends AutoCloseable {
    * so that a row is then found by its new key only. A commit that moves a key from one row to
    * another may fail with a {@link StoreGuardException}. The default implementation returns false,
    * and the engine then refuses to change external ids.
+   *
+   * <p>Before you return true, handle updates in which a replaceable column differs between {@code
+   * before} and {@code after}: check the old value, write the new one, keep it unique, and update
+   * your indexes and caches. Other updates must not write that column. A wrapper that caches
+   * nothing by external id returns {@code store().canReplaceKeys()}.
    */
   default boolean canReplaceKeys() {
     return false;

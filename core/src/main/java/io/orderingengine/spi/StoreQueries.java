@@ -251,8 +251,9 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns an option with its reserved units. The default implementation loads all orders in one
-   * query. It throws {@link StoreConflictException} if the option changes during the read.
+   * Returns an option with its reserved units, which exclude the units of partial shipments, as in
+   * {@link OrderRows#reserved}. The default implementation loads all orders in one query. It throws
+   * {@link StoreConflictException} if the option changes during the read.
    *
    * @throws StoreConflictException if the engine should retry the query
    */
@@ -504,8 +505,8 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns the sums for each interval in which an order was paid. The default implementation scans
-   * all orders.
+   * Returns the sums for each interval in which an order was paid. Each order's fee is limited to
+   * its sale. The default implementation scans all orders.
    *
    * @param bounds 2 to 367 times, in order; interval {@code i} is from {@code bounds[i]},
    *     inclusive, to {@code bounds[i + 1]}

@@ -14,7 +14,7 @@ import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import javax.sql.DataSource;
 
-/** The README's example: a card order in a database. */
+/** Demonstrates a card order in a database. */
 public final class FirstTenMinutesMain {
   private FirstTenMinutesMain() {}
 
@@ -26,7 +26,6 @@ public final class FirstTenMinutesMain {
   }
 
   private static void sell(DataSource dataSource) {
-    // tag::first[]
     Schema.in(dataSource).migrate(); // creates the tables
     JdbiStore store = JdbiStore.of(dataSource).build();
     try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
@@ -42,6 +41,5 @@ public final class FirstTenMinutesMain {
       Order paid = engine.payments().record(order.id(), payment).orElseThrow();
       System.out.println(paid.state()); // AWAITING_SHIPMENT
     }
-    // end::first[]
   }
 }

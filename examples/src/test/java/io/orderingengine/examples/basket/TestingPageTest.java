@@ -118,10 +118,12 @@ final class TestingPageTest {
 
   @Test
   void concurrentUsersGetOnlyAvailableCoupons() {
+    // tag::raceCoupons[]
     Coupons coupons = shop.engine().coupons();
     CouponId sale = coupons.create(NewCoupon.of(Money.of(500), 10)).orElseThrow().id();
     RaceResult claims = shop.raceCoupons(100, user -> coupons.issue(sale, user.id()).orElseThrow());
     assertEquals(Map.of("COUPON_SOLD_OUT", 90), claims.rejected());
+    // end::raceCoupons[]
   }
 
   @Test

@@ -23,8 +23,8 @@ final class DocumentsTest {
   private static final Pattern LINK = Pattern.compile("\\]\\(((?!http)[^)#]+)[^)]*\\)");
 
   /**
-   * The pages to skip. Their snippets are either tested in src/it or quoted from the engine's
-   * source.
+   * The pages to skip. Their snippets are tested in src/it or by {@link ReadmeTest}, or quoted from
+   * the engine's source.
    */
   private static final List<Path> SKIPPED_PAGES =
       List.of(
@@ -32,6 +32,7 @@ final class DocumentsTest {
           Path.of("docs", "quarkus-micronaut-jakarta.md"),
           Path.of("docs", "spring-boot.md"),
           Path.of("docs", "tutorial.md"),
+          Path.of("README.md"),
           Path.of("ARCHITECTURE.md"));
 
   private static Stream<Path> files(String folder, String suffix) {

@@ -26,12 +26,12 @@ final class RejectionsPageTest {
   private static final String HEADER = "| code | HTTP | meaning | details |\n|---|---|---|---|\n";
 
   /**
-   * Matches the source code of a rejection record. Captures the Javadoc text, the name, the
-   * components, the rejection code and the kind.
+   * Matches the source code of a rejection record. Captures the Javadoc's first paragraph, the
+   * name, the components, the rejection code and the kind.
    */
   private static final Pattern REJECTION =
       Pattern.compile(
-          "(?s)/\\*\\*(?<text>.*?)(?:@param.*?)?\\*/\\s*public record (?<name>\\w+)\\((?<parts>.*?)\\)"
+          "(?s)/\\*\\*(?<text>.*?)(?:(?:<p>|@param).*?)?\\*/\\s*public record (?<name>\\w+)\\((?<parts>.*?)\\)"
               + "\\s*implements Rejection.*?return \"(?<code>\\w+)\".*?Kind\\.(?<kind>\\w+);");
 
   private static final Pattern COMPONENT = Pattern.compile("(\\w+)\\s*(?:,|$)");
@@ -53,7 +53,7 @@ final class RejectionsPageTest {
   /** Converts Javadoc text to a single line of Markdown. */
   private static String toMarkdown(String javadoc) {
     return javadoc
-        .replaceAll("(\\s|\\*|<p>)+", " ")
+        .replaceAll("(\\s|\\*)+", " ")
         .replaceAll("\\{@linkplain \\S+ ([^}]+)}", "$1")
         .replaceAll("\\{@link (\\w+)#(\\w+)[^}]*}", "`$1.$2`")
         .replaceAll("\\{@code ([^}]+)}", "`$1`")
