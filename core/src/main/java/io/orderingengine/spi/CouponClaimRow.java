@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param orderId the order that can release the claim, or null
  * @param releasedAt when the claim was released, or null while the user holds the coupon
+ * @param createdAt when the coupon was last issued to the user, which starts its validity period
  */
 public record CouponClaimRow(
     long id,
@@ -21,7 +22,7 @@ public record CouponClaimRow(
     long couponId,
     @Column(STATE) @Nullable Long orderId,
     @Column(STATE) @Nullable Instant releasedAt,
-    Instant createdAt)
+    @Column(STATE) Instant createdAt)
     implements Row {
   /** Returns a copy that is released. */
   public CouponClaimRow released(Instant at) {

@@ -10,6 +10,7 @@ import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.Order;
@@ -21,6 +22,8 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,6 +111,31 @@ public abstract class CouponClaimsContract extends AbstractInvoiceContract {
     assertThat(cancel().issuedCouponId()).isEqualTo(own);
     assertThat(isUsable(own)).isTrue();
     assertThat(left()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void extendingTheEndRestoresTheValidityOfACouponThatWasIssuedAgain(boolean byCheckout) {
+    Duration validity = Duration.ofDays(5);
+    code =
+        engine
+            .coupons()
+            .create(NewCoupon.of(Money.of(100), 1).validFor(validity))
+            .orElseThrow()
+            .id();
+    engine.orders().cancel(claim(ada).orElseThrow().id()).orElseThrow();
+    clock.advance(Duration.ofDays(3));
+    Instant now = clock.instant();
+    IssuedCouponId again =
+        byCheckout
+            ? claim(ada).orElseThrow().issuedCouponId()
+            : engine.coupons().issue(code, ada).orElseThrow().id();
+
+    engine.coupons().changeEnd(code, now.plus(Duration.ofDays(1))).orElseThrow();
+    engine.coupons().changeEnd(code, now.plus(Duration.ofDays(30))).orElseThrow();
+
+    assertThat(engine.coupons().findIssued(again).map(IssuedCoupon::expiresAt))
+        .contains(now.plus(validity));
   }
 
   @Test

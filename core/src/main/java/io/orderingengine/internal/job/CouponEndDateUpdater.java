@@ -5,13 +5,18 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.internal.command.coupon.ChangeCouponEnd;
 import io.orderingengine.internal.command.coupon.UpdateIssuedCouponExpiry;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.OptionalTables;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Outcome;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,9 +72,24 @@ public final class CouponEndDateUpdater {
               queries -> queries.issuedCouponsOf(coupon.id(), after, CHUNK), gateway.deadline());
       boolean areLast = issued.size() < CHUNK;
       boolean isCurrent =
-          gateway.run(new UpdateIssuedCouponExpiry(coupon, issued, areLast)).orElseThrow();
+          gateway
+              .run(
+                  new UpdateIssuedCouponExpiry(coupon, issued, claimTimes(coupon, issued), areLast))
+              .orElseThrow();
       isDone = areLast || !isCurrent;
       last = areLast ? null : issued.get(CHUNK - 1);
     }
+  }
+
+  private Map<Long, Instant> claimTimes(CouponRow coupon, List<IssuedCouponRow> issued) {
+    List<IssuedCouponRow> affected =
+        issued.stream().filter(row -> UpdateIssuedCouponExpiry.needsClaim(row, coupon)).toList();
+    RowIds ids = RowIds.of(affected, IssuedCouponRow::id);
+    List<CouponClaimRow> claims =
+        gateway.readLatest(
+            queries -> OptionalTables.findByKeys(Table.COUPON_CLAIMS, ids, queries),
+            gateway.deadline());
+    return claims.stream()
+        .collect(Collectors.toMap(CouponClaimRow::issuedCouponId, CouponClaimRow::createdAt));
   }
 }

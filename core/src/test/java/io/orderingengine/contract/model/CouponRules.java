@@ -146,7 +146,7 @@ final class CouponRules {
    * new expiry is never later than the new end date.
    */
   private void change(Issued issued, Instant old) {
-    Instant whole = issued.created.plusSeconds(issued.coupon.validSeconds);
+    Instant whole = issued.validFrom.plusSeconds(issued.coupon.validSeconds);
     if (old != null && !issued.expires.isBefore(old) && whole.isAfter(issued.expires)) {
       issued.expires = whole;
     }
@@ -218,6 +218,7 @@ final class CouponRules {
     issued.user = user;
     issued.coupon = coupon;
     issued.created = released == null ? model.now : released.created;
+    issued.validFrom = model.now;
     issued.expires = earlier(model.now.plusSeconds(coupon.validSeconds), coupon.usableUntil);
     return issued;
   }

@@ -116,6 +116,7 @@ final class ModelState {
     /** Whether the claim has ended, so that the user no longer holds the coupon. */
     boolean isReleased;
 
+    Instant validFrom;
     Instant usedAt;
     Instant expires;
     Instant created;

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.coupon;
 
+import io.orderingengine.check.RowEdit;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotOpen;
 import io.orderingengine.coupon.CouponSoldOut;
@@ -92,7 +93,9 @@ public record CouponIssuer(
     context.update(Table.COUPONS, coupon, coupon.plus(-1, context.now()));
     if (earlier != null && claim != null) {
       context.update(Table.ISSUED_COUPONS, earlier, issued);
-      context.update(Table.COUPON_CLAIMS, claim, claim.renewed(unpaidOrder));
+      var renewed = new RowEdit<>(claim.renewed(unpaidOrder));
+      renewed.set(CouponClaimRow::createdAt).to(context.now());
+      context.update(Table.COUPON_CLAIMS, claim, renewed.build());
     } else {
       context.insert(Table.ISSUED_COUPONS, issued);
       if (unpaidOrder != null) {

@@ -11,6 +11,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -21,11 +22,23 @@ import java.util.Objects;
  * returns false. All issued coupons are then updated to the newer end date instead.
  *
  * @param coupon the coupon with its new end date
+ * @param claimedAt when each claimed coupon was last issued, by the issued coupon's id. These times
+ *     need no guard, because a coupon that is issued again in the meantime already has the right
+ *     expiry
  * @param isLastBatch whether this is the last batch
  */
 public record UpdateIssuedCouponExpiry(
-    CouponRow coupon, List<IssuedCouponRow> issued, boolean isLastBatch)
+    CouponRow coupon,
+    List<IssuedCouponRow> issued,
+    Map<Long, Instant> claimedAt,
+    boolean isLastBatch)
     implements Command<Boolean> {
+  /** Returns whether a later start of its validity could change an issued coupon's new expiry. */
+  public static boolean needsClaim(IssuedCouponRow issued, CouponRow coupon) {
+    Instant latest = Objects.requireNonNull(coupon.usableUntil());
+    return !expiry(issued, issued.createdAt(), coupon).equals(expiry(issued, latest, coupon));
+  }
+
   @Override
   public String kind() {
     return "expire-coupons";
@@ -58,7 +71,7 @@ public record UpdateIssuedCouponExpiry(
     }
     for (IssuedCouponRow known : issued) {
       IssuedCouponRow row = context.get(Table.ISSUED_COUPONS, known.id());
-      Instant end = expiry(row, current);
+      Instant end = expiry(row, claimedAt.getOrDefault(row.id(), row.createdAt()), current);
       if (!end.equals(row.expiredAt())) {
         context.update(Table.ISSUED_COUPONS, row, row.expiringAt(end));
       }
@@ -71,9 +84,9 @@ public record UpdateIssuedCouponExpiry(
    * coupon's validity, the full validity is restored. Otherwise the current expiry time is kept. In
    * both cases, the result is capped at the coupon's new end date.
    */
-  private static Instant expiry(IssuedCouponRow issued, CouponRow coupon) {
+  private static Instant expiry(IssuedCouponRow issued, Instant validFrom, CouponRow coupon) {
     Instant current = issued.expiredAt();
-    Instant whole = issued.createdAt().plus(coupon.validity());
+    Instant whole = validFrom.plus(coupon.validity());
     boolean wasCut = RowConverter.isReached(coupon.earlierEnd(), current) && whole.isAfter(current);
     return RowConverter.effectiveExpiry(wasCut ? whole : current, coupon);
   }
