@@ -106,7 +106,13 @@ public final class CommitStatements {
         Stream.of(
                 updates.stream(),
                 inserts.stream().filter(isContested),
-                inserts.stream().filter(isContested.negate()),
+                inserts.stream()
+                    .filter(isContested.negate())
+                    .flatMap(
+                        insert ->
+                            insert.table == Table.SETTINGS
+                                ? settingUpserts(tables)
+                                : Stream.of(insert)),
                 deletes.stream())
             .flatMap(Function.identity())
             .toList();
@@ -169,6 +175,26 @@ public final class CommitStatements {
       String sql = texts.computeIfAbsent(used, columns -> syntax.insert(rows.name, columns));
       return new SqlStatement.Insert<>(sql, used, items);
     };
+  }
+
+  /**
+   * Returns InnoDB's writes for a setting that may already exist outside the transaction's
+   * snapshot. Failing and rereading the row would deadlock, because each failed insert keeps a
+   * shared lock. An existing row's name is cleared and restored, because only a real change makes
+   * the row visible to the transaction's later commands.
+   */
+  private static Stream<Write> settingUpserts(StoreTables tables) {
+    var rows = new TableMapping<>(Table.SETTINGS, tables);
+    String insert = tables.syntax().insert(rows.name, rows.columns);
+    return Stream.of("''", "VALUES(name)")
+        .map(name -> insert + " ON DUPLICATE KEY UPDATE name = " + name)
+        .map(
+            sql ->
+                new Write(
+                    Table.SETTINGS,
+                    all -> all.inserts(Table.SETTINGS),
+                    all ->
+                        new SqlStatement.Insert<>(sql, rows.columns, all.inserts(Table.SETTINGS))));
   }
 
   private static boolean canChange(Table<?> table) {

@@ -55,15 +55,13 @@ final class AfterSalesScenario {
 
   void run(int customers) throws Exception {
     assertRollback();
-    // A shop's first payment inserts a setting, on which concurrent transactions conflict.
-    Order first = visit(shop.user("First", 0));
     List<Callable<Order>> visits =
         Stream.generate(() -> shop.user("Customer", 0))
             .limit(customers)
             .<Callable<Order>>map(user -> () -> visit(user))
             .toList();
     ExecutorService browsers = Executors.newFixedThreadPool(customers);
-    long revenue = orders.account(first.id()).orElseThrow().net().amount();
+    long revenue = 0;
     try {
       for (Future<Order> visit : browsers.invokeAll(visits)) {
         revenue += orders.account(visit.get().id()).orElseThrow().net().amount();
@@ -72,8 +70,8 @@ final class AfterSalesScenario {
     } finally {
       browsers.shutdown();
     }
-    assertThat(revenue).isEqualTo((customers + 1) * (1_000L - 20 - 300) - CODES * 200);
-    assertStored(customers + 1L, 0);
+    assertThat(revenue).isEqualTo(customers * (1_000L - 20 - 300) - CODES * 200);
+    assertStored(customers, 0);
   }
 
   private void assertRollback() {
