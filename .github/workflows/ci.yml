@@ -4,19 +4,47 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * 0' # the weekly soak
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
-  test:
+  verify:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
-    # .ci/run installs Debian's packages as root. PostgreSQL's test server needs unshare(1) to run as root, which
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 21, 25]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: ./mvnw -B -ntp verify
+      - name: Keep the test reports
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-jdk-${{ matrix.java }}
+          path: |
+            **/target/surefire-reports
+            **/target/tests-*.log
+
+  # Runs .ci/run for each change, and .ci/soak on the schedule.
+  full:
+    name: ${{ github.event_name == 'schedule' && 'soak' || 'full' }}
+    runs-on: ubuntu-latest
+    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 90 }}
+    # The scripts install Debian's packages as root. PostgreSQL's test server needs unshare(1) to run as root, which
     # Docker's default profiles deny.
     container:
       image: debian:12
@@ -27,16 +55,37 @@ jobs:
       - name: Install JDK 17, Maven and the libraries of the test databases
         run: |
           apt-get -qq update
-          apt-get -qq install -y git maven openjdk-17-jdk procps unzip libaio1 libncurses5 libnuma1 liburing2
+          apt-get -qq install -y bzip2 git maven openjdk-17-jdk procps unzip libaio1 libncurses5 libnuma1 liburing2
       - uses: actions/checkout@v4
       - name: Install JDK 25 for the tests of virtual threads
         uses: actions/setup-java@v4
         with:
           distribution: temurin
           java-version: 25
-      - name: Run .ci/run on JDK 17
+      - name: Select JDK 17
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
-          export JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64
-          PATH=$JAVA_HOME/bin:$PATH .ci/run
+          echo JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64 >>"$GITHUB_ENV"
+          echo /usr/lib/jvm/java-17-openjdk-amd64/bin >>"$GITHUB_PATH"
+      # In a container, Maven's repository is not under $HOME, where setup-java would look for it.
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-full-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-full-
+      - if: github.event_name != 'schedule'
+        run: .ci/run
+      - if: github.event_name == 'schedule'
+        uses: mamba-org/setup-micromamba@v2
+      - if: github.event_name == 'schedule'
+        run: .ci/soak --short
+      - name: Keep the test reports
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-full
+          path: |
+            **/target/surefire-reports
+            **/target/tests-*.log
+            **/target/it/*/build.log
