@@ -36,9 +36,16 @@
     <module>bom</module>
     <module>core</module>
     <module>in-memory-store</module>
-    <module>integrations/shop-import</module>
     <module>jdbi-store</module>
+    <module>integrations/shop-import</module>
+    <module>integrations/console</module>
+    <module>integrations/spring-boot-starter</module>
+    <module>integrations/stripe</module>
     <module>examples</module>
+    <module>examples/spring-boot-shop</module>
+    <module>examples/payment-providers</module>
+    <module>benchmarks</module>
+    <module>benchmarks/soak</module>
   </modules>
 
   <properties>
@@ -49,6 +56,10 @@
 
     <!-- The project's home page, which .ci/bundle sets. -->
     <address />
+
+    <!-- The profiles of the demos set this to 'none', and the modules that a demo needs set it back. The other modules
+         then compile nothing and download no libraries. -->
+    <compile.phase>compile</compile.phase>
 
     <!-- Tests with the tag 'everything', and the programs in src/it, run only with mvn verify -P everything. Tests with
          the tag 'soak' repeat others in a variant, and run only in .ci/soak. -->
@@ -403,6 +414,10 @@
           </configuration>
           <executions>
             <execution>
+              <id>default-compile</id>
+              <phase>${compile.phase}</phase>
+            </execution>
+            <execution>
               <id>default-testCompile</id>
               <configuration>
                 <!-- Tests run on the class path. The host-program project in examples/src/it checks the module path.
@@ -525,7 +540,7 @@
           <executions>
             <execution>
               <id>flatten</id>
-              <phase>process-resources</phase>
+              <phase>prepare-package</phase>
               <goals>
                 <goal>flatten</goal>
               </goals>
@@ -587,23 +602,9 @@
   </build>
 
   <profiles>
-    <!-- Naming any other profile of this pom turns this one off: a demo neither downloads nor builds these modules. -->
-    <profile>
-      <id>all-modules</id>
-      <activation>
-        <activeByDefault>true</activeByDefault>
-      </activation>
-      <modules>
-        <module>.mvn/all-modules</module>
-      </modules>
-    </profile>
-
     <!-- mvn verify -P everything: the tests that take long, and the programs in src/it. -->
     <profile>
       <id>everything</id>
-      <modules>
-        <module>.mvn/all-modules</module>
-      </modules>
       <properties>
         <!-- Long tests and benchmarks show their progress. -->
         <tests.quiet>false</tests.quiet>
@@ -618,9 +619,6 @@
          the JDKs that they know, so a user's build does without them. -->
     <profile>
       <id>checks</id>
-      <modules>
-        <module>.mvn/all-modules</module>
-      </modules>
       <build>
         <plugins>
           <plugin>
@@ -757,11 +755,9 @@
     <!-- mvn -q -P shop: the profile with the same id in examples/spring-boot-shop/pom.xml runs the shop. -->
     <profile>
       <id>shop</id>
-      <modules>
-        <module>integrations/console</module>
-        <module>integrations/spring-boot-starter</module>
-        <module>examples/spring-boot-shop</module>
-      </modules>
+      <properties>
+        <compile.phase>none</compile.phase>
+      </properties>
       <build>
         <defaultGoal>process-classes</defaultGoal>
       </build>
@@ -770,6 +766,9 @@
     <!-- mvn -q -P flash-sale: the profile with the same id in examples/pom.xml runs the demo. -->
     <profile>
       <id>flash-sale</id>
+      <properties>
+        <compile.phase>none</compile.phase>
+      </properties>
       <build>
         <defaultGoal>process-classes</defaultGoal>
       </build>
@@ -778,6 +777,9 @@
     <!-- mvn -q -P replay -Dfile=PATH: the profile with the same id in examples/pom.xml runs the demo. -->
     <profile>
       <id>replay</id>
+      <properties>
+        <compile.phase>none</compile.phase>
+      </properties>
       <build>
         <defaultGoal>process-classes</defaultGoal>
       </build>
@@ -786,11 +788,6 @@
     <!-- Builds the Javadoc jars that Maven Central requires. Used by .ci/bundle. -->
     <profile>
       <id>publish</id>
-      <modules>
-        <module>integrations/console</module>
-        <module>integrations/spring-boot-starter</module>
-        <module>integrations/stripe</module>
-      </modules>
       <build>
         <plugins>
           <plugin>

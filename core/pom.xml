@@ -15,6 +15,8 @@
   <description>The ordering engine: its facade, its rules and the interface of its stores.</description>
 
   <properties>
+    <!-- The demos need this module. -->
+    <compile.phase>compile</compile.phase>
     <javadoc.optional>**/internal/**,**/check/**</javadoc.optional>
   </properties>
 

@@ -111,6 +111,9 @@
     <!-- Each profile extends the profile with the same id in the root pom. -->
     <profile>
       <id>flash-sale</id>
+      <properties>
+        <compile.phase>compile</compile.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -135,6 +138,9 @@
     </profile>
     <profile>
       <id>replay</id>
+      <properties>
+        <compile.phase>compile</compile.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>

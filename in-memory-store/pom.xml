@@ -15,6 +15,8 @@
   <description>A store in memory for the ordering engine.</description>
 
   <properties>
+    <!-- The demos need this module. -->
+    <compile.phase>compile</compile.phase>
     <!-- The number of seeds that the simulations run -->
     <simulation.seeds>50</simulation.seeds>
     <repayments.seeds>10</repayments.seeds>

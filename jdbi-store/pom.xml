@@ -15,6 +15,8 @@
   <description>A store in a relational database for the ordering engine, by JDBI.</description>
 
   <properties>
+    <!-- The demos need this module. -->
+    <compile.phase>compile</compile.phase>
     <javadoc.optional>**/database/**,**/rows/**,**/sql/**,**/transaction/**</javadoc.optional>
     <postgresql.platform>linux-amd64</postgresql.platform>
     <mariadb.platform>linux64</mariadb.platform>

@@ -110,6 +110,9 @@
     <!-- For mvn -q -P shop. Extends the profile with the same id in the root pom. -->
     <profile>
       <id>shop</id>
+      <properties>
+        <compile.phase>compile</compile.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>

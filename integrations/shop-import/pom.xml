@@ -15,6 +15,11 @@
   <name>Ordering Engine: import of existing shops</name>
   <description>Copies the tables of an existing shop into a store of the ordering engine.</description>
 
+  <properties>
+    <!-- The demos need this module. -->
+    <compile.phase>compile</compile.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.orderingengine</groupId>
