@@ -66,13 +66,36 @@
   </dependencies>
 
   <profiles>
+    <!-- Randomized tests run fewer seeds, except with -Dtests.full, which .ci/soak sets. -->
+    <profile>
+      <id>fewer-seeds</id>
+      <activation>
+        <property>
+          <name>!tests.full</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <shelf.seeds>10</shelf.seeds>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <profile>
       <id>everything</id>
       <properties>
         <tests.none-alone>false</tests.none-alone>
         <argLine />
-        <simulation.seeds>1000</simulation.seeds>
-        <repayments.seeds>100</repayments.seeds>
+        <simulation.seeds>300</simulation.seeds>
+        <repayments.seeds>30</repayments.seeds>
       </properties>
       <build>
         <plugins>

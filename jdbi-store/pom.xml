@@ -202,6 +202,31 @@
   </dependencies>
 
   <profiles>
+    <!-- Randomized tests run fewer seeds, except with -Dtests.full, which .ci/soak sets. -->
+    <profile>
+      <id>fewer-seeds</id>
+      <activation>
+        <property>
+          <name>!tests.full</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <books.seeds>1</books.seeds>
+                <mixed.orders>10</mixed.orders>
+                <model.minimum>5</model.minimum>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <profile>
       <id>everything</id>
       <properties>

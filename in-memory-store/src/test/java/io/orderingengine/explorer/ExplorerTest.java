@@ -17,7 +17,7 @@ class ExplorerTest {
     var explorer = new Explorer(InMemoryStore::create);
     assertThat(
             MINUTES == null
-                ? explorer.explore(3, Duration.ofDays(1))
+                ? explorer.explore(Boolean.getBoolean("tests.full") ? 3 : 2, Duration.ofDays(1))
                 : explorer.explore(Integer.MAX_VALUE, Duration.ofMinutes(MINUTES)))
         .isEmpty();
   }

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FixedTablesStoreTest {
   @ParameterizedTest
   @ValueSource(ints = {6, 7})
+  @Tag("everything")
   void releasedCallsKeepTheShopkeepersRules(int version) {
     var explorer = new Explorer(() -> new FixedTablesStore(version));
     assertThat(explorer.explore(Integer.getInteger("explorer.depth", 2), Duration.ofDays(1)))

@@ -8,6 +8,7 @@ import java.util.logging.Logger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class FaultyRefundHandlersTest {
   }
 
   @Test
+  @Tag("everything")
   void everyRefundIsSentOnceOrEscalatedToOperator() {
     long from = Long.getLong("handlers.from", 1);
     for (long seed = from; seed < from + Long.getLong("handlers.seeds", SEEDS); seed++) {

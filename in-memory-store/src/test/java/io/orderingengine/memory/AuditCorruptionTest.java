@@ -32,6 +32,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -177,6 +178,7 @@ class AuditCorruptionTest {
   }
 
   @Test
+  @Tag("everything")
   void everyCorruptionIsReportedOrExempt() {
     List<ColumnCorruption<?>> missed =
         corruptions().filter(corruption -> !isReported(corruption)).toList();

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ class RandomPaymentsTest {
   private static final long BALANCE = 5_000;
 
   @Test
+  @Tag("everything")
   void everyPaymentIsRefundedToItsSourceAfterCancellation() {
     for (int seed = 0; seed < SEEDS; seed++) {
       boolean isShared = seed % 2 == 0;

@@ -95,7 +95,9 @@ class ColumnCopyingTriggersTest {
     }
   }
 
-  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = MARIADB)
   void triggerIsReportedOnlyIfUpgradeWouldBreakIt(DatabaseKind kind) {
     DataSource database = shop(kind);
     List<Trigger> all = triggers(kind);

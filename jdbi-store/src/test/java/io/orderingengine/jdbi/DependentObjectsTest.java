@@ -116,7 +116,9 @@ class DependentObjectsTest {
     assertThat(query(database, "SELECT id FROM bad_nested")).isEmpty();
   }
 
-  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = MYSQL)
   void unaffectedObjectsSurviveUpgrade(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 4);
     create(kind, database, UNAFFECTED);
@@ -133,7 +135,9 @@ class DependentObjectsTest {
    * The view cannot contain the columns that the upgrade drops, because they were added after
    * version 1.
    */
-  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = MYSQL)
   void viewOfAllColumnsSurvivesUpgradeFromVersion1(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 1);
     execute(database, "CREATE VIEW report AS SELECT * FROM ordering_order");

@@ -66,6 +66,7 @@ class H2SchemaTest extends SchemaSuite {
         "MODE=LEGACY",
         "OLD_INFORMATION_SCHEMA=TRUE",
       })
+  @Tag("soak")
   void schemaWorksWithAnyIdentifierCaseOrCompatibilityMode(String settings) {
     DataSource configured = database(";" + settings);
     Schema.in(configured).createIfMissing();

@@ -157,7 +157,9 @@ class LargeShopUpgradeTest {
     return (kind == POSTGRESQL ? "SHOW " : "SELECT @@") + setting;
   }
 
-  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = MYSQL)
   void upgradeLogsProgressWhileSecondProcessWaits(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     String prefix = TestDatabase.newPrefix();

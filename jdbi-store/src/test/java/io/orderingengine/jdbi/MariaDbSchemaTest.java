@@ -35,6 +35,7 @@ class MariaDbSchemaTest extends InnoDbSchemaSuite {
         "sessionVariables=sql_mode='STRICT_ALL_TABLES,ANSI,NO_BACKSLASH_ESCAPES'",
         "sessionVariables=sql_mode='STRICT_TRANS_TABLES,ORACLE'",
       })
+  @Tag("soak")
   void schemaWorksWithEachUrlSetting(String setting) {
     assertUsable(setting);
   }

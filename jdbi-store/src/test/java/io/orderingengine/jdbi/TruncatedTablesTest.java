@@ -74,7 +74,9 @@ class TruncatedTablesTest {
     return cart;
   }
 
-  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = MYSQL)
   void checkoutSucceedsAfterTablesAreTruncated(DatabaseKind kind) {
     try (var pool = TestDatabase.pool(kind.newDatabase())) {
       Schema schema = Schema.in(pool);
@@ -100,7 +102,9 @@ class TruncatedTablesTest {
     }
   }
 
-  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {MARIADB, MYSQL})
   void schemaVersionIsInferredFromColumns(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     for (int version = 1; version <= NEWEST; version++) {
@@ -126,7 +130,9 @@ class TruncatedTablesTest {
     return Stream.concat(MigrationScript.of(database).stream(), Stream.of(next)).toList();
   }
 
-  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {POSTGRESQL, MYSQL})
   void paymentMigrationIsNotRepeatedIfVersionTableIsLost(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();

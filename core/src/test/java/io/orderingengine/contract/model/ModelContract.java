@@ -26,6 +26,9 @@ import org.junit.jupiter.api.Test;
 public abstract class ModelContract {
   private static final int RARE_SEQUENCES = 20_000;
 
+  /** The least number of sequences that run in groups, and that are audited. */
+  private static final int MIN_SEQUENCES = Integer.getInteger("model.minimum", 20);
+
   /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
@@ -170,7 +173,7 @@ public abstract class ModelContract {
         calls -> comparison.differenceInGroups(calls, rows -> rows);
     Long singleSeed = Long.getLong("model.seed");
     long from = singleSeed == null ? Long.getLong("model.from", 1) : singleSeed;
-    long end = from + (singleSeed == null ? Math.max(20, sequences() / 100) : 1);
+    long end = from + (singleSeed == null ? Math.max(MIN_SEQUENCES, sequences() / 100) : 1);
     LongStream.range(from, end).forEach(seed -> assertEqual(seed, difference));
   }
 
@@ -178,7 +181,7 @@ public abstract class ModelContract {
   void auditFindsNoInconsistencyAfterRandomCalls() {
     var comparison = new ModelComparison(this::newFixture, ReferenceModel::new, answer -> {});
     long from = Long.getLong("model.from", 1);
-    LongStream.range(from, from + Math.max(20, sequences() / 20))
+    LongStream.range(from, from + Math.max(MIN_SEQUENCES, sequences() / 20))
         .forEach(
             seed ->
                 assertThat(comparison.drifts(CallSequenceGenerator.of(seed)))

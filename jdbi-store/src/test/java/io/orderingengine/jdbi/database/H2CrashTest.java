@@ -7,6 +7,7 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.ChildJvm;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
 import java.io.BufferedReader;
@@ -41,7 +42,9 @@ class H2CrashTest {
     for (int round = 0; round < ROUNDS; round++) {
       acknowledged.addAll(sellUntilKilled(url));
       DataSource database = H2Databases.dataSource(url);
-      try (OrderingStore verificationStore = JdbiStore.of(database).build()) {
+      // Without a pool, H2 would open and close the file for each query.
+      try (var pool = TestDatabase.pool(database);
+          OrderingStore verificationStore = JdbiStore.of(pool).build()) {
         assertThat(MugShopFixture.orders(verificationStore))
             .extracting(OrderRow::id)
             .as("stored orders")

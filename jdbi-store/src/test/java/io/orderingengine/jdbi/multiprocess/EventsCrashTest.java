@@ -8,6 +8,7 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.ChildJvm;
 import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import java.io.BufferedReader;
@@ -45,10 +46,13 @@ class EventsCrashTest {
   void handledEventsAreRedeliveredAfterCrash() throws Exception {
     String url = "async:" + folder.resolve("shop") + ";WRITE_DELAY=0";
     DataSource database = H2Databases.dataSource(url);
-    Schema.in(database).createIfMissing();
-    try (OrderingEngine engine = engine(database, Clock.systemUTC())) {
-      for (int i = 0; i < EVENTS; i++) {
-        engine.users().register(NewUser.named("Ada")).orElseThrow();
+    // Without a pool, H2 would open and close the file for each call.
+    try (var pool = TestDatabase.pool(database)) {
+      Schema.in(pool).createIfMissing();
+      try (OrderingEngine engine = engine(pool, Clock.systemUTC())) {
+        for (int i = 0; i < EVENTS; i++) {
+          engine.users().register(NewUser.named("Ada")).orElseThrow();
+        }
       }
     }
 
@@ -56,7 +60,8 @@ class EventsCrashTest {
 
     Queue<Long> redelivered = new ConcurrentLinkedQueue<>();
     Clock afterLeaseExpiry = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1));
-    try (OrderingEngine engine = engine(database, afterLeaseExpiry)) {
+    try (var pool = TestDatabase.pool(database);
+        OrderingEngine engine = engine(pool, afterLeaseExpiry)) {
       engine.events().deliver(Delivery.to(event -> redelivered.add(event.id())));
     }
     assertThat(handled).as("events that the killed process handled").hasSize(EVENTS);

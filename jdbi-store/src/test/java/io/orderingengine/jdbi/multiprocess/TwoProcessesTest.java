@@ -42,7 +42,9 @@ class TwoProcessesTest {
     processes.forEach(Process::destroyForcibly);
   }
 
-  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  @OnEachDatabase(
+      value = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
   void concurrentSalesStayConsistent(DatabaseKind kind) throws Exception {
     DataSource database = DatabaseKind.at(kind.url());
     String prefix = kind.newPrefix();

@@ -113,7 +113,7 @@ class DatabaseOutageTest {
     }
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = DatabaseKind.MARIADB)
   void callsThrowStoreUnavailableDuringOutage(DatabaseKind database) {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 10)) {
       var pool = new EmptyPool(shop.pool);
@@ -144,7 +144,7 @@ class DatabaseOutageTest {
    * Commit markers are purged after days without use. This can also happen to the markers of an
    * engine that is idle but still running.
    */
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = DatabaseKind.MYSQL)
   void checkoutsSucceedAfterCommitMarkersAreDeleted(DatabaseKind database) throws SQLException {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 100);
         OrderingEngine engine = OrderingEngine.builder().store(shop.store()).build()) {

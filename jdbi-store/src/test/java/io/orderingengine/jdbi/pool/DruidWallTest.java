@@ -82,7 +82,9 @@ class DruidWallTest {
     }
   }
 
-  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = MARIADB)
   void noStatementIsBlockedWithRecommendedSettings(DatabaseKind kind) throws SQLException {
     String prefix = kind.newPrefix();
     String url = kind == H2 ? newH2() : kind.url();

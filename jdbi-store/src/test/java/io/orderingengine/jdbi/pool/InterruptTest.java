@@ -124,7 +124,7 @@ class InterruptTest {
     return kept;
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void callSucceedsIfInterruptedWhileWaitingForConnection(DatabaseKind kind) throws Exception {
     try (var pool = pool(kind.newDatabase(), 1);
         MugShopFixture shop = shop(pool)) {

@@ -70,7 +70,7 @@ class PoolExhaustionTest {
     return JdbiStore.of(pool).tablePrefix(database.prefix()).build();
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void callsSucceedWhenCallersOutnumberConnections(DatabaseKind kind) {
     try (TestDatabase database = kind.take();
         HikariDataSource pool = pool(database, 10);

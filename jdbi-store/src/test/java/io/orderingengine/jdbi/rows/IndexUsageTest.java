@@ -536,7 +536,9 @@ class IndexUsageTest {
    * A table scan would lock every row that it reads. The test also covers small tables, because
    * MariaDB prefers a scan to an index when a table is small.
    */
-  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  @OnEachDatabase(
+      value = {DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
   void statementsUseIndexesOnInnoDb(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Connection connection = database.getConnection();

@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.util.Random;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 class DailyTotalsTest {
   @OnEachDatabase
+  @Tag("everything")
   void daysAddUpAsInAScanningStore(DatabaseKind kind) {
     long from = Long.getLong("books.from", 1);
     for (long seed = from; seed < from + Long.getLong("books.seeds", 2); seed++) {

@@ -89,7 +89,7 @@ class ShopImportOnDatabasesTest {
     Jdbi.create(database).useHandle(handle -> handle.createScript(filled).execute());
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = DatabaseKind.MARIADB)
   void importedShopKeepsItsDataAndCanSell(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     run(kind, database, TABLES + ROWS);
@@ -124,7 +124,7 @@ class ShopImportOnDatabasesTest {
     }
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void inconsistentShopIsRepairedDuringImport(DatabaseKind kind) throws IOException {
     DataSource database = kind.newDatabase();
     run(kind, database, Files.readString(BROKEN_SHOP));
@@ -270,7 +270,7 @@ class ShopImportOnDatabasesTest {
       INSERT INTO payment VALUES (:1, :6, 'PAID', 1000);
       """;
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = DatabaseKind.MYSQL)
   void uuidKeysBecomeExternalIds(DatabaseKind kind) {
     boolean isInnoDb = kind == DatabaseKind.MARIADB || kind.isMySql();
     String uuid = "'a0000000-0000-0000-0000-00000000000$1'";
@@ -298,7 +298,7 @@ class ShopImportOnDatabasesTest {
    * A database converts some timestamps itself, using the session's time zone. The imported instant
    * must not depend on that zone.
    */
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = DatabaseKind.MARIADB)
   void allTimestampFormatsGiveSameInstant(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     Instant time = Instant.ofEpochSecond(1_767_322_800);

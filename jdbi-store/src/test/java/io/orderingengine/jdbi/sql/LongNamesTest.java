@@ -17,6 +17,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Tests names and keys of maximum length in Korean, which takes three bytes per character in UTF-8.
@@ -25,6 +26,7 @@ class LongNamesTest {
   private static final String LONGEST = "김".repeat(255);
 
   @OnEachDatabase
+  @Tag("everything")
   void checkoutSucceedsWithLongestMultibyteNames(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();

@@ -71,7 +71,7 @@ class ApplicationForeignKeysTest {
     }
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = DatabaseKind.MARIADB)
   void applicationAndEngineCanWriteConcurrently(DatabaseKind database) throws SQLException {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, STOCK)) {
       createTables(shop);

@@ -84,6 +84,11 @@ class ConnectionSettingsRestoredTest {
           "foreign_key_checks");
 
   static Stream<Arguments> initialSettings() {
+    if (!Boolean.getBoolean("tests.full")) {
+      return Stream.of(
+          arguments(true, Connection.TRANSACTION_REPEATABLE_READ),
+          arguments(false, Connection.TRANSACTION_SERIALIZABLE));
+    }
     return Stream.of(true, false)
         .flatMap(
             autoCommit ->

@@ -18,6 +18,7 @@ import io.orderingengine.value.Outcome;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Tests a deadlock between the engine's own transaction and a transaction of the application. The
@@ -32,6 +33,7 @@ class DeadlockTest {
    * B. When Bob also buys A, the two transactions deadlock.
    */
   @OnEachDatabase
+  @Tag("everything")
   void deadlockLeavesNoPartialOrder(DatabaseKind kind) throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(kind, STOCK);
         OrderingStore verificationStore = shop.store();

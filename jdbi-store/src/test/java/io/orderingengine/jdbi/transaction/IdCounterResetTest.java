@@ -30,7 +30,7 @@ class IdCounterResetTest {
    */
   private static final int EARLIER_ORDERS = 500;
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = DatabaseKind.MYSQL)
   void usedIdsAreSkippedAfterCounterReset(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore store = database.open()) {

@@ -101,7 +101,7 @@ class JoinedJtaTransactionTest {
     assertSold(2);
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void suspendedTransactionIsNotJoined(DatabaseKind kind) throws Exception {
     open(kind);
     TRANSACTIONS.begin();
@@ -169,7 +169,7 @@ class JoinedJtaTransactionTest {
     assertSold(2);
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void poolIsRejectedIfItDoesNotEnlistConnections(DatabaseKind kind) throws Exception {
     open(kind);
     String url = url();
@@ -187,7 +187,7 @@ class JoinedJtaTransactionTest {
    * Tomcat's pool does not roll back a returned connection, so the next borrower gets the open
    * transaction.
    */
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void tomcatPoolIsRejectedIfItDoesNotEnlistConnections(DatabaseKind kind) throws Exception {
     open(kind);
     String url = url();
@@ -239,7 +239,7 @@ class JoinedJtaTransactionTest {
     assertSold(1);
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void transactionIsJoinedIfPoolDisablesAutoCommit(DatabaseKind kind) throws Exception {
     open(kind);
     try (AgroalDataSource manual = AgroalJtaPools.withoutAutoCommit(url());
@@ -259,7 +259,7 @@ class JoinedJtaTransactionTest {
         .jdbcUrl();
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void callsSucceedWhenCallersOutnumberConnections(DatabaseKind kind) throws Exception {
     open(kind);
     ConcurrentCallers.run(

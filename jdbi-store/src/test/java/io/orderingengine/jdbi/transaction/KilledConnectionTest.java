@@ -76,19 +76,25 @@ class KilledConnectionTest {
     shop.assertSold(verificationStore, 1);
   }
 
-  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_PLAIN_URL})
+  @OnEachDatabase(
+      value = {DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_PLAIN_URL},
+      soakOnly = DatabaseKind.MYSQL)
   void checkoutSucceedsIfConnectionIsKilledBeforeRead(DatabaseKind database) {
     open(database);
     assertSellsDespiteKillAt(1, shop.withEmptyRowCache());
   }
 
-  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_PLAIN_URL})
+  @OnEachDatabase(
+      value = {DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_PLAIN_URL},
+      soakOnly = DatabaseKind.MYSQL)
   void checkoutSucceedsIfConnectionIsKilledBeforeWrite(DatabaseKind database) {
     open(database);
     assertSellsDespiteKillAt(1, shop);
   }
 
-  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_PLAIN_URL})
+  @OnEachDatabase(
+      value = {DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_PLAIN_URL},
+      soakOnly = DatabaseKind.MYSQL)
   void querySurvivesKilledConnection(DatabaseKind database) {
     open(database);
     Order order = shop.buy().orElseThrow();

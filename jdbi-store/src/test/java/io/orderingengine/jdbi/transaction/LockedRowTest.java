@@ -124,7 +124,7 @@ class LockedRowTest {
    * The common pool limits how many of its threads may block, and exceeding that limit must not
    * fail a checkout.
    */
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void checkoutsOnCommonPoolSucceedAfterLockIsReleased(DatabaseKind database) throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 1_000_000);
         OrderingEngine engine =

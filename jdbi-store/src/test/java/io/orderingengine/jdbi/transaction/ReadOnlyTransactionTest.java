@@ -11,6 +11,7 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TransactionFramework;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -20,6 +21,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 class ReadOnlyTransactionTest {
   @OnEachDatabase
+  @Tag("everything")
   void readsSucceedButCommandsFailWithHelpfulMessage(DatabaseKind kind) {
     try (TestDatabase database = kind.take();
         OrderingStore verificationStore = database.open();

@@ -30,6 +30,7 @@ class ClosedOrderMarkTest {
   private static final String MARKS = "SELECT id FROM ordering_order WHERE open_payments = 0";
 
   @Test
+  @Tag("everything")
   void changeByVersion7ReopensAWrittenOffOrder() throws Exception {
     DataSource database = H2Databases.inMemory();
     try (OrderingEngine engine = Version6ShopDriver.engine(database, Clock.systemUTC()).build();
@@ -51,12 +52,9 @@ class ClosedOrderMarkTest {
     }
   }
 
-  @OnEachDatabase({
-    DatabaseKind.H2,
-    DatabaseKind.POSTGRESQL,
-    DatabaseKind.MARIADB,
-    DatabaseKind.MYSQL
-  })
+  @OnEachDatabase(
+      value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
   @Tag("everything")
   void documentedUpdateRevealsChargebacksThatVersion6Recorded(DatabaseKind kind) throws Exception {
     try (HikariDataSource database = TestDatabase.pool(kind.newDatabase());

@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,6 +41,7 @@ class LedgerAuditTest {
   private final DataSource database = DatabaseKind.H2.newDatabase();
 
   @Test
+  @Tag("everything")
   void queryCountDoesNotGrowWithNumberOfCardOrders() {
     var statements = new AtomicInteger();
     DataSource counted =
@@ -69,6 +71,7 @@ class LedgerAuditTest {
   }
 
   @Test
+  @Tag("everything")
   void auditAcceptsLedgersWrittenByVersion6() throws Exception {
     List<String> orders =
         ReleasedJarsClassLoader.run(

@@ -104,12 +104,9 @@ class RefundsAfterUpgradeTest {
     }
   }
 
-  @OnEachDatabase({
-    DatabaseKind.H2,
-    DatabaseKind.POSTGRESQL,
-    DatabaseKind.MARIADB,
-    DatabaseKind.MYSQL
-  })
+  @OnEachDatabase(
+      value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
   void documentedUpdateCapsWhatVersion8Stored(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     long order = chargedBackByVersion5(database, 100);

@@ -14,6 +14,7 @@ import io.orderingengine.jdbi.SqlDump;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.SampleShopData;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -88,13 +89,16 @@ class ReleasedDataTest {
     }
     try (Stream<Path> versions = Files.list(RELEASED)) {
       for (Path version : versions.toList()) {
-        assertMigratesAndSells(kind.newDatabase(), Files.readString(dump(version, kind)));
+        DataSource database = kind.newDatabase();
+        SqlDump.load(database, Files.readString(dump(version, kind)));
+        try (var pool = TestDatabase.pool(database)) {
+          assertMigratesAndSells(pool);
+        }
       }
     }
   }
 
-  private static void assertMigratesAndSells(DataSource database, String dump) {
-    SqlDump.load(database, dump);
+  private static void assertMigratesAndSells(DataSource database) {
     if (SchemaTestSupport.versions(database).size() < 5) {
       TestSql.execute(database, KILLED_DURING_RETRY);
     }

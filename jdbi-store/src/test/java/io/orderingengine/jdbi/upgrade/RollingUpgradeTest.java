@@ -147,7 +147,9 @@ class RollingUpgradeTest {
    * Runs all cases in one database, because creating a database takes longer than all cases
    * together.
    */
-  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {MARIADB, MYSQL})
   void refundsAreCorrectAlongsidePreviousVersion(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     newer = started(new PaymentsApiShopDriver(database, clock, true));
@@ -157,7 +159,9 @@ class RollingUpgradeTest {
     assertAuditsAreClean();
   }
 
-  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {MARIADB, MYSQL})
   void version7WorksWithWriteOffAndChangedReference(DatabaseKind kind) throws Exception {
     startOlder(CompatibleRelease.VERSION_7, kind);
     long order = paidOrder(older);
@@ -268,7 +272,9 @@ class RollingUpgradeTest {
     assertSettled(order, PRICE - 300);
   }
 
-  @OnEachDatabase({H2, POSTGRESQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL},
+      soakOnly = POSTGRESQL)
   void shipmentsAreBackwardButNotForwardCompatible(DatabaseKind kind) throws Exception {
     startOlder(CompatibleRelease.VERSION_6, kind);
     long shippedBefore = paidOrder(older);

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 /** Tests that daily work reads at most 1.5 times the rows in a shop with ten times the past. */
 @Tag("everything")
 class ShopAgeTest {
-  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MYSQL})
+  @OnEachDatabase(
+      value = {DatabaseKind.POSTGRESQL, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MYSQL)
   void dailyWorkDoesNotGrowWithThePast(DatabaseKind kind) {
     var softly = new SoftAssertions();
     try (DailyWorkMeter young = open(new AgedShop(kind, 6_000, 100));

@@ -51,7 +51,9 @@ class UntrackedRefundsTest {
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
 
-  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = MYSQL)
   void remainderIsRefundedOnceAfterUpgradeFromSchemaVersion4(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     List<Long> orders;
@@ -67,7 +69,9 @@ class UntrackedRefundsTest {
     assertRemainderIsRefundedOnce(database, orders);
   }
 
-  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {POSTGRESQL, MARIADB, MYSQL})
   void remainderIsRefundedOnceAfterImport(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock, false)) {

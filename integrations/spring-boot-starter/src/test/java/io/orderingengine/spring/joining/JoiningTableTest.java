@@ -31,8 +31,18 @@ final class JoiningTableTest {
     return Setup.all();
   }
 
+  static List<Setup> sampledSetups() {
+    return setups().stream().filter(JoiningTableTest::isSampled).toList();
+  }
+
+  /** Selects each manager with each choice of proxies, in one of the two autoCommit modes. */
+  private static boolean isSampled(Setup setup) {
+    boolean hasOneProxy = setup.isLazy() != setup.isTransactionAware();
+    return setup.autoCommit() == hasOneProxy;
+  }
+
   @ParameterizedTest
-  @MethodSource("setups")
+  @MethodSource("sampledSetups")
   void onH2(Setup setup) throws SQLException {
     check(new Database(setup), joining -> !isVariant(setup, joining));
   }
@@ -41,7 +51,7 @@ final class JoiningTableTest {
   @ParameterizedTest
   @MethodSource("setups")
   void variantsOnH2(Setup setup) throws SQLException {
-    check(new Database(setup), joining -> isVariant(setup, joining));
+    check(new Database(setup), joining -> !isSampled(setup) || isVariant(setup, joining));
   }
 
   /** Hand-written functions are hardest with autoCommit off, and with no proxy or both. */
