@@ -102,6 +102,7 @@
     <commons-io.version>2.21.0</commons-io.version>
     <commons-codec.version>1.21.0</commons-codec.version>
     <jmh.version>1.37</jmh.version>
+    <gson.version>2.13.2</gson.version>
     <hibernate.version>7.1.14.Final</hibernate.version>
     <jboss-logging.version>3.6.1.Final</jboss-logging.version>
 

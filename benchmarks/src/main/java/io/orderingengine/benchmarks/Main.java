@@ -1,6 +1,7 @@
 package io.orderingengine.benchmarks;
 
-import io.orderingengine.benchmarks.checkout.PerformanceReport;
+import io.orderingengine.benchmarks.report.InterleavedJmhRunner;
+import io.orderingengine.benchmarks.report.PerformanceReport;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +19,7 @@ public final class Main {
 
   public static void main(String[] args) throws IOException, InterruptedException {
     if (args.length > 0 && args[0].equals("report")) {
-      PerformanceReport.run(List.of(args).subList(1, args.length));
+      report(List.of(args).subList(1, args.length));
       return;
     }
     if (args.length == 0 || !args[0].equals("turns")) {
@@ -33,6 +34,15 @@ public final class Main {
         System.out.println(new InterleavedJmhRunner(options).run());
       }
     } catch (CommandLineOptionException | RunnerException e) {
+      System.err.println("ERROR: " + e);
+      System.exit(1);
+    }
+  }
+
+  private static void report(List<String> args) throws InterruptedException {
+    try {
+      PerformanceReport.run(args);
+    } catch (IllegalArgumentException | IOException e) {
       System.err.println("ERROR: " + e);
       System.exit(1);
     }

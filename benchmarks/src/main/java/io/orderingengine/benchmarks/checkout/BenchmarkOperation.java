@@ -1,7 +1,7 @@
 package io.orderingengine.benchmarks.checkout;
 
 /** The operations that a benchmark can measure. */
-enum BenchmarkOperation {
+public enum BenchmarkOperation {
   /** A checkout that is paid from the balance. */
   CHECKOUT,
 

@@ -1,5 +1,14 @@
 package io.orderingengine.benchmarks.checkout;
 
+import io.orderingengine.benchmarks.database.BenchmarkSettings;
+import io.orderingengine.benchmarks.database.BenchmarkStore;
+import io.orderingengine.benchmarks.database.StoreKind;
+import io.orderingengine.benchmarks.shop.Cart;
+import io.orderingengine.benchmarks.shop.CartGenerator;
+import io.orderingengine.benchmarks.shop.Implementation;
+import io.orderingengine.benchmarks.shop.SeedData;
+import io.orderingengine.benchmarks.shop.ShopOperations;
+import io.orderingengine.benchmarks.shop.Workload;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -11,7 +20,7 @@ import java.util.concurrent.atomic.LongAdder;
  * A benchmark run of one implementation on its own store. It counts the calls, so that the stored
  * rows can be verified afterwards. Thread-safe, except for {@code prepare} and {@code check}.
  */
-final class BenchmarkTrial {
+public final class BenchmarkTrial {
   private final StoreKind store;
   private final Implementation kind;
   private final SeedData rows;
@@ -28,7 +37,8 @@ final class BenchmarkTrial {
   private Duration holdTime = Duration.ZERO;
   private CartGenerator carts;
 
-  BenchmarkTrial(StoreKind store, Implementation kind, SeedData rows, BenchmarkSettings settings)
+  public BenchmarkTrial(
+      StoreKind store, Implementation kind, SeedData rows, BenchmarkSettings settings)
       throws IOException, SQLException {
     this.store = store;
     this.kind = kind;
@@ -63,16 +73,16 @@ final class BenchmarkTrial {
   }
 
   /** Selects the operation, and inserts more coupons than a run of this duration can use. */
-  void prepare(BenchmarkOperation next, Workload workload, Duration time) {
+  public void prepare(BenchmarkOperation next, Workload workload, Duration time) {
     prepare(next, workload, (int) (store.checkoutsPerSecond * (time.toMillis() + 1_000) / 1_000));
   }
 
   /** Sets how long a joined transaction stays open between the checkout and the commit. */
-  void setHoldTime(Duration time) {
+  public void setHoldTime(Duration time) {
     holdTime = time;
   }
 
-  void dropForeignKeys() throws SQLException {
+  public void dropForeignKeys() throws SQLException {
     shop.dropForeignKeys();
   }
 
@@ -124,7 +134,7 @@ final class BenchmarkTrial {
    *
    * @throws IllegalStateException if the rows do not match the calls that were made
    */
-  void check() throws SQLException {
+  public void check() throws SQLException {
     if (path != BenchmarkOperation.CHECKOUT) { // the verifier needs checkouts to replay
       prepare(BenchmarkOperation.CHECKOUT, carts.workload(), StoredRowVerifier.REPEATED);
       for (int i = 0; i < StoredRowVerifier.REPEATED; i++) {

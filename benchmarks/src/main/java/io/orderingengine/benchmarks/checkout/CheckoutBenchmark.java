@@ -1,11 +1,17 @@
 package io.orderingengine.benchmarks.checkout;
 
-import io.orderingengine.benchmarks.CpuTimeProfiler;
+import io.orderingengine.benchmarks.database.BenchmarkSettings;
+import io.orderingengine.benchmarks.database.StoreKind;
+import io.orderingengine.benchmarks.shop.Cart;
+import io.orderingengine.benchmarks.shop.Implementation;
+import io.orderingengine.benchmarks.shop.SeedData;
+import io.orderingengine.benchmarks.shop.Workload;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -30,7 +36,9 @@ import org.openjdk.jmh.infra.IterationParams;
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
-@Fork(value = 1, jvmArgsAppend = "-Xmx8g")
+@Fork(
+    value = 1,
+    jvmArgsPrepend = {"-Xmx8g"})
 @Warmup(iterations = 15, time = 2) // the JIT compiler needs this long on two cores
 @Measurement(iterations = 5, time = 2)
 @Threads(128)
@@ -38,6 +46,8 @@ import org.openjdk.jmh.infra.IterationParams;
 @State(Scope.Benchmark)
 @SuppressWarnings("NullAway.Init") // JMH calls open() first
 public class CheckoutBenchmark {
+  private static volatile @Nullable BenchmarkTrial borrowed;
+
   /** The name of a {@link StoreKind}, in lower case. */
   @Param("postgresql")
   public String store;
@@ -52,15 +62,25 @@ public class CheckoutBenchmark {
 
   private BenchmarkTrial trial;
 
+  /**
+   * Lets the next runs in this JVM use an open trial instead of a new store, so that
+   * implementations can take turns. The caller verifies the trial's rows.
+   */
+  public static void use(BenchmarkTrial open) {
+    borrowed = open;
+  }
+
   @Setup
   public void open() throws IOException, SQLException {
     BenchmarkSettings settings = BenchmarkSettings.read();
     trial =
-        new BenchmarkTrial(
-            constant(StoreKind.class, store),
-            constant(Implementation.class, arm),
-            SeedData.of(settings.oldOrders()),
-            settings);
+        borrowed != null
+            ? borrowed
+            : new BenchmarkTrial(
+                constant(StoreKind.class, store),
+                constant(Implementation.class, arm),
+                SeedData.of(settings.oldOrders()),
+                settings);
   }
 
   /** Prepares the operation whose name matches the current benchmark method. */
@@ -140,6 +160,8 @@ public class CheckoutBenchmark {
 
   @TearDown
   public void check() throws SQLException {
-    trial.check();
+    if (borrowed == null) {
+      trial.check();
+    }
   }
 }

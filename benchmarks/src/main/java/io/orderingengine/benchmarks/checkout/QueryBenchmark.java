@@ -2,6 +2,10 @@ package io.orderingengine.benchmarks.checkout;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.BalanceEntry;
+import io.orderingengine.benchmarks.database.BenchmarkSettings;
+import io.orderingengine.benchmarks.database.BenchmarkStore;
+import io.orderingengine.benchmarks.database.StoreKind;
+import io.orderingengine.benchmarks.shop.SeedData;
 import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;

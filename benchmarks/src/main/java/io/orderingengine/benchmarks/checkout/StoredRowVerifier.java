@@ -2,6 +2,10 @@ package io.orderingengine.benchmarks.checkout;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
+import io.orderingengine.benchmarks.shop.CartGenerator;
+import io.orderingengine.benchmarks.shop.Implementation;
+import io.orderingengine.benchmarks.shop.SeedData;
+import io.orderingengine.benchmarks.shop.ShopOperations;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;

@@ -1,6 +1,4 @@
-/**
- * Benchmarks that compare the engine's checkout with baseline implementations on several stores.
- */
+/** The JMH benchmarks, and the verification of the rows that they store. */
 @NullMarked
 package io.orderingengine.benchmarks.checkout;
 

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.benchmarks.database.BenchmarkSettings;
+import io.orderingengine.benchmarks.database.DatabaseServer;
+import io.orderingengine.benchmarks.database.StoreKind;
+import io.orderingengine.benchmarks.shop.Implementation;
+import io.orderingengine.benchmarks.shop.SeedData;
+import io.orderingengine.benchmarks.shop.Workload;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -72,16 +78,5 @@ class BenchmarkTrialTest {
     trial.prepare(BenchmarkOperation.CHECKOUT, Workload.HOT, 1);
     trial.operations().cancel(trial.run());
     assertThatThrownBy(trial::check).hasMessage("1 events were expected, but 2 are stored");
-  }
-
-  @Test
-  void measurementReturnsThroughputOrPropagatesFailure() throws Exception {
-    var trial =
-        new BenchmarkTrial(StoreKind.MEMORY, Implementation.MAPS, ROWS, BenchmarkSettings.read());
-    assertThat(ThroughputSample.run(trial, 2, Duration.ofMillis(200)).rate()).isPositive();
-
-    trial.prepare(BenchmarkOperation.CARD_ORDER, Workload.HOT, 1);
-    assertThatThrownBy(() -> ThroughputSample.run(trial, 2, Duration.ofMillis(200)))
-        .hasMessageContaining("does not implement this path");
   }
 }

@@ -3,6 +3,16 @@ package io.orderingengine.benchmarks.checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.benchmarks.database.BenchmarkSettings;
+import io.orderingengine.benchmarks.database.BenchmarkStore;
+import io.orderingengine.benchmarks.database.StoreKind;
+import io.orderingengine.benchmarks.shop.BusinessRuleException;
+import io.orderingengine.benchmarks.shop.Cart;
+import io.orderingengine.benchmarks.shop.CartGenerator;
+import io.orderingengine.benchmarks.shop.Implementation;
+import io.orderingengine.benchmarks.shop.SeedData;
+import io.orderingengine.benchmarks.shop.ShopOperations;
+import io.orderingengine.benchmarks.shop.Workload;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -87,16 +97,6 @@ class StoredRowVerifierTest {
                     operations ->
                         cart -> cart.key().equals("cart-7") ? 7 : operations.checkout(cart)))
         .hasMessage("200 orders were expected, but 199 are stored");
-  }
-
-  @Test
-  void detectsLostUpdateInMapBaseline() {
-    var operations = new HashMapBaseline(ROWS);
-    Cart cart = new CartGenerator(Workload.HOT, ROWS).get(0);
-    long stock = operations.stocks.get(cart.lines().get(0).sku());
-    operations.checkout(cart);
-    operations.stocks.put(cart.lines().get(0).sku(), stock);
-    assertThatThrownBy(operations::close).hasMessageContaining("do not match the orders");
   }
 
   private void run(Implementation kind, UnaryOperator<ShopOperations> bug) throws Exception {

@@ -1,0 +1,40 @@
+package io.orderingengine.benchmarks.database;
+
+import java.util.Collection;
+import java.util.List;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.profile.InternalProfiler;
+import org.openjdk.jmh.results.AggregationPolicy;
+import org.openjdk.jmh.results.IterationResult;
+import org.openjdk.jmh.results.ScalarResult;
+
+/** A JMH profiler that reports the work of the simulated network, if there is one. */
+public final class NetworkProfiler implements InternalProfiler {
+  private LatencyProxy.Usage before = LatencyProxy.Usage.read();
+
+  @Override
+  public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
+    before = LatencyProxy.Usage.read();
+  }
+
+  @Override
+  public Collection<ScalarResult> afterIteration(
+      BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
+    LatencyProxy.Usage usage = LatencyProxy.Usage.read().since(before);
+    double calls = result.getMetadata().getAllOps();
+    return usage.requests() == 0
+        ? List.of()
+        : List.of(
+            new ScalarResult(
+                "round trips", usage.requests() / calls, "#/op", AggregationPolicy.AVG),
+            new ScalarResult("pause", usage.pauseMicros(), "us", AggregationPolicy.AVG),
+            new ScalarResult(
+                "proxy CPU", usage.cpuNanos() / 1e3 / calls, "us/op", AggregationPolicy.AVG));
+  }
+
+  @Override
+  public String getDescription() {
+    return "Round trips and processor time of the simulated network";
+  }
+}

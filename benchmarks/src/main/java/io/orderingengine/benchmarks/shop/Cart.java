@@ -1,0 +1,26 @@
+package io.orderingengine.benchmarks.shop;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The input of a checkout.
+ *
+ * @param lines the items, with distinct SKUs in ascending id order
+ * @param coupon the id of an issued coupon
+ * @param total the expected total before the discount
+ * @param key the idempotency key
+ */
+public record Cart(long user, List<Line> lines, long coupon, long total, String key) {
+  /** A quantity of one SKU. */
+  public record Line(long sku, long quantity) {}
+
+  /**
+   * Returns a hash of the cart. It is stored with the idempotency key to distinguish a retry from a
+   * different cart.
+   */
+  public String digest() {
+    return UUID.nameUUIDFromBytes(toString().getBytes(StandardCharsets.UTF_8)).toString();
+  }
+}
