@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,10 +38,12 @@ final class InMemoryTables implements ReadIsolation {
   static final long SHOP_TIMELINE = 0;
 
   /**
-   * The number of times to spin for the write lock before blocking. The lock is held for a few
-   * microseconds, and waking a blocked thread takes ten times as long.
+   * The number of times to spin before blocking. The write lock is held for a few microseconds, and
+   * waking a blocked thread takes ten times as long.
    */
   private static final int MAX_SPINS = Runtime.getRuntime().availableProcessors() > 1 ? 1_000 : 0;
+
+  private static final int OPTIMISTIC_READS = 4;
 
   /** The orders that await payment, sorted by expiry time. */
   final TreeSet<Expiry> expiring = new TreeSet<>();
@@ -160,12 +163,15 @@ final class InMemoryTables implements ReadIsolation {
   }
 
   /**
-   * Reads the requested rows optimistically, and falls back to the read lock if a commit
-   * interferes.
+   * Reads the requested rows optimistically, and falls back to the read lock if commits keep
+   * interfering.
    */
   Rows read(RowKeys requested) {
-    long stamp = lock.tryOptimisticRead();
-    if (stamp != 0) {
+    for (int attempt = 0; attempt < OPTIMISTIC_READS; attempt++) {
+      long stamp = spinFor(StampedLock::tryOptimisticRead);
+      if (stamp == 0) {
+        break;
+      }
       Rows found = findAll(requested);
       if (lock.validate(stamp)) {
         requireConsistent();
@@ -239,14 +245,18 @@ final class InMemoryTables implements ReadIsolation {
   }
 
   private long writeLock() {
-    for (int i = 0; i < MAX_SPINS; i++) {
-      long stamp = lock.tryWriteLock();
-      if (stamp != 0) {
-        return stamp;
-      }
+    long stamp = spinFor(StampedLock::tryWriteLock);
+    return stamp == 0 ? lock.writeLock() : stamp;
+  }
+
+  /** Returns the stamp of the first successful attempt, or 0 if the lock stays held. */
+  private long spinFor(ToLongFunction<StampedLock> attempt) {
+    long stamp = attempt.applyAsLong(lock);
+    for (int i = 0; stamp == 0 && i < MAX_SPINS; i++) {
       Thread.onSpinWait();
+      stamp = attempt.applyAsLong(lock);
     }
-    return lock.writeLock();
+    return stamp;
   }
 
   private void requireConsistent() {
