@@ -54,9 +54,13 @@ final class H2Syntax implements SqlSyntax {
                 Collectors.joining(" AND ", " FROM " + table + " AS t" + join + " WHERE ", ""));
   }
 
+  /**
+   * Returns a CALL, because H2 would traverse a cached SELECT, with all its subqueries, whenever a
+   * transaction first writes to a table.
+   */
   @Override
   public Select<?> selectOverRange(String expression, IdRange range, RowHandler value) {
-    String sql = "SELECT " + expression.formatted("?1", "?2");
+    String sql = "CALL " + expression.formatted("?1", "?2");
     return new Select<>(sql, IdRange.COLUMNS, List.of(range), value);
   }
 
