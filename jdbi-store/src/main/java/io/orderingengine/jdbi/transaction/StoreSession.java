@@ -36,6 +36,9 @@ final class StoreSession implements AutoCloseable {
    */
   private boolean mustAbort;
 
+  /** Whether the last round trip has ended its transaction, so that closing needs no rollback. */
+  private boolean hasEnded;
+
   StoreSession(Handle handle, Database database, Timeouts timeouts) throws SQLException {
     this.handle = handle;
     this.database = database;
@@ -59,6 +62,7 @@ final class StoreSession implements AutoCloseable {
 
   /** Runs one query without beginning a transaction, which also works on a read-only server. */
   void select(Select<?> select) throws SQLException {
+    hasEnded = false;
     pipeline.send(List.of(select));
   }
 
@@ -66,6 +70,7 @@ final class StoreSession implements AutoCloseable {
   void read(List<Select<?>> selects) throws SQLException {
     List<Simple> begin = database.beginRead(timeouts);
     if (begin.isEmpty()) {
+      hasEnded = false;
       pipeline.send(selects);
     } else {
       send(pipeline, begin, selects, Simple.ROLLBACK);
@@ -167,7 +172,9 @@ final class StoreSession implements AutoCloseable {
     all.add(end);
     try {
       mustAbort = true;
+      hasEnded = false;
       pipeline.send(all);
+      hasEnded = true;
       mustAbort = false;
     } catch (SQLException | RuntimeException | Error e) {
       end(List.of(Simple.ROLLBACK), e);
@@ -203,7 +210,7 @@ final class StoreSession implements AutoCloseable {
       if (mustAbort) {
         guard.abort();
       }
-      if (!connection.getAutoCommit()) {
+      if (!hasEnded && !connection.getAutoCommit()) {
         connection.rollback();
       }
       if (connection.getAutoCommit() != autoCommit) {

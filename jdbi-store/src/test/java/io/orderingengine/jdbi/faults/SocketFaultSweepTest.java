@@ -29,7 +29,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * all answers. On MySQL with a plain URL, no connection may be left with multi-queries on.
  *
  * <p>By default, each test tries a seeded sample. {@code -Dfaults.sample} sets its size, and {@code
- * -Dfaults.seed} selects another sample.
+ * -Dfaults.seed} selects another sample. {@code -Dfaults.auto-commit=false} turns the pool's
+ * autoCommit off.
  */
 @Tag("everything")
 @Execution(ExecutionMode.CONCURRENT)

@@ -36,6 +36,8 @@ import javax.sql.DataSource;
 final class VerifiedShop implements AutoCloseable {
   private static final long PRICE = 100_000;
   private static final long STOCK = 1_000_000;
+  private static final boolean AUTO_COMMIT =
+      Boolean.parseBoolean(System.getProperty("faults.auto-commit", "true"));
 
   /** The engine calls under test. */
   enum Call {
@@ -85,6 +87,7 @@ final class VerifiedShop implements AutoCloseable {
                   return result;
                 }));
     config.setMaximumPoolSize(poolSize);
+    config.setAutoCommit(AUTO_COMMIT);
     pool = new HikariDataSource(config);
     JdbiStore store =
         JdbiStore.of(pool)
