@@ -15,8 +15,8 @@ import java.time.ZoneId;
 public interface Reports {
   /**
    * Returns the totals of each day of a period. They are calculated from the orders' rows, so they
-   * include older and imported orders. The store scans its payments, which takes seconds in a large
-   * shop: cache the result if you show it often.
+   * include older and imported orders. The time grows with the orders in the period, and on H2 and
+   * in memory with the whole shop: cache the result if you show it often.
    *
    * @param first the first day
    * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days

@@ -71,8 +71,8 @@ public interface Users {
   /**
    * Returns the users whose name or email address contains {@code text}, ignoring {@linkplain
    * SearchText#foldName case, accents and the style of apostrophes}. The newest users come first.
-   * The search scans all users and takes about one second per million users, so use it in
-   * back-office tools, not in customer requests.
+   * The search scans all users and takes a few seconds per million users, so use it in back-office
+   * tools, not in customer requests.
    *
    * @param text 1 to 255 characters, not blank
    * @param limit the maximum number of users, 1 to 1,000
