@@ -36,9 +36,10 @@ import org.openjdk.jmh.infra.IterationParams;
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
+// With a small young generation, each iteration pays for its own garbage, in short pauses.
 @Fork(
     value = 1,
-    jvmArgsPrepend = {"-Xmx8g"})
+    jvmArgsPrepend = {"-Xmx8g", "-Xmn128m"})
 @Warmup(iterations = 15, time = 2) // the JIT compiler needs this long on two cores
 @Measurement(iterations = 5, time = 2)
 @Threads(128)
@@ -92,12 +93,12 @@ public class CheckoutBenchmark {
         constant(BenchmarkOperation.class, method.replaceAll("[A-Z]", "_$0")),
         constant(Workload.class, workload),
         Duration.ofMillis(iteration.getTime().convertTo(TimeUnit.MILLISECONDS)));
-    CpuTimeProfiler.start(trial.databaseNanos());
+    IterationProfiler.start(trial::databaseNanos);
   }
 
   @TearDown(Level.Iteration)
   public void stopClock() {
-    CpuTimeProfiler.stop(trial.databaseNanos());
+    IterationProfiler.stop(trial::databaseNanos);
   }
 
   /** Returns the enum constant for a lower-case parameter value, such as {@code h2-file}. */

@@ -1,6 +1,6 @@
 package io.orderingengine.benchmarks.report;
 
-import io.orderingengine.benchmarks.checkout.CpuTimeProfiler;
+import io.orderingengine.benchmarks.checkout.IterationProfiler;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -49,7 +49,7 @@ public record InterleavedJmhRunner(Options options) {
         .parent(options)
         .param("arm", implementations.toArray(String[]::new))
         .forks(1)
-        .addProfiler(CpuTimeProfiler.class)
+        .addProfiler(IterationProfiler.class)
         .shouldFailOnError(true)
         .build();
   }

@@ -2,7 +2,7 @@ package io.orderingengine.benchmarks.report;
 
 import io.orderingengine.benchmarks.checkout.BenchmarkTrial;
 import io.orderingengine.benchmarks.checkout.CheckoutBenchmark;
-import io.orderingengine.benchmarks.checkout.CpuTimeProfiler;
+import io.orderingengine.benchmarks.checkout.IterationProfiler;
 import io.orderingengine.benchmarks.database.NetworkProfiler;
 import io.orderingengine.benchmarks.database.StoreKind;
 import io.orderingengine.benchmarks.shop.Implementation;
@@ -110,7 +110,7 @@ record JmhTurns(Map<Implementation, BenchmarkTrial> trials, int rounds) {
             .shouldFailOnError(true);
     if (mode == Mode.Throughput) {
       options
-          .addProfiler(CpuTimeProfiler.class)
+          .addProfiler(IterationProfiler.class)
           .addProfiler(NetworkProfiler.class)
           .addProfiler(GCProfiler.class);
     } else {

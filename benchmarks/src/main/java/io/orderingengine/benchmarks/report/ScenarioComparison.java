@@ -2,6 +2,7 @@ package io.orderingengine.benchmarks.report;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.orderingengine.benchmarks.checkout.IterationProfiler;
 import io.orderingengine.benchmarks.shop.Implementation;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,7 +22,7 @@ record ScenarioComparison(BenchmarkScenario scenario, List<JsonObject> results) 
 
   /** Returns an implementation's calls per second in each round. */
   double[] rates(Implementation implementation) {
-    return rounds(result(implementation, Mode.Throughput).getAsJsonObject("primaryMetric"));
+    return rounds(profilers(implementation).getAsJsonObject(IterationProfiler.TOTAL_RATE));
   }
 
   double medianRate(Implementation implementation) {
@@ -50,13 +51,14 @@ record ScenarioComparison(BenchmarkScenario scenario, List<JsonObject> results) 
    * Returns a profiler's figure in a round, or 0 unless the profiler reported it in every round.
    */
   double profiled(Implementation implementation, String label, int round) {
-    JsonObject metric =
-        result(implementation, Mode.Throughput)
-            .getAsJsonObject("secondaryMetrics")
-            .getAsJsonObject(label);
+    JsonObject metric = profilers(implementation).getAsJsonObject(label);
     return metric == null || rounds(metric).length < rates(implementation).length
         ? 0
         : rounds(metric)[round];
+  }
+
+  private JsonObject profilers(Implementation implementation) {
+    return result(implementation, Mode.Throughput).getAsJsonObject("secondaryMetrics");
   }
 
   private static double[] rounds(JsonObject metric) {

@@ -1,12 +1,14 @@
 package io.orderingengine.benchmarks.report;
 
 import io.orderingengine.benchmarks.checkout.BenchmarkOperation;
+import io.orderingengine.benchmarks.checkout.IterationProfiler;
 import io.orderingengine.benchmarks.shop.Implementation;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.RunnerException;
 
@@ -72,8 +74,8 @@ final class WarmUp {
       throws RunnerException {
     var compiler = ManagementFactory.getCompilationMXBean();
     long before = compiler.getTotalCompilationTime();
-    double rate =
-        turns.run(scenario, implementation, Mode.Throughput).getPrimaryResult().getScore();
+    var profiled = turns.run(scenario, implementation, Mode.Throughput).getSecondaryResults();
+    double rate = Objects.requireNonNull(profiled.get(IterationProfiler.TOTAL_RATE)).getScore();
     double millis = JmhTurns.turnTime(scenario).toMillis();
     var turn =
         new Turn(rate * millis / 1e3, rate, (compiler.getTotalCompilationTime() - before) / millis);

@@ -123,8 +123,10 @@ public record SeedData(int users, int skus, int issued, int orders) {
    *     coupon that has the checkout's sequence number
    */
   public void insertIssuedCoupons(OrderingStore store, int first) {
+    // With the current time, the rows are appended to each user's indexes, which is fastest.
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MICROS);
     insert(store, 1, (changes, n) -> addCoupon(changes, id(first / users), 0));
-    insert(store, users, (changes, n) -> addIssuedCoupon(changes, first + n));
+    insert(store, users, (changes, n) -> addIssuedCoupon(changes, first + n, now));
   }
 
   /**
@@ -210,11 +212,11 @@ public record SeedData(int users, int skus, int issued, int orders) {
             null, null));
   }
 
-  private void addIssuedCoupon(Changes.Builder changes, int n) {
+  private void addIssuedCoupon(Changes.Builder changes, int n, Instant now) {
     changes.insert(
         Table.ISSUED_COUPONS,
         new IssuedCouponRow(
-            id(n), owner(n), id(n / users), IssuedCouponStatus.ISSUED, null, EXPIRY, TIME));
+            id(n), owner(n), id(n / users), IssuedCouponStatus.ISSUED, null, EXPIRY, now));
   }
 
   private void addOrder(Changes.Builder changes, int n) {

@@ -21,7 +21,7 @@ class PerformanceReportTest {
 
   private static String results(String arm, String rounds) {
     return """
-        {"mode": "thrpt", "params": {"arm": "%1$s"}, "primaryMetric": {"rawData": [%2$s]}},
+        {"mode": "thrpt", "params": {"arm": "%1$s"}, "secondaryMetrics": {"total rate": {"rawData": [%2$s]}}},
         {"mode": "sample", "params": {"arm": "%1$s"},
          "primaryMetric": {"scorePercentiles": {"50.0": 0.0123, "99.0": 1234}}}"""
         .formatted(arm, rounds);
