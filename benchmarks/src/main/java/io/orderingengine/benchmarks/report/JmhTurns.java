@@ -104,6 +104,8 @@ record JmhTurns(Map<Implementation, BenchmarkTrial> trials, int rounds) {
             .threads(scenario.callers())
             .mode(mode)
             .forks(0)
+            // Otherwise finished callers keep calling, and starve those that wait for the pool.
+            .syncIterations(false)
             .warmupIterations(0)
             .measurementIterations(1)
             .measurementTime(TimeValue.milliseconds(turnTime(scenario).toMillis()))

@@ -73,15 +73,15 @@ final class Scenarios {
               "hot",
               "spread",
               "joined-hot",
-              "joined-work",
               "mysql-hot",
               "mysql-single",
               "mysql-joined-hot",
               "plain-joined-hot",
-              "mariadb",
               "h2",
               "h2-hot",
               "memory",
+              "network-mysql-single",
+              "network-mysql-joined-spread",
               "network-mysql-joined-hot"));
 
   private Scenarios() {}
