@@ -306,7 +306,9 @@ class IndexUsageTest {
       if (!sql.contains(prefix)) {
         return;
       }
-      String bare = sql.replaceFirst("^SET STATEMENT .*? FOR ", "");
+      // H2 cannot explain a CALL, but plans its subqueries as in a SELECT.
+      String bare =
+          sql.replaceFirst("^SET STATEMENT .*? FOR ", "").replaceFirst("^CALL ", "SELECT ");
       try (PreparedStatement explain = connection.prepareStatement("EXPLAIN " + bare)) {
         arguments.forEach(argument -> argument.set(explain));
         try (ResultSet plan = explain.executeQuery()) {
