@@ -55,13 +55,15 @@ final class AfterSalesScenario {
 
   void run(int customers) throws Exception {
     assertRollback();
+    // One customer goes first; JoinedFirstPaymentsTest covers a shop's concurrent first payments.
+    Order first = visit(shop.user("First", 0));
     List<Callable<Order>> visits =
         Stream.generate(() -> shop.user("Customer", 0))
             .limit(customers)
             .<Callable<Order>>map(user -> () -> visit(user))
             .toList();
     ExecutorService browsers = Executors.newFixedThreadPool(customers);
-    long revenue = 0;
+    long revenue = orders.account(first.id()).orElseThrow().net().amount();
     try {
       for (Future<Order> visit : browsers.invokeAll(visits)) {
         revenue += orders.account(visit.get().id()).orElseThrow().net().amount();
@@ -70,8 +72,8 @@ final class AfterSalesScenario {
     } finally {
       browsers.shutdown();
     }
-    assertThat(revenue).isEqualTo(customers * (1_000L - 20 - 300) - CODES * 200);
-    assertStored(customers, 0);
+    assertThat(revenue).isEqualTo((customers + 1) * (1_000L - 20 - 300) - CODES * 200);
+    assertStored(customers + 1L, 0);
   }
 
   private void assertRollback() {
