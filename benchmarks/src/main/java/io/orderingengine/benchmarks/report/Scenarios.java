@@ -73,6 +73,7 @@ final class Scenarios {
               "hot",
               "spread",
               "joined-hot",
+              "joined-work",
               "mysql-hot",
               "mysql-single",
               "mysql-joined-hot",
