@@ -45,7 +45,7 @@ final class InMemoryCommit {
 
   private final InMemoryTables tables;
   private final Changes changes;
-  private final Map<UniqueKey<?>, UniqueKeyEntry<?>> keys = new HashMap<>();
+  private final Map<UniqueKey<?>, Object> keys = new HashMap<>();
   private final List<UpdatedRow> updated = new ArrayList<>();
 
   /** A row with its update applied, ready to be stored. */
@@ -81,7 +81,7 @@ final class InMemoryCommit {
 
   private <R> void claimKey(Table<R> table, R row) {
     UniqueKey<R> key = table.keyOf(row);
-    if (key != null && keys.put(key, UniqueKeyEntry.of(key, table, row)) != null) {
+    if (key != null && keys.put(key, row) != null) {
       throw new StoreGuardException("duplicate key in one commit: " + key);
     }
   }
@@ -150,7 +150,7 @@ final class InMemoryCommit {
         insert(inserted.get(i), rows.get(k));
       }
     }
-    keys.values().forEach(tables::addKey);
+    keys.forEach(tables::addKey);
     updated.forEach(this::update);
     changes.deletes(Table.EVENTS).forEach(this::delete);
     changes.deletes(Table.EVENT_DELAYS).forEach(this::delete);

@@ -1,7 +1,6 @@
 package io.orderingengine.memory;
 
 import io.orderingengine.exception.StoreException;
-import io.orderingengine.memory.UniqueKeyEntry.LookupKey;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventDelayRow;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Supplier;
@@ -61,12 +59,7 @@ final class InMemoryTables implements ReadIsolation {
   private final RowsById rows = new RowsById();
   private final PagedIdMap<TimelineIndex> timelines = new PagedIdMap<>();
 
-  /**
-   * The index of the unique keys in use. Each entry is stored as both key and value, and is looked
-   * up with a {@link LookupKey}.
-   */
-  private final Map<Object, UniqueKeyEntry<?>> keys = new ConcurrentHashMap<>();
-
+  private final RowsByKey keys = new RowsByKey();
   private final StampedLock lock = new StampedLock();
   private volatile @Nullable Throwable failure;
 
@@ -97,19 +90,16 @@ final class InMemoryTables implements ReadIsolation {
   }
 
   <R> @Nullable R find(UniqueKey<R> key) {
-    UniqueKeyEntry<?> entry = keys.get(new LookupKey(key));
-    Object row = entry == null ? null : entry.row();
-    return row instanceof Row stored
-        ? find(key.table(), stored.id())
-        : key.table().rowType().cast(row);
+    R row = keys.get(key);
+    return row instanceof Row stored ? find(key.table(), stored.id()) : row;
   }
 
   boolean containsKey(UniqueKey<?> key) {
-    return keys.containsKey(new LookupKey(key));
+    return keys.get(key) != null;
   }
 
-  void addKey(UniqueKeyEntry<?> key) {
-    keys.put(key, key);
+  void addKey(UniqueKey<?> key, Object row) {
+    keys.add(key, row);
   }
 
   /**
@@ -117,16 +107,13 @@ final class InMemoryTables implements ReadIsolation {
    * unique-key index.
    */
   Stream<CommandKeyRow> keyRows() {
-    return keys.values().stream()
-        .map(UniqueKeyEntry::row)
-        .filter(CommandKeyRow.class::isInstance)
-        .map(CommandKeyRow.class::cast);
+    return keys.stream().filter(CommandKeyRow.class::isInstance).map(CommandKeyRow.class::cast);
   }
 
   void remove(CommandKeyRow row) {
     UniqueKey<CommandKeyRow> key = Objects.requireNonNull(Table.COMMAND_KEYS.keyOf(row));
     if (row.equals(find(key))) {
-      keys.remove(new LookupKey(key));
+      keys.remove(key);
     }
   }
 
@@ -141,7 +128,7 @@ final class InMemoryTables implements ReadIsolation {
     R row = find(table, id);
     UniqueKey<R> key = row == null ? null : table.keyOf(row);
     if (key != null) {
-      keys.remove(new LookupKey(key));
+      keys.remove(key);
     }
   }
 

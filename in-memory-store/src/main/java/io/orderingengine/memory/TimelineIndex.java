@@ -24,7 +24,10 @@ final class TimelineIndex {
   private byte[] tables = new byte[4];
 
   private int size;
-  private Instant lastTime = Instant.MIN;
+
+  // Not an Instant: storing a reference in each old index would slow down garbage collection.
+  private long lastSecond = Instant.MIN.getEpochSecond();
+  private int lastNano;
 
   void add(Table<?> table, Row row, RowsById rows) {
     if (size == ids.length) {
@@ -32,12 +35,13 @@ final class TimelineIndex {
       tables = Arrays.copyOf(tables, ids.length);
     }
     int index = size;
-    if (isBefore(row, lastTime, size == 0 ? 0 : ids[size - 1])) {
+    if (isBefore(row, Instant.ofEpochSecond(lastSecond, lastNano), size == 0 ? 0 : ids[size - 1])) {
       index = lowerBound(row.createdAt(), row.id(), rows);
       System.arraycopy(ids, index, ids, index + 1, size - index);
       System.arraycopy(tables, index, tables, index + 1, size - index);
     } else {
-      lastTime = row.createdAt();
+      lastSecond = row.createdAt().getEpochSecond();
+      lastNano = row.createdAt().getNano();
     }
     ids[index] = row.id();
     tables[index] = (byte) table.ordinal();
