@@ -22,7 +22,7 @@ final class RowsByKey {
   /** An odd multiplier that spreads similar keys: 2^64 divided by the golden ratio. */
   private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-  /** The rows, numbered from 1 in the order of insertion. */
+  /** The rows, numbered from 1 in the order of insertion. A removed row still costs 4 bytes. */
   private final PagedIdMap<Object> rows = new PagedIdMap<>();
 
   /** A used slot has a key's hash in its upper half, and the row's number in its lower half. */

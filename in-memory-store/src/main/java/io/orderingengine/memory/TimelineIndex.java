@@ -40,8 +40,9 @@ final class TimelineIndex {
       System.arraycopy(ids, index, ids, index + 1, size - index);
       System.arraycopy(tables, index, tables, index + 1, size - index);
     } else {
-      lastSecond = row.createdAt().getEpochSecond();
-      lastNano = row.createdAt().getNano();
+      Instant time = row.createdAt();
+      lastSecond = time.getEpochSecond();
+      lastNano = time.getNano();
     }
     ids[index] = row.id();
     tables[index] = (byte) table.ordinal();
