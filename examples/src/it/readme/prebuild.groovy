@@ -1,4 +1,4 @@
-/* Copies the pom and the program of docs/maven-and-gradle.md, and adds a test that this pom must run. */
+/* Copies the pom of docs/maven-and-gradle.md, and the README's program and test. */
 def snippets = { String page, String language ->
   (new File(basedir, "../../../../$page").text =~ /(?ms)^```$language\n(.*?)^```$/).collect { it[1] }
 }
@@ -8,10 +8,10 @@ new File(basedir, 'pom.xml').text = pom
 
 def sources = new File(basedir, 'src/main/java')
 sources.mkdirs()
-new File(sources, 'Shop.java').text = snippets(page, 'java')[0]
+new File(sources, 'Shop.java').text = snippets('README.md', 'java')[0]
 def tests = new File(basedir, 'src/test/java')
 tests.mkdirs()
-new File(tests, 'ShopTest.java').text = 'class ShopTest { @org.junit.jupiter.api.Test void runs() { Shop.main(null); } }'
+new File(tests, 'ShopTest.java').text = snippets('README.md', 'java')[2]
 
 /* Checks that every Maven or Gradle dependency in the documents is an artifact of this build. */
 def root = new File(basedir, '../../../..')

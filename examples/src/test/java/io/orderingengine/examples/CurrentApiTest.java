@@ -90,7 +90,7 @@ final class CurrentApiTest {
     pages().flatMap(CurrentApiTest::classesOf).forEach(sources::add);
     assertThat(sources)
         .extracting(Source::path)
-        .contains("docs/maven-and-gradle.md/Shop.java")
+        .contains("README.md/Shop.java")
         .anyMatch(path -> path.contains("/src/it/"))
         .anyMatch(path -> path.contains("/src/test/java/io/orderingengine/examples/documents/"));
 

@@ -28,7 +28,6 @@ final class DocumentsTest {
    */
   private static final List<Path> SKIPPED_PAGES =
       List.of(
-          Path.of("docs", "maven-and-gradle.md"),
           Path.of("docs", "quarkus-micronaut-jakarta.md"),
           Path.of("docs", "spring-boot.md"),
           Path.of("docs", "tutorial.md"),
