@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Prints how long the upgrade of a version 4 shop takes, for each order count in the {@code
- * upgrade.orders} property. See docs/performance.md for the command.
+ * upgrade.orders} property. See benchmarks/README.md for the command.
  */
 @EnabledIfSystemProperty(named = "upgrade.orders", matches = ".+")
 class UpgradeBenchmark {

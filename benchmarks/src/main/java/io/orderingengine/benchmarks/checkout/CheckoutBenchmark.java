@@ -40,8 +40,8 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(
     value = 1,
     jvmArgsPrepend = {"-Xmx8g", "-Xmn128m"})
-@Warmup(iterations = 15, time = 2) // the JIT compiler needs this long on two cores
-@Measurement(iterations = 5, time = 2)
+@Warmup(iterations = 25, time = 2) // the JIT compiler needs this long on two cores
+@Measurement(iterations = 25, time = 1)
 @Threads(128)
 @Timeout(time = 3, timeUnit = TimeUnit.HOURS) // inserting the existing orders is slow
 @State(Scope.Benchmark)
@@ -62,17 +62,18 @@ public class CheckoutBenchmark {
   public String workload;
 
   private BenchmarkTrial trial;
+  private boolean isRunning;
 
   /**
    * Lets the next runs in this JVM use an open trial instead of a new store, so that
-   * implementations can take turns. The caller verifies the trial's rows.
+   * implementations can take turns. The caller prepares the trial, and verifies its rows.
    */
   public static void use(BenchmarkTrial open) {
     borrowed = open;
   }
 
   @Setup
-  public void open() throws IOException, SQLException {
+  public void open(BenchmarkParams benchmark) throws IOException, SQLException {
     BenchmarkSettings settings = BenchmarkSettings.read();
     trial =
         borrowed != null
@@ -82,23 +83,58 @@ public class CheckoutBenchmark {
                 constant(Implementation.class, arm),
                 SeedData.of(settings.oldOrders()),
                 settings);
+    prepare(benchmark);
+  }
+
+  /**
+   * A calling thread. The first to arrive starts or ends the iteration, and the others block. With
+   * fixtures on the shared state, JMH would let them spin, which starves the working thread.
+   */
+  @State(Scope.Thread)
+  public static class Caller {
+    @Setup(Level.Iteration)
+    public void start(CheckoutBenchmark benchmark) {
+      benchmark.startIteration();
+    }
+
+    @TearDown(Level.Iteration)
+    public void end(CheckoutBenchmark benchmark, BenchmarkParams params) {
+      benchmark.endIteration(params);
+    }
+  }
+
+  private synchronized void startIteration() {
+    if (!isRunning) {
+      isRunning = true;
+      IterationProfiler.start(trial::databaseNanos);
+    }
+  }
+
+  /** Also prepares the next iteration, because JMH's clock may already run during its setup. */
+  private synchronized void endIteration(BenchmarkParams benchmark) {
+    if (isRunning) {
+      isRunning = false;
+      IterationProfiler.stop(trial::databaseNanos);
+      prepare(benchmark);
+    }
   }
 
   /** Prepares the operation whose name matches the current benchmark method. */
-  @Setup(Level.Iteration)
-  public void prepare(BenchmarkParams benchmark, IterationParams iteration) {
+  private void prepare(BenchmarkParams benchmark) {
+    if (borrowed != null) {
+      return;
+    }
     String method =
         benchmark.getBenchmark().replaceFirst(".*\\.", "").replace("shownCheckout", "checkout");
     trial.prepare(
         constant(BenchmarkOperation.class, method.replaceAll("[A-Z]", "_$0")),
         constant(Workload.class, workload),
-        Duration.ofMillis(iteration.getTime().convertTo(TimeUnit.MILLISECONDS)));
-    IterationProfiler.start(trial::databaseNanos);
+        Duration.ofMillis(
+            Math.max(millis(benchmark.getWarmup()), millis(benchmark.getMeasurement()))));
   }
 
-  @TearDown(Level.Iteration)
-  public void stopClock() {
-    IterationProfiler.stop(trial::databaseNanos);
+  private static long millis(IterationParams iteration) {
+    return iteration.getTime().convertTo(TimeUnit.MILLISECONDS);
   }
 
   /** Returns the enum constant for a lower-case parameter value, such as {@code h2-file}. */
@@ -107,32 +143,32 @@ public class CheckoutBenchmark {
   }
 
   @Benchmark
-  public long checkout() throws SQLException {
+  public long checkout(Caller caller) throws SQLException {
     return trial.run();
   }
 
   @Benchmark
-  public long cardOrder() throws SQLException {
+  public long cardOrder(Caller caller) throws SQLException {
     return trial.run();
   }
 
   @Benchmark
-  public long cancellation() throws SQLException {
+  public long cancellation(Caller caller) throws SQLException {
     return trial.run();
   }
 
   @Benchmark
-  public long joinedTransaction() throws SQLException {
+  public long joinedTransaction(Caller caller) throws SQLException {
     return trial.run();
   }
 
   @Benchmark
-  public long couponIssue() throws SQLException {
+  public long couponIssue(Caller caller) throws SQLException {
     return trial.run();
   }
 
   @Benchmark
-  public long soldOut() throws SQLException {
+  public long soldOut(Caller caller) throws SQLException {
     return trial.run();
   }
 
@@ -155,7 +191,7 @@ public class CheckoutBenchmark {
   @BenchmarkMode(Mode.SampleTime)
   @OutputTimeUnit(TimeUnit.MILLISECONDS)
   @Threads(1)
-  public long shownCheckout(ShownCart shown) throws SQLException {
+  public long shownCheckout(Caller caller, ShownCart shown) throws SQLException {
     return trial.operations().checkout(shown.cart);
   }
 

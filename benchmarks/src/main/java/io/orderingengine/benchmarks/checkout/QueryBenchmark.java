@@ -43,7 +43,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(0)
-@Warmup(iterations = 1, time = 1)
+@Warmup(iterations = 2, time = 1) // inserting the orders uses up the first iteration
 @Measurement(iterations = 2, time = 1)
 @Timeout(time = 3, timeUnit = TimeUnit.HOURS) // inserting the existing orders is slow
 @State(Scope.Benchmark)

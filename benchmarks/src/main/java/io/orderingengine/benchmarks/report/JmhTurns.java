@@ -70,10 +70,11 @@ record JmhTurns(Map<Implementation, BenchmarkTrial> trials, int rounds) {
     Map<Implementation, RunResult> results = new EnumMap<>(Implementation.class);
     List<Implementation> order = new ArrayList<>(scenario.setup().implementations());
     for (int round = 0; round < count; round++) {
+      order.forEach(each -> prepared(scenario, each)); // keeps the round's turns close together
       for (Implementation implementation : order) {
         results.merge(implementation, run(scenario, implementation, mode), JmhTurns::concat);
       }
-      Collections.reverse(order);
+      Collections.rotate(order, -1);
     }
     return results.values();
   }
@@ -87,11 +88,7 @@ record JmhTurns(Map<Implementation, BenchmarkTrial> trials, int rounds) {
   /** Runs one turn. */
   RunResult run(BenchmarkScenario scenario, Implementation implementation, Mode mode)
       throws RunnerException {
-    BenchmarkTrial trial = Objects.requireNonNull(trials.get(implementation));
-    // Prepared here, so that the profilers do not count the inserted coupons.
-    trial.prepare(scenario.work().operation, scenario.work().workload(), turnTime(scenario));
-    trial.setHoldTime(scenario.work().holdTime());
-    CheckoutBenchmark.use(trial);
+    CheckoutBenchmark.use(prepared(scenario, implementation));
     var options =
         new OptionsBuilder()
             .include(
@@ -119,6 +116,14 @@ record JmhTurns(Map<Implementation, BenchmarkTrial> trials, int rounds) {
       options.timeUnit(TimeUnit.MILLISECONDS);
     }
     return new Runner(options.build()).runSingle();
+  }
+
+  /** Prepares a turn outside of JMH, so that the profilers do not count the inserted coupons. */
+  private BenchmarkTrial prepared(BenchmarkScenario scenario, Implementation implementation) {
+    BenchmarkTrial trial = Objects.requireNonNull(trials.get(implementation));
+    trial.prepare(scenario.work().operation, scenario.work().workload(), turnTime(scenario));
+    trial.setHoldTime(scenario.work().holdTime());
+    return trial;
   }
 
   /** Returns the JMH parameter that selects a constant, such as {@code plain-jpa}. */

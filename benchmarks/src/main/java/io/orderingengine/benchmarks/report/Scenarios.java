@@ -78,11 +78,11 @@ final class Scenarios {
               "mysql-single",
               "mysql-joined-hot",
               "plain-joined-hot",
+              "mariadb",
               "h2",
               "h2-hot",
               "memory",
               "network-mysql-single",
-              "network-mysql-joined-spread",
               "network-mysql-joined-hot"));
 
   private Scenarios() {}

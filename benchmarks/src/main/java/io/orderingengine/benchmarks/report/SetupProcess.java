@@ -1,5 +1,6 @@
 package io.orderingengine.benchmarks.report;
 
+import io.orderingengine.benchmarks.checkout.BenchmarkOperation;
 import io.orderingengine.benchmarks.checkout.BenchmarkTrial;
 import io.orderingengine.benchmarks.checkout.CheckoutBenchmark;
 import io.orderingengine.benchmarks.database.BenchmarkSettings;
@@ -16,9 +17,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -134,8 +137,10 @@ final class SetupProcess {
     long implementations = setup.implementations().size();
     List<Step> steps = new ArrayList<>();
     steps.add(new Step(title() + ": inserting the seed data", 8 * implementations, this::open));
+    Set<BenchmarkOperation> warm = EnumSet.noneOf(BenchmarkOperation.class);
+    int coldRounds = setup.hasBaselines() ? 55 : WarmUp.QUICK_ROUNDS;
     for (BenchmarkScenario scenario : scenarios) {
-      int rounds = steps.size() == 1 ? WarmUp.maxRounds(scenario, true) : 8;
+      int rounds = warm.add(scenario.work().operation) ? coldRounds : 12;
       steps.add(
           new Step(scenario + ": warming up", rounds * implementations, () -> warmUp(scenario)));
       steps.add(

@@ -5,6 +5,7 @@ import io.orderingengine.benchmarks.checkout.IterationProfiler;
 import io.orderingengine.benchmarks.shop.Implementation;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,11 @@ import org.openjdk.jmh.runner.RunnerException;
 
 /** Runs the implementations in turn until the JIT compiler has optimized a scenario's code. */
 final class WarmUp {
+  /** The limit for the {@code quick} scenarios, which must end within 3 minutes. */
+  static final int QUICK_ROUNDS = 20;
+
+  private static final int MAX_ROUNDS = 90;
+
   /**
    * The JIT compiler optimizes a method only after several thousand calls, so a low rate can look
    * stable too early.
@@ -46,24 +52,25 @@ final class WarmUp {
     this.turns = turns;
   }
 
-  /** Returns the maximum number of rounds for a JVM's first scenario, or for a later one. */
-  static int maxRounds(BenchmarkScenario scenario, boolean isFirst) {
-    return isFirst && scenario.setup().hasBaselines() ? 45 : 20;
-  }
-
   /** Warms up, and returns the implementations that were not yet stable at the limit. */
   List<Implementation> run(BenchmarkScenario scenario) throws RunnerException {
-    int limit = maxRounds(scenario, history.isEmpty());
+    int limit = scenario.setup().hasBaselines() ? MAX_ROUNDS : QUICK_ROUNDS;
+    Map<Implementation, List<Turn>> realTurns = new EnumMap<>(Implementation.class);
     List<Implementation> cold = new ArrayList<>(scenario.setup().implementations());
     for (int round = 1; round <= limit && !cold.isEmpty(); round++) {
       for (Implementation implementation : List.copyOf(cold)) {
-        List<Turn> earlier =
+        List<Turn> all =
             history.computeIfAbsent(
                 new CodePath(implementation, scenario.work().operation), key -> new ArrayList<>());
-        boolean isReady = round % REAL_TURN_INTERVAL == 0 || isCompiled(earlier);
-        earlier.add(turn(isReady ? scenario : scenario.forWarmUp(), implementation));
-        if (isReady && isStable(earlier)) {
-          cold.remove(implementation);
+        List<Turn> real = realTurns.computeIfAbsent(implementation, key -> new ArrayList<>());
+        boolean isReal = round % REAL_TURN_INTERVAL == 0 || isCompiled(all);
+        Turn turn = turn(isReal ? scenario : scenario.forWarmUp(), implementation);
+        all.add(turn);
+        if (isReal) {
+          real.add(turn);
+          if (isStable(all, real)) {
+            cold.remove(implementation);
+          }
         }
       }
     }
@@ -90,11 +97,17 @@ final class WarmUp {
         && turns.get(n - 1).compiling + turns.get(n - 2).compiling < 2 * MAX_COMPILING;
   }
 
-  /** Returns whether the rate has stopped rising, and the JIT compiler was mostly idle. */
-  static boolean isStable(List<Turn> turns) {
-    int n = turns.size();
-    return isCompiled(turns)
-        && turns.get(n - 1).rate + turns.get(n - 2).rate
-            <= MAX_RISE * (turns.get(n - 3).rate + turns.get(n - 4).rate);
+  /**
+   * Returns whether the JIT compiler is mostly idle, and the scenario's rate has stopped rising.
+   *
+   * @param all all turns that ran the scenario's code
+   * @param real the turns of the scenario itself, because other turns have different rates
+   */
+  static boolean isStable(List<Turn> all, List<Turn> real) {
+    int n = real.size();
+    return isCompiled(all)
+        && n >= 4
+        && real.get(n - 1).rate + real.get(n - 2).rate
+            <= MAX_RISE * (real.get(n - 3).rate + real.get(n - 4).rate);
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures how long abandoned orders take to expire. It runs only when selected explicitly; see
- * docs/performance.md.
+ * benchmarks/README.md.
  */
 final class AbandonedOrdersBenchmark extends StripeFixture {
   private static final int ORDERS = Integer.getInteger("orders", 10_000);

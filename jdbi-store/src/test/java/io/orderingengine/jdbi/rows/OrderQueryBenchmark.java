@@ -34,7 +34,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Prints the latency of order queries on a million orders. See docs/performance.md for the command.
+ * Prints the latency of order queries on a million orders. See benchmarks/README.md for the
+ * command.
  */
 @EnabledIfSystemProperty(named = "query.benchmark", matches = "true")
 @Isolated

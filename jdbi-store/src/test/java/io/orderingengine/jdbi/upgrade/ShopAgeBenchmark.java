@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Upgrades shops of the sizes in {@code age.orders} while version 7 sells, and prints the cost of
- * their daily work. See docs/performance.md for the command.
+ * their daily work. See benchmarks/README.md for the command.
  */
 @EnabledIfSystemProperty(named = "age.orders", matches = ".+")
 @Isolated

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Measures a bulk cancellation through the console in Chromium. It cancels the 20,000 orders that
- * used one coupon, in a database with a million other orders. See docs/performance.md for the
+ * used one coupon, in a database with a million other orders. See benchmarks/README.md for the
  * command.
  */
 @EnabledIfSystemProperty(named = "postgresql.url", matches = ".+")
