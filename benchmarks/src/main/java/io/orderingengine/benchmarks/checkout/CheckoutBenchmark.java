@@ -110,7 +110,7 @@ public class CheckoutBenchmark {
     }
   }
 
-  /** Also prepares the next iteration, because JMH's clock may already run during its setup. */
+  /** Ends this iteration and prepares the next, whose clock may already run during its setup. */
   private synchronized void endIteration(BenchmarkParams benchmark) {
     if (isRunning) {
       isRunning = false;
