@@ -7,6 +7,7 @@ import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.PaymentStatus;
@@ -16,6 +17,7 @@ import io.orderingengine.order.WrongPaymentAmount;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -131,6 +133,20 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
 
     assertThat(engine.orders().find(id).orElseThrow().toReturn()).isEqualTo(Money.ZERO);
     assertThat(balance(buyer)).isEqualTo(1_000);
+  }
+
+  @Test
+  void storeCreditDoesNotHideWhatAnotherOrderOfThePageMustReturn() {
+    OrderId credited = placed(user(0), option(1_000, 1), 1);
+    OrderId refunded = placed(user(0), option(700, 1), 1);
+    engine.orders().confirmPayment(credited, "credited").orElseThrow();
+    engine.orders().confirmPayment(refunded, "refunded").orElseThrow();
+    engine.orders().asStoreCredit().cancel(credited).orElseThrow();
+    engine.orders().cancel(refunded).orElseThrow();
+
+    assertThat(engine.orders().page(OrderQuery.all(), PageRequest.oldestFirst(9)).items())
+        .map(order -> order.toReturn().amount())
+        .containsExactly(0L, 700L);
   }
 
   @Test

@@ -44,6 +44,16 @@ public abstract class StoreCreditContract extends AbstractInvoiceContract {
   }
 
   @Test
+  void replayOfACardRefundIgnoresTheCreditOfAnotherRefund() {
+    received("c", 1_000);
+    Refund toCard = engine.orders().refund(order, Money.of(300), "card").orElseThrow();
+    asCredit().refund(order, HALF).orElseThrow();
+
+    assertThat(engine.orders().refund(order, Money.of(300), "card").orElseThrow())
+        .isEqualTo(toCard);
+  }
+
+  @Test
   void historyAndStatementLinkEachOther() {
     received("c", 1_000);
     asCredit().withReason("asked for it").cancel(order).orElseThrow();
