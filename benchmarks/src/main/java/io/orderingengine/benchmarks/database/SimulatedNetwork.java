@@ -17,7 +17,10 @@ import java.util.concurrent.FutureTask;
  */
 record SimulatedNetwork(Duration pause) {
   private static final int CORRECTIONS = 4;
-  private static final int ECHOES = 2_000;
+  private static final int MAX_ECHOES = 2_000;
+
+  /** Ends a series of echoes early, because a long pause would make it take minutes. */
+  private static final Duration MAX_SERIES_TIME = Duration.ofSeconds(2);
 
   /** Finds the pause that adds this round-trip time, and prints the time that it really adds. */
   static SimulatedNetwork calibrate(double roundTripMillis) throws IOException {
@@ -83,19 +86,21 @@ record SimulatedNetwork(Duration pause) {
   }
 
   private static long medianEchoNanos(InetSocketAddress address) throws IOException {
-    long[] times = new long[ECHOES];
+    long[] times = new long[MAX_ECHOES];
+    int count = 0;
     try (var socket = new Socket(address.getAddress(), address.getPort())) {
       socket.setTcpNoDelay(true);
-      for (int i = 0; i < times.length; i++) {
+      for (long total = 0; count < MAX_ECHOES && total < MAX_SERIES_TIME.toNanos(); count++) {
         long start = System.nanoTime();
         socket.getOutputStream().write(1);
         if (socket.getInputStream().read() < 0) {
           throw new EOFException("the echo server has closed the connection");
         }
-        times[i] = System.nanoTime() - start;
+        times[count] = System.nanoTime() - start;
+        total += times[count];
       }
     }
-    Arrays.sort(times);
-    return times[times.length / 2];
+    Arrays.sort(times, 0, count);
+    return times[count / 2];
   }
 }
