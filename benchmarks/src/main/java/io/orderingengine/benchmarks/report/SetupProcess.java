@@ -169,7 +169,9 @@ final class SetupProcess {
     if (!cold.isEmpty()) {
       terminal.println(
           "    The warm-up has reached its time limit, so the rate may be too low for "
-              + cold.stream().map(JmhTurns::parameter).collect(Collectors.joining(", ")));
+              + cold.stream()
+                  .map(each -> each.isEngine() ? "the engine" : JmhTurns.parameter(each))
+                  .collect(Collectors.joining(", ")));
     }
   }
 
