@@ -19,6 +19,10 @@ public final class PerformanceReport {
   private static final String PUBLISH = "--publish";
   private static final String RESUME = "--resume";
   private static final Pattern TABLE = Pattern.compile("(?m)^\\| scenario +\\|.*\\R(?:\\|.*\\R)+");
+  private static final String LEGEND =
+      """
+      Rates count checkouts, unless the scenario names another operation.
+      With a hot SKU, every order contains the same product option.""";
 
   private PerformanceReport() {}
 
@@ -40,7 +44,7 @@ public final class PerformanceReport {
       Files.writeString(path.resolve("performance.md"), table);
       Files.writeString(path.resolve("performance.svg"), ThroughputChart.of(comparisons));
       Files.write(path.resolve("turns.csv"), ReportTables.csv(comparisons));
-      System.out.printf("%n%s%nJMH's results and its log are in %s%n", table, path);
+      System.out.printf("%n%s%n%s%nJMH's results and its log are in %s%n", table, LEGEND, path);
     }
     if (!failed.isEmpty()) {
       throw new IOException(
