@@ -168,10 +168,11 @@ final class SetupProcess {
     List<Implementation> cold = warmUp.run(scenario);
     if (!cold.isEmpty()) {
       terminal.println(
-          "    The warm-up has reached its time limit, so the rate may be too low for "
+          "    The warm-up has reached its time limit, so "
               + cold.stream()
                   .map(each -> each.isEngine() ? "the engine" : JmhTurns.parameter(each))
-                  .collect(Collectors.joining(", ")));
+                  .collect(Collectors.joining(" and "))
+              + " may be faster than reported.");
     }
   }
 
