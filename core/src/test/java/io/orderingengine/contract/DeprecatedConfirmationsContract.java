@@ -1,6 +1,7 @@
 package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.NotPayable;
@@ -145,8 +146,8 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
     engine.orders().cancel(refunded).orElseThrow();
 
     assertThat(engine.orders().page(OrderQuery.all(), PageRequest.oldestFirst(9)).items())
-        .map(order -> order.toReturn().amount())
-        .containsExactly(0L, 700L);
+        .extracting(Order::id, Order::toReturn)
+        .containsExactlyInAnyOrder(tuple(credited, Money.ZERO), tuple(refunded, Money.of(700)));
   }
 
   @Test
