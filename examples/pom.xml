@@ -19,6 +19,7 @@
     <checkstyle.skip>true</checkstyle.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
+    <tests.lint>deprecation</tests.lint>
   </properties>
 
   <!-- No test-jar here: exec:java resolves the test scope, and at process-classes there is no test-jar yet. -->
@@ -88,24 +89,6 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-invoker-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>host-program</id>
-            <goals>
-              <goal>install</goal>
-              <goal>run</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <!-- Each profile extends the profile with the same id in the root pom. -->

@@ -17,10 +17,7 @@
   <properties>
     <!-- The demos need this module. -->
     <compile.phase>compile</compile.phase>
-    <!-- The number of seeds that the simulations run -->
-    <simulation.seeds>50</simulation.seeds>
-    <repayments.seeds>10</repayments.seeds>
-    <tests.jvms>2</tests.jvms>
+    <tests.lint>deprecation</tests.lint>
   </properties>
 
   <dependencies>
@@ -52,12 +49,6 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The simulations rewrite the engine's bytecode to use virtual time and simulated threads. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.jetbrains.lincheck</groupId>
       <artifactId>lincheck</artifactId>
@@ -66,91 +57,14 @@
   </dependencies>
 
   <profiles>
-    <!-- Randomized tests run fewer seeds, except with -Dtests.full, which .ci/soak sets. -->
-    <profile>
-      <id>fewer-seeds</id>
-      <activation>
-        <property>
-          <name>!tests.full</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <shelf.seeds>10</shelf.seeds>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
     <profile>
       <id>everything</id>
       <properties>
-        <tests.none-alone>false</tests.none-alone>
+        <!-- The store reads without locks, so it is also tested with the optimizing compiler. -->
         <argLine />
-        <simulation.seeds>300</simulation.seeds>
-        <repayments.seeds>30</repayments.seeds>
+        <!-- Lincheck instruments its JVM, and MemoryPerOrderTest measures the whole heap. -->
+        <reuseForks>false</reuseForks>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <!-- Runs all tests regardless of -Dgroups, because the store reads without locks, and only
-                   this profile lets the JIT compiler fully optimize that code. -->
-              <groups>any() | none()</groups>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Mutates the commands and totals of core, and runs MutationSuite against each mutant. -->
-    <profile>
-      <id>mutations</id>
-      <properties>
-        <mutations.classes>*.internal.command.order.*,*.internal.command.ledger.*,*.CouponIssuer,*.internal.history.TotalsQuery*,*.internal.history.OrderRevenue*</mutations.classes>
-        <mutations.percent>90</mutations.percent>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <version>${pitest.version}</version>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>${pitest-junit5.version}</version>
-              </dependency>
-            </dependencies>
-            <executions>
-              <execution>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-                <configuration>
-                  <crossModule>true</crossModule>
-                  <targetClasses>${mutations.classes}</targetClasses>
-                  <targetTests>io.orderingengine.memory.MutationSuite</targetTests>
-                  <mutationThreshold>${mutations.percent}</mutationThreshold>
-                  <parseSurefireConfig>false</parseSurefireConfig>
-                  <jvmArgs>-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx512m,-Djava.util.logging.config.file=../.mvn/test-logging.properties</jvmArgs>
-                  <outputFormats>HTML,CSV</outputFormats>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 
@@ -161,8 +75,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <simulation.seeds>${simulation.seeds}</simulation.seeds>
-            <repayments.seeds>${repayments.seeds}</repayments.seeds>
+            <shelf.seeds>10</shelf.seeds>
             <java.util.logging.config.file>../.mvn/test-logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>

@@ -18,6 +18,7 @@
   <properties>
     <!-- Compiled against the older of the two supported Spring versions -->
     <spring.version>${spring-6.version}</spring.version>
+    <tests.lint>deprecation</tests.lint>
   </properties>
 
   <dependencies>
@@ -98,27 +99,6 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-      </plugin>
-      <!-- Tests a shop on each supported Spring Boot version, with the published jars -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-invoker-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>applications</id>
-            <configuration>
-              <!-- The shop needs the starter. -->
-              <scope>test</scope>
-              <properties>
-                <argLine>${argLine}</argLine>
-              </properties>
-            </configuration>
-            <goals>
-              <goal>install</goal>
-              <goal>run</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

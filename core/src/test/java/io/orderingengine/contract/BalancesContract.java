@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests top-ups, withdrawals and the balance history. */
@@ -100,6 +101,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void idempotencyKeysAreSensitiveToCaseAndTrailingSpaces() {
     UserId user = user(0);
     for (String key : List.of("k", "K", "k ", "ｋ")) {
@@ -118,6 +120,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void historyPagesHaveNoGapsOrDuplicates() {
     UserId user = user(1);
     for (int amount = 2; amount <= 25; amount++) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the ranking of products by units sold. */
@@ -156,6 +157,7 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void salesOutsideTheQueriedPeriodAreExcluded() {
     UserId ada = user(1_000);
     Product mug = product("mug");
@@ -194,6 +196,7 @@ public abstract class BestSellersContract extends StoreContract {
    * would be counted twice.
    */
   @Test
+  @Tag("storage")
   void unitsAreCountedOnceWhenSalesRowsAreMergedConcurrently() {
     insertSalesRows(30, HOUR, product("mug"));
     var interleaving = new InterleavingStore(store);

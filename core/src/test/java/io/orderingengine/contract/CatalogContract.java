@@ -28,6 +28,7 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests products, options, prices and stock adjustments. */
@@ -253,6 +254,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void productsArePaginated() {
     List<Product> added = List.of(mug(), soap("soap"), soap("more soap"));
     Page<Product> first = engine.catalog().page(PageRequest.oldestFirst(2));

@@ -7,9 +7,11 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which checkouts count as the same request if they have the same idempotency key. */
+@Tag("storage")
 public abstract class CheckoutKeysContract extends AbstractLedgerContract {
   @Test
   void orderOfItemsDoesNotMatter() {

@@ -7,9 +7,11 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests when an order is marked as closed, which lets a store leave it out of its lists. */
+@Tag("storage")
 public abstract class ClosedMarkContract extends AbstractLedgerContract {
   private boolean isMarked() {
     ClosedMarkInvariant.assertHolds(engine, store);

@@ -46,9 +46,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the store SPI directly: commits, unique keys, reads, id reservation and chunked scans. */
+@Tag("storage")
 public abstract class CommitContract extends StoreContract {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

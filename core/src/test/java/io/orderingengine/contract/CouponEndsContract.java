@@ -27,6 +27,7 @@ import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests extending and shortening a coupon campaign with {@code changeEnd}. */
@@ -74,6 +75,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void extendingCampaignExtendsIssuedCoupons() {
     CouponId sale = created(SALE.usableUntil(day(10)));
     IssuedCouponId first = issue(sale);

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests creating and issuing coupons. */
@@ -177,6 +178,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void campaignsAndIssuedCouponsArePaginated() {
     UserId user = user(0);
     List<CouponId> kinds = List.of(coupon(1, 5), coupon(2, 5), coupon(3, 5));

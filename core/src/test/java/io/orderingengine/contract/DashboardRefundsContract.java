@@ -140,7 +140,7 @@ public abstract class DashboardRefundsContract extends AbstractLedgerContract {
 
   @Test
   void finalStateDoesNotDependOnSequenceOfPaymentEvents() {
-    for (int seed = 1; seed <= Integer.getInteger("ledger.seeds", 12); seed++) {
+    for (int seed = 1; seed <= 12; seed++) {
       var random = new Random(seed);
       long[] amounts = random.longs(5, 1, 5).map(steps -> 250 * steps).toArray();
       long total = List.of(600L, 1_000L, 1_000L, 1_500L).get(random.nextInt(4));

@@ -31,6 +31,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -90,6 +91,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void eventsOfEachOrderAreDeliveredInVersionOrder() {
     UserId ada = user(1_000);
     ProductOptionId red = option(1, 1_000);
@@ -135,6 +137,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void failedDeliveryDelaysOnlyEventsOfSameOrder() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
@@ -175,6 +178,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void backoffGrowsUntilEventBecomesDeadLetter() {
     user(100);
     Delivery failing =

@@ -30,6 +30,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -118,6 +119,7 @@ public abstract class ExternalIdsContract extends StoreContract {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("storage")
   void oneOfManyClaimsWins(ExternalIdOwner owner) {
     List<Long> ids =
         IntStream.range(0, CALLERS)
@@ -183,6 +185,7 @@ public abstract class ExternalIdsContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void onlyUpdatesThatReplaceTheKeyCheckAndWriteIt() {
     ProductRow first = productRow("a");
     ProductRow second = productRow("b");

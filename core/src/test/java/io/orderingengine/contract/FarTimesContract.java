@@ -14,9 +14,11 @@ import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the latest instants and the longest durations that the API accepts. */
+@Tag("storage")
 public abstract class FarTimesContract extends StoreContract {
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999Z");
   private static final Duration CENTURY = Duration.ofDays(36_525);

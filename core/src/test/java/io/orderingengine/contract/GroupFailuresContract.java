@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a failing group is retried or split, and which result each of its commands gets. */
@@ -412,6 +413,7 @@ public abstract class GroupFailuresContract extends GroupContract {
   private record CallResult(UserId user, String key, Outcome<?> outcome, Throwable failure) {}
 
   @Test
+  @Tag("storage")
   void resultsMatchStoredOrdersUnderRandomFaults() {
     harness = open(Grouping.of(2, 60), builder -> builder);
     ProductOptionId red = option(1, 100);

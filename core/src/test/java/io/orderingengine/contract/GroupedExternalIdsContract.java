@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests changes of external ids that share a commit with other commands. */
+@Tag("storage")
 public abstract class GroupedExternalIdsContract extends GroupContract {
   @BeforeEach
   void requireSupport() {

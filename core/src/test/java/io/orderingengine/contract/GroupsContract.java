@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which commands share a commit, and when their callers get their results. */
+@Tag("storage")
 public abstract class GroupsContract extends GroupContract {
   private List<BackgroundCall<Outcome<?>>> topUpTogether(List<UserId> users) {
     return runAsGroup(users.stream().map(this::topUp).collect(Collectors.toList()));

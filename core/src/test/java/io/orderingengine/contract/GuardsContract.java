@@ -24,6 +24,7 @@ import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests updates of rows that have changed since they were read. The {@link Kind} of each column
  * determines the result. Each test undoes its changes, so that the audit after the test passes.
  */
+@Tag("storage")
 public abstract class GuardsContract extends StoreContract {
   /** The initial value of every counter column. */
   private static final long FIVE = 5;

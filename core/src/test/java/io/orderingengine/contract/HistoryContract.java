@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -121,6 +122,7 @@ public abstract class HistoryContract extends StoreContract {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
+  @Tag("storage")
   void historyOfCardPaymentIsCompleteAndChronological(int minutes) {
     IssuedCouponId coupon = issued(ada, 20);
     place(cart(ada, mug, 4).fromBalance(Money.of(30)), minutes);

@@ -14,9 +14,11 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the searches by external id and by shipment reference. */
+@Tag("storage")
 public abstract class IdSearchContract extends StoreContract {
   private Product mug(String externalId) {
     return engine

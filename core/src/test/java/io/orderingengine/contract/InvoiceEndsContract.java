@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ public abstract class InvoiceEndsContract extends AbstractInvoiceContract {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 400})
+  @Tag("storage")
   void moneyOfWrittenOffInvoiceCountsOnceOnItsOwnDay(long points) {
     accept(cart(ada, mug, 2).fromBalance(Money.of(points)));
     engine.orders().ship(order).orElseThrow();
@@ -165,6 +167,7 @@ public abstract class InvoiceEndsContract extends AbstractInvoiceContract {
   }
 
   @Test
+  @Tag("storage")
   void saleIsTakenBackOnTheDayOfTheCallEvenIfNoMoneyIsLeft() {
     accept(cart(ada, mug, 2).fromBalance(Money.of(600)));
     shipOne("first");
@@ -215,6 +218,7 @@ public abstract class InvoiceEndsContract extends AbstractInvoiceContract {
 
   @ParameterizedTest
   @CsvSource({"0, 0", "200, 200", "400, 300"})
+  @Tag("storage")
   void feeOfAnOrderNeverExceedsItsSale(long paid, long fee) {
     engine.orders().pay(order).orElseThrow();
     accept(cart(ada, mug, 2).addFee(FEE));

@@ -202,7 +202,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
    */
   @Test
   void shuffledAndDuplicatedEventsGiveExpectedAmounts() {
-    for (int seed = 1; seed <= Integer.getInteger("ledger.seeds", 12); seed++) {
+    for (int seed = 1; seed <= 12; seed++) {
       var random = new Random(seed);
       long granted = random.nextInt(3) * 500L;
       long eventSeed = random.nextLong();

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -84,6 +85,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
+  @Tag("storage")
   void abandonedPaymentIsCancelledBeforeItsOrderExpires() {
     open("c");
 
@@ -175,6 +177,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
+  @Tag("storage")
   void expiryIsDelayedByOneDayIfOpenPaymentCannotBeClosed() {
     open("c");
     OrderId other = place(0);

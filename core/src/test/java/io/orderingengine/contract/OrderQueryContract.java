@@ -39,9 +39,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests order states, and the queries for orders, coupon holders and product options. */
+@Tag("storage")
 public abstract class OrderQueryContract extends StoreContract {
   private final Map<OrderId, OrderState> states = new LinkedHashMap<>();
   private final Map<OrderId, CouponId> coupons = new HashMap<>();

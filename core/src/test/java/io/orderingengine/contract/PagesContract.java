@@ -27,12 +27,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests paginated lists with every page size and in both directions, including rows with equal
  * timestamps.
  */
+@Tag("storage")
 public abstract class PagesContract extends StoreContract {
   private static final int ROWS = 7;
 

@@ -38,6 +38,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -245,6 +246,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void backdatedStockCountIsReducedByLaterShipments() {
     Instant counted = later();
     later();
@@ -260,6 +262,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void backdatedStockCountIsAdjustedForLaterStockMovements() {
     ship(1, "before");
     Instant counted = later();
@@ -277,6 +280,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void laterWriteOffIsSubtractedOnceFromBackdatedStockCount() {
     Instant counted = later();
     later();

@@ -1,11 +1,13 @@
 package io.orderingengine.contract;
 
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the invariants that must hold after concurrent callers have raced, whichever caller wins.
  */
+@Tag("storage")
 public abstract class RacesContract {
   /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();

@@ -32,9 +32,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the reports of daily totals and of work that needs an operator. */
+@Tag("storage")
 public abstract class ReportsContract extends StoreContract {
   private static final ZoneId SEOUL = ZoneId.of("Asia/Seoul");
   private static final LocalDate FIRST = LocalDate.of(2026, 3, 1);

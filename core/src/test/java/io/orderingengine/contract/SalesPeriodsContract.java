@@ -16,11 +16,13 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests best sellers for calendar days and months in the shop's time zone. */
+@Tag("storage")
 public abstract class SalesPeriodsContract extends StoreContract {
   private static final ZoneId INDIA = ZoneId.of("Asia/Kolkata");
   private static final LocalDate DAY = LocalDate.of(2026, 7, 1);

@@ -2,6 +2,7 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dshelf.seeds=N} sets the number of simulations, and {@code -Dshelf.from=SEED} sets the
  * first seed.
  */
+@Tag("storage")
 public abstract class ShelfContract extends StoreContract {
   /**
    * The default first seed. Slow stores run only two simulations, and seeds 3 and 4 together cover

@@ -11,11 +11,13 @@ import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests balance statements, which show the running balance after each history entry. */
+@Tag("storage")
 public abstract class StatementsContract extends StoreContract {
   private UserId ada;
 

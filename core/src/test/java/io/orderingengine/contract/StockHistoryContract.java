@@ -19,11 +19,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests {@code setStock}, and the order ids and reasons that stock and balance histories record.
  */
+@Tag("storage")
 public abstract class StockHistoryContract extends StoreContract {
   private List<StockEntry> history(ProductOptionId option) {
     return Page.stream(

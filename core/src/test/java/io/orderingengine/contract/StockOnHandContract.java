@@ -17,12 +17,14 @@ import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests physical stock counts. Each test starts with 5 mugs on the shelf: 1 in a paid order, 2 in
  * an unpaid order, and 2 available.
  */
+@Tag("storage")
 public abstract class StockOnHandContract extends StoreContract {
   private UserId ada;
   private ProductOptionId mug;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests registering, changing, erasing and searching for users. */
@@ -64,6 +65,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void concurrentRegistrationsWithSameExternalIdCreateOneUser() {
     NewUser user = NewUser.named("Ada").externalId("u-1").openingBalance(Money.of(5));
     List<UserId> ids =
@@ -107,6 +109,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void erasingUserKeepsOrdersAndBalance() {
     NewUser ada = NewUser.named("Ada").email("ada@example.com").externalId("u-1");
     User first = engine.users().register(ada.openingBalance(Money.of(7))).orElseThrow();
@@ -133,6 +136,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void searchMatchesSubstringOfNameOrEmail() {
     register("Ada Lovelace", "ada@example.com");
     register("김에이다 🦉", "Lady.LOVELACE@example.com");
@@ -160,6 +164,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void searchIgnoresAccentsAndApostropheStyles() {
     List<List<String>> groups =
         List.of(
@@ -180,6 +185,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void searchSkipsNewerNamesThatOnlyBeginAlike() {
     List.of("x", "y", "z").forEach(end -> register("ô".repeat(254) + end, null));
     assertThat(engine.users().search("o".repeat(254) + "x", 1))
@@ -192,6 +198,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void searchIgnoresCaseOfEveryUnicodeLetter() {
     int[] letters =
         IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
@@ -212,6 +219,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void searchFindsLongNamesAndSpecialCharacters() {
     String longest = "k".repeat(255);
     List<String> names =
@@ -224,6 +232,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void searchTreatsWildcardsAsLiterals() {
     String syntax =
         "100% a_b a\\b a!b it's a\\% [a]*? (x|y) ^c-d$ {2} \"e\" ]&&[f #1+g. ***:h \\1 <i~j> k,l;m=n/o`p";
@@ -241,6 +250,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
   void searchReturnsTwentyNewestMatches() {
     for (int i = 0; i < 22; i++) {
       clock.set(START.plusSeconds(i == 10 ? 100 : i / 2));

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
  * <p>The test runs in its own JVM, because Lincheck instruments all loaded classes.
  */
 @Tag("everything")
-@Tag("alone")
 class LinearizabilityTest {
   /**
    * Returns options that run each random scenario only 100 times. Lincheck's threads busy-wait, so

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * takes about a second, because it creates many orders.
  */
 @Isolated
-@Tag("alone")
 @Tag("everything")
 class MemoryPerOrderTest {
   private static final int ORDERS = 20_000;

@@ -8,6 +8,8 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,14 +115,13 @@ public record DatabaseServer(String url, @Nullable ProcessHandle process) {
     Path data = directory.resolve("data-" + UUID.randomUUID());
     String user = "--user=" + System.getProperty("user.name");
     DBConfiguration files =
-        DB.newEmbeddedDB(
-                DBConfigurationBuilder.newBuilder()
-                    .setBaseDir(directory.resolve("binaries").toFile())
-                    .setDataDir(data.toFile())
-                    .setPort(0)
-                    .addArg(user)
-                    .build())
-            .getConfiguration();
+        DBConfigurationBuilder.newBuilder()
+            .setBaseDir(directory.resolve("binaries").toFile())
+            .setDataDir(data.toFile())
+            .setPort(0)
+            .addArg(user)
+            .build();
+    installMariaDb(files);
     var command =
         new ProcessBuilder(
             files.getExecutable(Executable.Server).getPath(),
@@ -146,6 +147,28 @@ public record DatabaseServer(String url, @Nullable ProcessHandle process) {
         "jdbc:mariadb://127.0.0.1:%d/shop?user=root&createDatabaseIfNotExist=true"
             .formatted(files.getPort()),
         server.toHandle());
+  }
+
+  /** Unpacks MariaDB, which its library finds through the context class loader. */
+  private static void installMariaDb(DBConfiguration files) throws IOException {
+    Path jar = target().resolve("databases").resolve("mariadb-11.4.jar");
+    if (!Files.exists(jar)) {
+      System.err.println("Downloading MariaDB (149 MB) with Maven");
+      run(
+          "mvn",
+          "-q",
+          "-f",
+          target().resolveSibling("pom.xml").toString(),
+          "dependency:copy@mariadb");
+    }
+    Thread thread = Thread.currentThread();
+    ClassLoader previous = thread.getContextClassLoader();
+    try (var binaries = new URLClassLoader(new URL[] {jar.toUri().toURL()}, previous)) {
+      thread.setContextClassLoader(binaries);
+      DB.newEmbeddedDB(files);
+    } finally {
+      thread.setContextClassLoader(previous);
+    }
   }
 
   /**
@@ -177,7 +200,7 @@ public record DatabaseServer(String url, @Nullable ProcessHandle process) {
     Process process = new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {
-      throw new IOException(String.join(" ", command) + " failed");
+      throw new IOException(String.join(" ", command) + " failed: " + output);
     }
     return output.strip();
   }

@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * statements with independently computed values (the "books"). {@code -Dbooks.seeds=N} sets the
  * number of seeds, and {@code -Dbooks.from=SEED} sets the first seed.
  */
+@Tag("storage")
 public abstract class BooksContract {
   private static final int STEPS = 150;
   private static final int STEPS_PER_CHECK = 75;

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,11 +24,12 @@ import org.junit.jupiter.api.Test;
  * and end with the same rows. Each sequence is generated from a seed. {@code -Dmodel.seed=N} runs a
  * single seed, and {@code -Dmodel.from=N} sets the first seed.
  */
+@Tag("storage")
 public abstract class ModelContract {
   private static final int RARE_SEQUENCES = 20_000;
 
   /** The least number of sequences that run in groups, and that are audited. */
-  private static final int MIN_SEQUENCES = Integer.getInteger("model.minimum", 20);
+  private static final int MIN_SEQUENCES = 5;
 
   /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();

@@ -43,7 +43,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /**
- * Tests the starter's beans and properties. The projects in {@code src/it} test complete
+ * Tests the starter's beans and properties. The projects in {@code e2e/applications} test complete
  * applications on each supported Spring Boot version.
  */
 final class OrderingEngineAutoConfigurationTest {

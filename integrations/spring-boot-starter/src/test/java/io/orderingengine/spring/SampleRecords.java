@@ -26,7 +26,7 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.ClassUtils;
 
 /**
- * Creates a sample instance of every record of the public API. The projects in src/it also use this
+ * Creates a sample instance of every record of the public API. The projects in e2e/applications also use this
  * class.
  */
 public final class SampleRecords {

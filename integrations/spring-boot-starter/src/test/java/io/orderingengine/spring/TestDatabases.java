@@ -6,31 +6,21 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 
-/**
- * Creates empty databases and entity manager factories. Uses H2, or the MySQL server at the system
- * property {@code starter.mysql.url}, whose driver must then be on the class path.
- */
+/** Creates empty H2 databases and entity manager factories. */
 final class TestDatabases {
   private TestDatabases() {}
 
   /** Returns a pool with autoCommit off, which discards whatever nobody commits. */
   static HikariDataSource pool() {
     String name = "starter_" + UUID.randomUUID().toString().replace("-", "");
-    String server = System.getProperty("starter.mysql.url");
     var pool = new HikariDataSource();
     pool.setAutoCommit(false);
     pool.setConnectionTimeout(5_000);
-    if (server == null) {
-      pool.setJdbcUrl("jdbc:h2:mem:" + name);
-    } else {
-      new JdbcTemplate(new DriverManagerDataSource(server)).execute("CREATE DATABASE " + name);
-      pool.setJdbcUrl(server.replaceFirst("/(?=\\?|$)", "/" + name));
-    }
+    pool.setJdbcUrl("jdbc:h2:mem:" + name);
     return pool;
   }
 

@@ -4,7 +4,7 @@ import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the store contract on in-memory H2 with default settings, as Spring Boot configures it. */
+/** Runs the storage tests on in-memory H2 with default settings, as Spring Boot configures it. */
 @Tag("soak")
 class H2DefaultSettingsContractTest extends H2InMemoryContractTest {
   @Override

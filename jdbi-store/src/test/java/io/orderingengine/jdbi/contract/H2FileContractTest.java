@@ -5,8 +5,9 @@ import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the store contract on a file-based H2 database. */
+/** Runs the storage tests on a file-based H2 database. */
 @Tag("soak")
+@Tag("selection")
 class H2FileContractTest extends StoreContractSuite {
   @Override
   protected StoreFixture newFixture() {

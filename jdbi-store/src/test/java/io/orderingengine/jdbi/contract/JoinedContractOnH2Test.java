@@ -4,7 +4,7 @@ import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the store contract inside the application's transactions on in-memory H2. */
+/** Runs the storage tests inside the application's transactions on in-memory H2. */
 @Tag("soak")
 class JoinedContractOnH2Test extends JoinedContractSuite {
   private static final TestDatabase.Supply DATABASES = H2Databases.IN_MEMORY;

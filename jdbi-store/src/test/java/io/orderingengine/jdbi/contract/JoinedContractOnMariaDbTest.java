@@ -4,7 +4,7 @@ import io.orderingengine.jdbi.fixture.MariaDbServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the store contract inside the application's transactions on MariaDB. */
+/** Runs the storage tests inside the application's transactions on MariaDB. */
 @Tag("soak")
 class JoinedContractOnMariaDbTest extends JoinedContractSuite {
   private static final TestDatabase.Supply DATABASES = MariaDbServer.NEWEST.supply();

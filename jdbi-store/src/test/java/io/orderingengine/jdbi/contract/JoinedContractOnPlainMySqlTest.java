@@ -5,7 +5,7 @@ import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the store contract inside the application's transactions on MySQL, with a plain URL. */
+/** Runs the storage tests inside the application's transactions on MySQL, with a plain URL. */
 @RequiresMySql
 @Tag("soak")
 class JoinedContractOnPlainMySqlTest extends JoinedContractSuite {

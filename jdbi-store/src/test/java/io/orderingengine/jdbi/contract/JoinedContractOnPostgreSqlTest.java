@@ -2,10 +2,8 @@ package io.orderingengine.jdbi.contract;
 
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
-import org.junit.jupiter.api.Tag;
 
-/** Runs the store contract inside the application's transactions on PostgreSQL. */
-@Tag("soak")
+/** Runs the storage tests inside the application's transactions on PostgreSQL. */
 class JoinedContractOnPostgreSqlTest extends JoinedContractSuite {
   private static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();
 

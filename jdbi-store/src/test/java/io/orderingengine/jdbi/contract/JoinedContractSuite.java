@@ -6,10 +6,11 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the store contract with commands that join the application's transactions. Such commands are
+ * Runs the storage tests with commands that join the application's transactions. Such commands are
  * never grouped.
  */
 @Tag("everything")
+@Tag("selection")
 abstract class JoinedContractSuite extends CommandContractSuite {
   private final TestDatabase.Supply databases;
 

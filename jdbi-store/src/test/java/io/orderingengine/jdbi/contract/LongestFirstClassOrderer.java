@@ -18,7 +18,6 @@ public final class LongestFirstClassOrderer implements ClassOrderer {
 
   private static boolean isLong(ClassDescriptor test) {
     return test.getTestClass() == LongModelTest.class
-        || JoinedCommitsSuite.class.isAssignableFrom(test.getTestClass())
         || CommandContractSuite.class.isAssignableFrom(test.getTestClass());
   }
 }

@@ -6,8 +6,9 @@ import io.orderingengine.jdbi.fixture.MariaDbServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the store contract on MariaDB. */
+/** Runs the storage tests on MariaDB. */
 @Tag("everything")
+@Tag("selection")
 class MariaDbContractTest extends StoreContractSuite {
   private static final TestDatabase.Supply DATABASES = MariaDbServer.NEWEST.supply();
 

@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.contract;
 import io.orderingengine.jdbi.fixture.MariaDbServer;
 
 /**
- * Runs the store contract on MariaDB with every flag, including ORACLE, which has its own parser.
+ * Runs the storage tests on MariaDB with every flag, including ORACLE, which has its own parser.
  */
 class MariaDbOracleModeContractTest extends SqlModeContractSuite {
   MariaDbOracleModeContractTest() {

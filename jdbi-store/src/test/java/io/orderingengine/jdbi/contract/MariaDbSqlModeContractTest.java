@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.contract;
 
 import io.orderingengine.jdbi.fixture.MariaDbServer;
 
-/** Runs the store contract on MariaDB with every {@code sql_mode} flag except ORACLE. */
+/** Runs the storage tests on MariaDB with every {@code sql_mode} flag except ORACLE. */
 class MariaDbSqlModeContractTest extends SqlModeContractSuite {
   MariaDbSqlModeContractTest() {
     super(MariaDbServer.NEWEST.newUrl(), "ORACLE");

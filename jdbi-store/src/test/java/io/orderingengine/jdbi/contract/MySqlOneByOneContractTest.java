@@ -5,7 +5,7 @@ import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the store contract with a load-balancing URL, on which each statement is a round trip. */
+/** Runs the storage tests with a load-balancing URL, on which each statement is a round trip. */
 @RequiresMySql
 @Tag("soak")
 class MySqlOneByOneContractTest extends ReducedContractSuite {

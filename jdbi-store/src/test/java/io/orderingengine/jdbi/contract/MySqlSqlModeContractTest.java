@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.contract;
 import io.orderingengine.jdbi.fixture.MySqlServer;
 import io.orderingengine.jdbi.fixture.RequiresMySql;
 
-/** Runs the store contract on MySQL with every {@code sql_mode} flag. */
+/** Runs the storage tests on MySQL with every {@code sql_mode} flag. */
 @RequiresMySql
 class MySqlSqlModeContractTest extends SqlModeContractSuite {
   MySqlSqlModeContractTest() {

@@ -4,7 +4,7 @@ import io.orderingengine.jdbi.fixture.MySqlServer;
 import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 
-/** Runs the store contract on MySQL with {@code allowMultiQueries=false}. */
+/** Runs the storage tests on MySQL with {@code allowMultiQueries=false}. */
 @RequiresMySql
 class MySqlWithoutMultiQueriesContractTest extends ReducedContractSuite {
   MySqlWithoutMultiQueriesContractTest() {

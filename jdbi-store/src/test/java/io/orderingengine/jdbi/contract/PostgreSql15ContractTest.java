@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.contract;
 
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 
-/** Runs the store contract on PostgreSQL 15. */
+/** Runs the storage tests on PostgreSQL 15. */
 class PostgreSql15ContractTest extends ReducedContractSuite {
   PostgreSql15ContractTest() {
     super(PostgreSqlServer.V15.supply());

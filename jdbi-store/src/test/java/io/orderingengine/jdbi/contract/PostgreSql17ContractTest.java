@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.contract;
 
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 
-/** Runs the store contract on PostgreSQL 17. */
+/** Runs the storage tests on PostgreSQL 17. */
 class PostgreSql17ContractTest extends ReducedContractSuite {
   PostgreSql17ContractTest() {
     super(PostgreSqlServer.V17.supply());

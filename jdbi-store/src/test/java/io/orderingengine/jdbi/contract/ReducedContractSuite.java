@@ -9,12 +9,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /**
- * Runs a reduced store contract, for older database versions and alternative driver settings. It
- * uses fewer repetitions, and omits the group commit tests because groups use the same SQL as
- * single commands.
+ * Runs the storage tests on older database versions and alternative driver settings. It uses fewer
+ * repetitions, and omits the group commit tests because groups use the same SQL as single commands.
  */
 @Tag("soak")
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("selection")
 abstract class ReducedContractSuite extends CommandContractSuite {
   private final TestDatabase.Supply databases;
 

@@ -10,7 +10,7 @@ import io.orderingengine.spi.OrderingStore;
 import org.junit.jupiter.api.AfterAll;
 
 /**
- * Runs the store contract with {@code sql_safe_updates} and a group of {@code sql_mode} flags. Only
+ * Runs the storage tests with {@code sql_safe_updates} and a group of {@code sql_mode} flags. Only
  * the stores use these settings, because the fixture's cleanup deletes whole tables.
  */
 abstract class SqlModeContractSuite extends ReducedContractSuite {

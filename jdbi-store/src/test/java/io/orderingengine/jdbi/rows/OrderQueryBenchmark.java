@@ -88,8 +88,7 @@ class OrderQueryBenchmark {
 
   private static final boolean SEARCH_ONLY = Boolean.getBoolean("query.search-only");
 
-  /** Only the searches work with fewer orders, from 1,001. */
-  private static final int ORDERS = Integer.getInteger("query.orders", 1_000_000);
+  private static final int ORDERS = 1_000_000;
 
   /** The time at which the last order was shipped. */
   private static final Instant END = Instant.parse("2026-03-01T00:00:00Z").plusSeconds(995_000);
@@ -112,9 +111,6 @@ class OrderQueryBenchmark {
           return;
         }
         measureShipping(engine);
-        if (Boolean.getBoolean("query.shipping-only")) {
-          return;
-        }
         measureCoupons("before the update: ", engine.orders());
         TestSql.execute(pool, documentedUpdate());
         analyze(kind, pool);

@@ -1,0 +1,1 @@
+evaluate(new File(basedir, '../../../src/it/spring-boot/verify.groovy'))

@@ -1,0 +1,79 @@
+package io.orderingengine.upgrade;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.value.Money;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+/** Drives a shop through the current {@code Payments} API. */
+public final class PaymentsApiShopDriver extends AbstractCardShopDriver {
+  public PaymentsApiShopDriver(DataSource database, Clock clock, boolean repayments) {
+    super(database, clock, repayments);
+  }
+
+  private static PaymentEvent event(FakeCardProvider.Webhook webhook) {
+    var type = PaymentEvent.Type.valueOf(webhook.type().name());
+    return new PaymentEvent(
+        type, webhook.payment(), webhook.id(), Money.of(webhook.amount()), null);
+  }
+
+  @Override
+  public void report(FakeCardProvider.Webhook webhook) {
+    engine.payments().record(OrderId.of(webhook.order()), event(webhook)).orElseThrow();
+  }
+
+  @Override
+  public void sendRefunds(FakeCardProvider provider) {
+    var handler =
+        new RefundHandler() {
+          @Override
+          public String refund(RefundRequest request) {
+            return provider.refund(
+                request.orderId().value(), request.amount().amount(), request.key());
+          }
+
+          @Override
+          public Optional<List<PaymentEvent>> events(String paymentId) {
+            return Optional.of(
+                provider.list(paymentId).stream().map(PaymentsApiShopDriver::event).toList());
+          }
+        };
+    engine.payments().sendRefunds(handler, 100);
+  }
+
+  @Override
+  public long pendingRefundAmount(long order) {
+    return engine.payments().pendingRefunds(OrderId.of(order)).stream()
+        .mapToLong(each -> each.amount().amount())
+        .sum();
+  }
+
+  @Override
+  public void exchangeThroughBalance(long order, long replacement) {
+    Orders orders = engine.orders().withReason("exchange");
+    Order old = orders.find(OrderId.of(order)).orElseThrow();
+    Money price = Money.of(PRICE);
+    orders
+        .refundItems(
+            old.id(), List.of(ReturnedItem.toStock(old.items().get(0).optionId(), 1).keep(price)))
+        .orElseThrow();
+    orders.refund(old.id(), price).orElseThrow();
+    long refund = engine.payments().pendingRefunds(old.id()).get(0).id();
+    engine.payments().recordManualRefund(refund).orElseThrow();
+    engine.balances().topUp(old.userId(), price).orElseThrow();
+    orders
+        .place(
+            Checkout.by(old.userId()).item(ProductOptionId.of(replacement), 1).fromBalance(price))
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,125 @@
+package io.orderingengine.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.SampleShopData;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Refund;
+import io.orderingengine.testing.SettableClock;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.Clock;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests refunds of orders that versions 5 and 6 settled differently from this version. */
+@Tag("everything")
+class RefundsAfterUpgradeTest {
+  private final Clock clock = SettableClock.at(SampleShopData.OPENED);
+
+  /**
+   * Returns an order of 1,000 with the given pending refund, and a chargeback of 400. Version 5
+   * leaves the refund pending, although the chargeback has returned the money.
+   */
+  private long chargedBackByVersion5(DataSource database, long pending) throws Exception {
+    var provider = new FakeCardProvider();
+    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_5.folder);
+        CardShopDriver shop = classes.start(database, clock, true)) {
+      long order = shop.place();
+      shop.report(provider.charge(order, CardShopDriver.PRICE));
+      shop.refund(order, pending);
+      shop.report(provider.chargeBack(order, 400));
+      return order;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 200, 0", "300, 100, 100", "500, 0, 300"})
+  void chargebackCoversTheEarlierRefundFirst(long earlier, long alreadyReturned, long pending)
+      throws Exception {
+    DataSource database = DatabaseKind.H2.newDatabase();
+    long order = chargedBackByVersion5(database, earlier);
+    try (var shop = new PaymentsApiShopDriver(database, clock, true)) {
+      Refund refund = shop.engine.orders().refund(OrderId.of(order), Money.of(200)).orElseThrow();
+
+      assertThat(shop.pendingRefundAmount(order)).isEqualTo(pending);
+      assertThat(refund.alreadyReturned()).isEqualTo(Money.of(alreadyReturned));
+      assertThat(shop.drifts()).isEmpty();
+    }
+  }
+
+  @Test
+  void recordingAnUntypedRefundAgainClearsTheAmountDue() throws Exception {
+    DataSource database = DatabaseKind.H2.newDatabase();
+    var provider = new FakeCardProvider();
+    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_5.folder);
+        CardShopDriver older = classes.start(database, clock, true);
+        CardShopDriver shop = new PaymentsApiShopDriver(database, clock, true)) {
+      long order = older.place();
+      older.report(provider.charge(order, CardShopDriver.PRICE));
+      older.refund(order, 200);
+      older.sendRefunds(provider);
+      FakeCardProvider.Webhook refund = provider.sent(order).get(0);
+      older.report(refund);
+      shop.report(provider.refundManually(order, 300));
+      assertThat(shop.toPay(order)).as("while the 200 might be a chargeback").isEqualTo(200);
+
+      shop.report(refund);
+
+      assertThat(shop.toPay(order)).isZero();
+      assertThat(shop.drifts()).isEmpty();
+    }
+  }
+
+  /** Version 6 took 300 from the balance for a dashboard refund. Any change returns all of it. */
+  @ParameterizedTest
+  @CsvSource({"100, 100, 0", "500, 300, 200"})
+  @SuppressWarnings("deprecation") // older programs send toReturn to their provider
+  void partsOfRefundAddUpWhenBalancePaymentIsReturned(long amount, long toBalance, long toReturn)
+      throws Exception {
+    DataSource database = DatabaseKind.H2.newDatabase();
+    List<String> orders =
+        ReleasedJarsClassLoader.run(
+            CompatibleRelease.VERSION_6.folder,
+            LedgerAuditTest.OutdatedLedgers.class,
+            database,
+            () -> {});
+    OrderId order = OrderId.of(Long.parseLong(orders.get(2)));
+    try (var shop = new PaymentsApiShopDriver(database, clock, true)) {
+      Refund refund = shop.engine.orders().refund(order, Money.of(amount)).orElseThrow();
+
+      UserId ada = shop.engine.orders().find(order).orElseThrow().userId();
+      assertThat(shop.engine.balances().find(ada).orElseThrow().amount())
+          .isEqualTo(Money.of(1_000));
+      assertThat(shop.pendingRefundAmount(order.value())).isEqualTo(toReturn);
+      assertThat(refund.toReturn()).isEqualTo(Money.of(toReturn));
+      assertThat(refund.toBalance()).isEqualTo(Money.of(toBalance));
+      assertThat(shop.drifts()).isEmpty();
+    }
+  }
+
+  @OnEachDatabase(
+      value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
+  void documentedUpdateCapsWhatVersion8Stored(DatabaseKind kind) throws Exception {
+    DataSource database = kind.newDatabase();
+    long order = chargedBackByVersion5(database, 100);
+    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.EARLY_VERSION_8.folder);
+        CardShopDriver older = classes.start(PaymentsApiShopDriver.class, database, clock, true);
+        CardShopDriver shop = new PaymentsApiShopDriver(database, clock, true)) {
+      older.refund(order, 200);
+      assertThat(shop.drifts()).singleElement().asString().contains("already returned amount");
+
+      DocumentedRepair.ALREADY_RETURNED.run(database);
+
+      assertThat(shop.drifts()).isEmpty();
+      assertThat(shop.toPay(order)).isEqualTo(100);
+    }
+  }
+}

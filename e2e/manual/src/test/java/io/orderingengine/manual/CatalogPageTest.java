@@ -1,0 +1,156 @@
+package io.orderingengine.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.BestSeller;
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.CustomerLimitReached;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.NotForSale;
+import io.orderingengine.catalog.PriceChanged;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.PaymentAmountChanged;
+import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.ExternalIdTaken;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs the snippets of docs/catalog.md. */
+@ExtendWith(OrderingEngineExtension.class)
+final class CatalogPageTest {
+  private final OrderingEngine engine;
+  private final UserId ada;
+  private final Catalog catalog;
+  private final Product shirt;
+  private final ProductOptionId small;
+  private final ProductOptionId large;
+
+  CatalogPageTest(TestShop shop) {
+    engine = shop.engine();
+    ada = shop.user("Ada", 100_000).id();
+    // tag::add[]
+    Catalog catalog = engine.catalog();
+    NewProduct shirts = NewProduct.of("Acme", "Shirt").option("S", Money.of(2_000), 50);
+    Product shirt = catalog.add(shirts).orElseThrow();
+    ProductOptionId small = shirt.option("S").id();
+
+    NewProductOption size = NewProductOption.of("L", Money.of(2_200), 30).externalId("SHIRT-L");
+    ProductOptionId large = catalog.addOption(shirt.id(), size).orElseThrow().id();
+    // end::add[]
+    this.catalog = catalog;
+    this.shirt = shirt;
+    this.small = small;
+    this.large = large;
+  }
+
+  @Test
+  void orderKeepsItsNameAndPrice() {
+    Order order = buy(small, 1).orElseThrow();
+    // tag::change[]
+    catalog.rename(shirt.id(), "T-shirt").orElseThrow();
+    catalog.changeBrand(shirt.id(), "Apex").orElseThrow();
+    catalog.renameOption(small, "small").orElseThrow();
+    catalog.changePrice(small, Money.of(1_800)).orElseThrow();
+    // end::change[]
+    assertThat(engine.orders().find(order.id())).contains(order);
+    Order later = buy(small, 1).orElseThrow();
+    assertThat(later.items().get(0).name()).isEqualTo("Apex T-shirt, small");
+    assertThat(later.paymentAmount()).isEqualTo(Money.of(1_800));
+  }
+
+  @Test
+  void outdatedPriceIsRejected() {
+    Money shown = Money.of(2_000);
+    catalog.compareAndSetPrice(small, shown, Money.of(2_500)).orElseThrow();
+
+    assertThat(catalog.compareAndSetPrice(small, shown, Money.of(1_500)).rejection())
+        .containsInstanceOf(PriceChanged.class);
+    Checkout cart = Checkout.by(ada).item(small, 1).expectPayment(shown);
+    assertThat(engine.orders().checkout(cart).rejection())
+        .containsInstanceOf(PaymentAmountChanged.class);
+  }
+
+  @Test
+  void takingOptionOffSaleStopsOnlyNewOrders() {
+    Order placed = engine.orders().place(Checkout.by(ada).item(small, 1)).orElseThrow();
+    // tag::sale[]
+    catalog.setForSale(small, false).orElseThrow();
+    // end::sale[]
+    assertThat(buy(small, 1).rejection()).contains(new NotForSale(small));
+    engine.orders().pay(placed.id()).orElseThrow();
+    engine.orders().ship(placed.id()).orElseThrow();
+  }
+
+  @Test
+  void limitCoversItsGroupUntilLifted() {
+    // tag::limit[]
+    catalog.limitPerCustomer(List.of(small, large), 2).orElseThrow(); // two shirts, whichever size
+    // end::limit[]
+    buy(small, 2).orElseThrow();
+    assertThat(buy(large, 1).rejection()).containsInstanceOf(CustomerLimitReached.class);
+
+    catalog.liftLimit(List.of(small, large)).orElseThrow();
+    buy(large, 1).orElseThrow();
+  }
+
+  @Test
+  void bestSellersCountAllOptionsOfAProduct() {
+    buy(small, 2).orElseThrow();
+    buy(large, 1).orElseThrow();
+    // tag::best[]
+    List<BestSeller> topTen = catalog.bestSellers(Duration.ofDays(7), 10);
+    // end::best[]
+    assertThat(topTen).extracting(BestSeller::units).containsExactly(3L);
+  }
+
+  @Test
+  void newOptionCanHaveLimit() {
+    NewProductOption limited = NewProductOption.of("XL", Money.of(2_400), 9).perCustomer(2);
+    ProductOptionId id = catalog.addOption(shirt.id(), limited).orElseThrow().id();
+
+    assertThat(buy(id, 3).rejection()).contains(new CustomerLimitReached(id, 3, 2));
+  }
+
+  @Test
+  void externalIdIdentifiesOneOption() {
+    // tag::sku[]
+    ProductOption found = catalog.findOptionByExternalId("SHIRT-L").orElseThrow();
+    // end::sku[]
+    assertThat(found.id()).isEqualTo(large);
+    NewProductOption duplicate = NewProductOption.of("XL", Money.ZERO, 1).externalId("SHIRT-L");
+    assertThat(catalog.addOption(shirt.id(), duplicate).rejection())
+        .containsInstanceOf(ExternalIdTaken.class);
+  }
+
+  @Test
+  void skuMovesToAnotherProductWhileOrdersStay() {
+    Order order = buy(large, 2).orElseThrow();
+    Product polo = catalog.add(NewProduct.named("Polo", Money.of(3_000), 1)).orElseThrow();
+    NewProductOption size = NewProductOption.of("L", Money.of(2_200), 28).externalId("SHIRT-L");
+    // tag::move[]
+    catalog.setForSale(large, false).orElseThrow();
+    catalog.changeOptionExternalId(large, null).orElseThrow(); // frees SHIRT-L
+    ProductOption right = catalog.addOption(polo.id(), size).orElseThrow();
+    // end::move[]
+    assertThat(catalog.findOptionByExternalId("SHIRT-L")).contains(right);
+    assertThat(buy(large, 1).rejection()).contains(new NotForSale(large));
+    engine.orders().ship(order.id()).orElseThrow();
+    assertThat(catalog.stockLevel(right.id()).orElseThrow().onHand()).isEqualTo(28);
+  }
+
+  private Outcome<Order> buy(ProductOptionId option, long units) {
+    return engine.orders().checkout(Checkout.by(ada).item(option, units));
+  }
+}

@@ -1,0 +1,64 @@
+package io.orderingengine.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponSoldOut;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.User;
+import io.orderingengine.value.Outcome;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs the snippet for codes in docs/coupons.md. */
+@ExtendWith(OrderingEngineExtension.class)
+final class CouponCodesTest {
+  private final TestShop shop;
+  private final OrderingEngine engine;
+  private final ProductOptionId mug;
+
+  CouponCodesTest(TestShop shop) {
+    this.shop = shop;
+    engine = shop.engine();
+    mug = shop.product("Mug", 1_000, 100).id();
+    engine.coupons().create(NewCoupon.percent(20, 2).externalId("WINTER20")).orElseThrow();
+  }
+
+  // tag::code[]
+  /** Returns the cart with the code's coupon, or empty if the code is unknown. */
+  Optional<Checkout> withCode(Checkout cart, String typed) {
+    String code = typed.strip().toUpperCase(Locale.ROOT);
+    return engine.coupons().findByExternalId(code).map(coupon -> cart.claimCoupon(coupon.id()));
+  }
+
+  // end::code[]
+
+  private Outcome<Order> place(User buyer) {
+    Checkout cart = Checkout.by(buyer.id()).item(mug, 1);
+    return engine.orders().place(withCode(cart, " winter20").orElseThrow());
+  }
+
+  @Test
+  void limitedCodeCountsOrders() {
+    List<Order> winners = shop.race(10, this::place).orders();
+    assertThat(winners).map(order -> order.toPay().amount()).containsExactly(800L, 800L);
+    assertThat(place(shop.user("Ada", 0)).rejection()).containsInstanceOf(CouponSoldOut.class);
+    engine.orders().cancel(winners.get(0).id()).orElseThrow();
+    assertThat(shop.race(10, this::place).orders()).hasSize(1);
+  }
+
+  @Test
+  void unknownCodeIsEmpty() {
+    Checkout cart = Checkout.by(shop.user("Ada", 0).id());
+    assertThat(withCode(cart, "WINTER21")).isEmpty();
+    assertThat(withCode(cart, " ")).isEmpty();
+  }
+}

@@ -1,0 +1,324 @@
+package io.orderingengine.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.Balance;
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CheckoutItem;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.ShipmentItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.Totals;
+import io.orderingengine.testing.ShopFixtures;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.RejectedException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the recipes for a maximum balance, guests, untracked stock and lost parcels. */
+final class EverydayRecipesTest {
+  private final JdbiShop application = new JdbiShop();
+  private final Jdbi jdbi = application.jdbi;
+  private final OrderingEngine engine = application.engine;
+  private final ShopFixtures shop = application.fixtures;
+  private final User ada = shop.user("Ada", 100);
+  private final ProductOption mug = shop.product("Mug", 10, 5);
+
+  @AfterEach
+  void close() {
+    assertThat(engine.audit().drifts()).isEmpty();
+    application.close();
+  }
+
+  // tag::maximumBalance[]
+  /** Tops up a balance, or rolls back if the result exceeds the maximum. */
+  void topUp(UserId user, Money amount, Money maximum, String key) {
+    jdbi.useTransaction(
+        handle -> {
+          Outcome<Balance> outcome = engine.balances().topUp(user, amount, key);
+          outcome.orElseThrow();
+          Money balance = engine.balances().find(user).orElseThrow().amount();
+          if (!outcome.wasReplayed() && balance.compareTo(maximum) > 0) {
+            throw new IllegalArgumentException("the balance would exceed " + maximum);
+          }
+        });
+  }
+
+  // end::maximumBalance[]
+
+  @Test
+  void concurrentTopUpsStopAtTheMaximum() {
+    CompletableFuture<?>[] all =
+        IntStream.range(0, 20)
+            .mapToObj(
+                i ->
+                    CompletableFuture.runAsync(
+                        () -> topUp(ada.id(), Money.of(30), Money.of(200), "t" + i),
+                        task -> new Thread(task).start()))
+            .toArray(CompletableFuture<?>[]::new);
+
+    assertThatThrownBy(CompletableFuture.allOf(all)::join)
+        .hasCauseInstanceOf(IllegalArgumentException.class);
+    assertThat(shop.balance(ada)).isEqualTo(190);
+  }
+
+  @Test
+  void refundMayExceedTheMaximumAndReplayStillSucceeds() {
+    Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow();
+    topUp(ada.id(), Money.of(10), Money.of(100), "t");
+    engine.orders().cancel(order.id()).orElseThrow();
+
+    topUp(ada.id(), Money.of(10), Money.of(100), "t");
+
+    assertThat(shop.balance(ada)).isEqualTo(110);
+  }
+
+  @Test
+  void refusedTopUpCanBeRepeatedOnceItFits() {
+    assertThatThrownBy(() -> topUp(ada.id(), Money.of(10), Money.of(100), "t"))
+        .isInstanceOf(IllegalArgumentException.class);
+    buyMugs(1);
+
+    topUp(ada.id(), Money.of(10), Money.of(100), "t");
+
+    assertThat(shop.balance(ada)).isEqualTo(100);
+  }
+
+  // tag::guest[]
+  /** Places an order for a new user. A retry with the same key returns the same order. */
+  Order placeAsGuest(String email, List<CheckoutItem> items, String key) {
+    User guest = engine.users().register(NewUser.named("Guest").email(email), key).orElseThrow();
+    return engine.orders().place(Checkout.by(guest.id()).items(items), key).orElseThrow();
+  }
+
+  // end::guest[]
+
+  @Test
+  void guestOrdersOnceAndIsRefundedToTheCard() {
+    List<CheckoutItem> items = List.of(new CheckoutItem(mug.id(), 1));
+    Order order = placeAsGuest("guest@example.com", items, "a");
+    assertThat(placeAsGuest("guest@example.com", items, "a")).isEqualTo(order);
+    assertThat(placeAsGuest("guest@example.com", items, "b").userId()).isNotEqualTo(order.userId());
+
+    engine.payments().record(order.id(), PaymentEvent.received("pi_1", Money.of(10))).orElseThrow();
+    engine.orders().cancel(order.id()).orElseThrow();
+
+    assertThat(engine.payments().pendingRefunds(order.id()))
+        .extracting(PendingRefund::amount)
+        .containsExactly(Money.of(10));
+    assertTotals(10, 10);
+  }
+
+  @Test
+  void guestOrderResumesAfterCrashThatFollowsRegistration() {
+    NewUser guest = NewUser.named("Guest").email("guest@example.com");
+    User registered = engine.users().register(guest, "a").orElseThrow();
+
+    Order order = placeAsGuest("guest@example.com", List.of(new CheckoutItem(mug.id(), 1)), "a");
+
+    assertThat(order.userId()).isEqualTo(registered.id());
+    assertThat(shop.stock(mug)).isEqualTo(4);
+  }
+
+  @Test
+  void untrackedOptionSurvivesTheLargestOrder() {
+    // tag::untracked[]
+    NewProduct book =
+        NewProduct.of("Acme", "E-book").option("PDF", Money.of(9), 1_000_000_000_000_000L);
+    // end::untracked[]
+    ProductOption pdf = engine.catalog().add(book).orElseThrow().option("PDF");
+
+    Order largest =
+        engine
+            .orders()
+            .place(Checkout.by(ada.id()).item(pdf.id(), Checkout.MAX_QUANTITY))
+            .orElseThrow();
+    Order paid = engine.orders().checkout(Checkout.by(ada.id()).item(pdf.id(), 1)).orElseThrow();
+
+    assertThat(engine.orders().ship(paid.id()).orElseThrow().state()).isEqualTo(OrderState.SHIPPED);
+
+    engine.orders().cancel(largest.id()).orElseThrow();
+    engine
+        .orders()
+        .refundItems(paid.id(), List.of(ReturnedItem.toStock(pdf.id(), 1)))
+        .orElseThrow();
+    assertThat(shop.stock(pdf)).isEqualTo(pdf.stock());
+    assertTotals(9, 9);
+  }
+
+  // tag::resend[]
+  /** Takes the replacements from the stock, and stores the new tracking number. */
+  void resend(Shipment lost, List<ShipmentItem> replacements, String tracking) {
+    Catalog catalog = engine.catalog().withReason("resent for order " + lost.orderId());
+    jdbi.useTransaction(
+        handle -> {
+          for (ShipmentItem item : replacements) {
+            String key = lost.orderId() + "/" + lost.id() + "/" + tracking + "/" + item.optionId();
+            Outcome<?> taken = catalog.adjustStock(item.optionId(), -item.quantity(), key);
+            taken.orElseThrow();
+            if (taken.wasReplayed()) {
+              return; // a late retry must not overwrite a newer tracking number
+            }
+          }
+          engine
+              .orders()
+              .changeShipmentReference(lost.orderId(), lost.id(), tracking)
+              .orElseThrow();
+        });
+  }
+
+  // end::resend[]
+
+  private void resend(Shipment lost, String tracking) {
+    resend(lost, lost.items(), tracking);
+  }
+
+  @Test
+  void soldOutUnitIsRefundedInsteadOfResent() {
+    ProductOption cup = shop.product("Cup", 30, 1);
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 2).item(cup.id(), 1);
+    Order order = engine.orders().checkout(cart).orElseThrow();
+    Shipment lost = engine.orders().ship(order.id(), NewShipment.ofRest(), "k").orElseThrow();
+
+    engine
+        .orders()
+        .refundItems(order.id(), List.of(ReturnedItem.discarded(cup.id(), 1)))
+        .orElseThrow();
+    resend(lost, List.of(new ShipmentItem(mug.id(), 2)), "1Z-2");
+
+    assertThat(List.of(shop.stock(mug), shop.stock(cup), shop.balance(ada)))
+        .containsExactly(1L, 0L, 80L);
+  }
+
+  @Test
+  void lostUnitsLeaveTheOtherUnitsOfACancelledOrderInStock() {
+    ProductOption cup = shop.product("Cup", 30, 2);
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 2).item(cup.id(), 1);
+    Order uncounted = engine.orders().checkout(cart).orElseThrow();
+    Order counted = engine.orders().checkout(cart).orElseThrow();
+
+    engine
+        .orders()
+        .refundItems(uncounted.id(), List.of(ReturnedItem.discarded(cup.id(), 1)))
+        .orElseThrow();
+    engine.orders().cancel(uncounted.id()).orElseThrow();
+    engine.catalog().setStockOnHand(cup.id(), 0).orElseThrow();
+    engine.orders().cancel(counted.id()).orElseThrow();
+
+    assertThat(List.of(shop.stock(mug), shop.stock(cup), shop.balance(ada)))
+        .containsExactly(5L, 0L, 100L);
+    assertThat(engine.reports().openWork().shortages()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void resendingTakesStockOnceAndNoMoney(boolean hadTrackingNumber) {
+    Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 2)).orElseThrow();
+    if (hadTrackingNumber) {
+      engine.orders().ship(order.id(), NewShipment.ofRest().reference("1Z-1"), "p").orElseThrow();
+    } else {
+      engine.orders().ship(order.id()).orElseThrow();
+    }
+    Shipment lost = engine.orders().shipments(order.id()).get(0);
+
+    resend(lost, "1Z-2");
+    resend(lost, "1Z-2");
+    assertThatThrownBy(() -> resend(lost, "1Z-3")).isInstanceOf(RejectedException.class);
+
+    assertThat(engine.orders().shipments(order.id()))
+        .extracting(Shipment::reference)
+        .containsExactly("1Z-2");
+    assertThat(shop.stock(mug)).isOne();
+    assertThat(shop.balance(ada)).isEqualTo(80);
+  }
+
+  @Test
+  void lateDuplicateKeepsTheNewerTrackingNumber() {
+    Shipment lost = shipOneMug(buyMugs(1), "1Z-1");
+    resend(lost, "1Z-2");
+    resend(lost, "1Z-3");
+
+    resend(lost, "1Z-2");
+
+    assertThat(engine.orders().shipments(lost.orderId()))
+        .extracting(Shipment::reference)
+        .containsExactly("1Z-3");
+    assertThat(shop.stock(mug)).isEqualTo(2);
+  }
+
+  @Test
+  void twoShipmentsResentInOneParcelBothTakeStock() {
+    Order order = buyMugs(2);
+
+    resend(shipOneMug(order, "1Z-1"), "1Z-3");
+    resend(shipOneMug(order, "1Z-2"), "1Z-3");
+
+    assertThat(shop.stock(mug)).isOne();
+  }
+
+  @Test
+  void resendingTakesNoStockIfItsLastStepFails() {
+    Shipment lost = shipOneMug(buyMugs(1), "1Z-1");
+    Shipment unknown =
+        new Shipment(lost.id() + 1, lost.orderId(), lost.items(), null, lost.createdAt(), null);
+
+    assertThatThrownBy(() -> resend(unknown, "1Z-2")).isInstanceOf(RejectedException.class);
+
+    assertThat(shop.stock(mug)).isEqualTo(4);
+  }
+
+  @Test
+  void resentUnitIsSoldAndRefundedOnce() {
+    Order order = buyMugs(1);
+    resend(shipOneMug(order, "1Z-1"), "1Z-2");
+    List<ReturnedItem> returned = List.of(ReturnedItem.toStock(mug.id(), 1));
+
+    assertThatThrownBy(engine.orders().cancel(order.id())::orElseThrow)
+        .isInstanceOf(RejectedException.class);
+    engine.orders().refundItems(order.id(), returned).orElseThrow();
+    assertThatThrownBy(engine.orders().refundItems(order.id(), returned)::orElseThrow)
+        .isInstanceOf(RejectedException.class);
+
+    assertThat(shop.stock(mug)).isEqualTo(4);
+    assertThat(shop.balance(ada)).isEqualTo(100);
+    assertTotals(10, 10);
+  }
+
+  private Order buyMugs(int quantity) {
+    return engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), quantity)).orElseThrow();
+  }
+
+  private Shipment shipOneMug(Order order, String tracking) {
+    NewShipment parcel = NewShipment.of(mug.id(), 1).reference(tracking);
+    return engine.orders().ship(order.id(), parcel, tracking).orElseThrow();
+  }
+
+  private void assertTotals(long sales, long refunds) {
+    LocalDate today = LocalDate.ofInstant(application.clock.instant(), ZoneOffset.UTC);
+    Totals totals = engine.reports().totals(today, today, ZoneOffset.UTC).total();
+    assertThat(totals.sales().total()).isEqualTo(Money.of(sales));
+    assertThat(totals.refunds().total()).isEqualTo(Money.of(refunds));
+  }
+}

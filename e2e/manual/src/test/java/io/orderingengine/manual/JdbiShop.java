@@ -1,0 +1,82 @@
+package io.orderingengine.manual;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.testing.SettableClock;
+import io.orderingengine.testing.ShopFixtures;
+import io.orderingengine.testing.TestShop;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jdbi.v3.core.statement.StatementContext;
+
+/**
+ * A test application with its own H2 tables. Its engine joins the application's JDBI transactions.
+ */
+final class JdbiShop implements AutoCloseable {
+  final SettableClock clock = SettableClock.at(TestShop.START);
+  final Jdbi jdbi;
+  final OrderingEngine engine;
+  final ShopFixtures fixtures;
+
+  private final HikariDataSource database;
+
+  JdbiShop() {
+    var config = new HikariConfig();
+    config.setJdbcUrl("jdbc:h2:mem:recipes;LOCK_TIMEOUT=20000");
+    database = new HikariDataSource(config);
+    jdbi = Jdbi.create(database);
+    Schema.in(database).migrate();
+    Duration lockTimeout = Duration.ofSeconds(20); // generous, for slow machines
+    var store = JdbiStore.of(database).joining(jdbi).lockTimeout(lockTimeout).build();
+    engine = OrderingEngine.builder().store(store).clock(clock).build();
+    fixtures = ShopFixtures.over(engine);
+  }
+
+  /** Executes a statement on the application's tables. */
+  void execute(String sql) {
+    jdbi.useHandle(handle -> handle.execute(sql));
+  }
+
+  /** Runs {@code action} once, before the first statement that contains {@code sql}. */
+  void before(String sql, Runnable action) {
+    var done = new AtomicBoolean();
+    jdbi.setSqlLogger(
+        new SqlLogger() {
+          @Override
+          public void logBeforeExecution(StatementContext context) {
+            if (context.getRenderedSql().contains(sql) && !done.getAndSet(true)) {
+              action.run();
+            }
+          }
+        });
+  }
+
+  /** Starts two tasks simultaneously, and waits for both. */
+  static void runConcurrently(Runnable one, Runnable other) {
+    var start = new Phaser(2);
+    Stream.of(one, other)
+        .map(
+            each ->
+                CompletableFuture.runAsync(
+                    () -> {
+                      start.arriveAndAwaitAdvance();
+                      each.run();
+                    }))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  @Override
+  public void close() {
+    engine.close();
+    database.close();
+  }
+}

@@ -1,0 +1,287 @@
+package io.orderingengine.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.BalanceEntry;
+import io.orderingengine.balance.Balances;
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.NotShippable;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderReason;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.UserOrders;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs the snippets of docs/orders.md, docs/coupons.md and docs/stock.md. */
+@ExtendWith(OrderingEngineExtension.class)
+final class OrdersPageTest {
+  private final OrderingEngine engine;
+  private final TestShop shop;
+  private final User ada;
+  private final String requestId = "request-1";
+
+  OrdersPageTest(TestShop shop) {
+    this.shop = shop;
+    engine = shop.engine();
+    ada = shop.user("Ada", 1_000_000);
+  }
+
+  // tag::page[]
+  /** Returns each coupon's discount on this total. */
+  List<String> couponPage(UserId user, Money total) {
+    var newest = PageRequest.newestFirst(20);
+    return engine.coupons().issuedTo(user, IssuedCouponStatus.ISSUED, newest).items().stream()
+        .map(mine -> mine.name() + ": " + mine.terms().discountOn(total) + " off")
+        .toList();
+  }
+
+  // end::page[]
+
+  @Test
+  void customerOrdersWithAFixedCouponAndSeesOnlyOwnOrders() {
+    ProductOption mug = shop.product("Mug", 4_000, 5);
+    Checkout bobs = Checkout.by(shop.user("Bob", 4_000).id()).item(mug.id(), 1);
+    engine.orders().checkout(bobs, requestId).orElseThrow();
+    // tag::fixed[]
+    NewCoupon welcome = NewCoupon.of(Money.of(1_000), 100); // 1,000 off, for 100 users
+    Coupon coupon = engine.coupons().create(welcome).orElseThrow();
+    IssuedCoupon issued = engine.coupons().issue(coupon.id(), ada.id()).orElseThrow();
+    // end::fixed[]
+    IssuedCouponId issuedCouponId = issued.id();
+    // tag::checkout[]
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 2);
+    cart = cart.coupon(issuedCouponId);
+    Order order = engine.orders().checkout(cart, requestId).orElseThrow();
+    // end::checkout[]
+    // tag::own[]
+    UserOrders own = engine.orders().forUser(ada.id());
+    Page<Order> newest = own.page(OrderQuery.all(), PageRequest.newestFirst(20));
+    // end::own[]
+    assertThat(shop.balance(ada)).isEqualTo(993_000);
+    assertThat(newest.items()).containsExactly(order);
+  }
+
+  @Test
+  void parcelThatLeftBeforeAChargebackIsRecorded() {
+    ProductOption mug = shop.product("Mug", 4_000, 5);
+    for (User buyer : List.of(ada, shop.user("Bob", 0))) {
+      Order order = engine.orders().place(Checkout.by(buyer.id()).item(mug.id(), 1)).orElseThrow();
+      String payment = "pi_" + order.id();
+      PaymentEvent paid = PaymentEvent.received(payment, order.toPay());
+      engine.payments().record(order.id(), paid).orElseThrow();
+      PaymentEvent chargeback = PaymentEvent.reversed(payment, "dp_" + order.id(), order.toPay());
+      engine.payments().record(order.id(), chargeback).orElseThrow();
+      assertThat(engine.orders().ship(order.id()).rejection())
+          .containsInstanceOf(NotShippable.class);
+      // tag::left[]
+      NewShipment gone = NewShipment.ofRest().alreadyLeft();
+      engine.orders().ship(order.id(), gone, order.id() + "/last-parcel").orElseThrow();
+      // end::left[]
+      assertThat(engine.orders().find(order.id()).orElseThrow().toPay()).isEqualTo(Money.of(4_000));
+    }
+    assertThat(engine.catalog().stockLevel(mug.id()).orElseThrow().onHand()).isEqualTo(3);
+  }
+
+  @Test
+  void percentageCouponIsListedUntilStopped() {
+    Instant newYear = shop.clock().instant().plus(Duration.ofDays(20));
+    // tag::coupon[]
+    NewCoupon winter =
+        NewCoupon.percent(20, 500)
+            .named("Winter sale")
+            .atMost(Money.of(10_000))
+            .minimumOrder(Money.of(30_000))
+            .usableUntil(newYear);
+    Coupon coupon = engine.coupons().create(winter).orElseThrow();
+    // end::coupon[]
+    engine.coupons().issue(coupon.id(), ada.id()).orElseThrow();
+    assertThat(couponPage(ada.id(), Money.of(40_000))).containsExactly("Winter sale: 8000 off");
+    // tag::stop[]
+    engine.coupons().rename(coupon.id(), "Long winter sale").orElseThrow();
+    engine.coupons().changeEnd(coupon.id(), newYear.plus(Duration.ofDays(7))).orElseThrow();
+    engine.coupons().addQuantity(coupon.id(), 100).orElseThrow();
+    engine.coupons().stop(coupon.id()).orElseThrow();
+    // end::stop[]
+    assertThat(couponPage(ada.id(), Money.of(40_000))).isEmpty();
+  }
+
+  @Test
+  void orderIsCancelledIfExpectedVersionMatches() {
+    Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 1);
+    Order shown = engine.orders().checkout(cart).orElseThrow();
+    // tag::query[]
+    OrderQuery toShip = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
+    Page<Order> oldest = engine.orders().page(toShip, PageRequest.oldestFirst(50));
+    int backlog = engine.orders().count(toShip, 1_000); // stops at 1,000
+    // end::query[]
+    assertThat(oldest.items()).containsExactly(shown);
+    assertThat(backlog).isEqualTo(1);
+    // tag::dryRun[]
+    boolean canCancel = engine.orders().dryRun().cancel(shown.id()).isAccepted();
+    // end::dryRun[]
+    assertThat(canCancel).isTrue();
+    // tag::conditional[]
+    Orders byKim = engine.orders().withReason("kim, ticket 4711");
+    Outcome<Order> outcome = byKim.ifVersion(shown.version()).cancel(shown.id());
+    // end::conditional[]
+    assertThat(outcome.orElseThrow().state()).isEqualTo(OrderState.CANCELLED);
+    assertThat(engine.orders().reasons(shown.id()))
+        .extracting(OrderReason::text)
+        .containsExactly("kim, ticket 4711");
+  }
+
+  @Test
+  void stockChangesAreShownInHistory() {
+    ProductOption mug = shop.product("Mug", 4_000, 5);
+    Checkout one = Checkout.by(ada.id()).item(mug.id(), 1);
+    Order order = engine.orders().checkout(one).orElseThrow();
+    // tag::stock[]
+    StockLevel counted = engine.catalog().setStockOnHand(mug.id(), 12).orElseThrow();
+    long forSale = counted.available(); // 12, less the reserved units
+    Catalog broken = engine.catalog().withReason("broken in the warehouse");
+    broken.adjustStock(mug.id(), -1, mug.id() + "/" + requestId).orElseThrow();
+    // end::stock[]
+    assertThat(forSale).isEqualTo(11);
+    assertThat(stockPage(mug.id()))
+        .containsExactly(
+            "-1 broken in the warehouse", "7 null", "-1 order " + order.id(), "5 null");
+    // tag::balance[]
+    Balances balances = engine.balances().withReason("ticket 4711");
+    balances.topUp(ada.id(), Money.of(500), requestId).orElseThrow();
+    // end::balance[]
+    assertThat(engine.balances().history(ada.id(), PageRequest.newestFirst(1)).items())
+        .extracting(BalanceEntry::reason)
+        .containsExactly("ticket 4711");
+  }
+
+  @Test
+  void orderBecomesShippedWhenUnshippedUnitsAreRefunded() {
+    ProductOption mug = shop.product("Mug", 4_000, 5);
+    Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 4)).orElseThrow();
+    // tag::parcel[]
+    NewShipment parcel = NewShipment.of(mug.id(), 1).reference("1Z999AA10123456784");
+    String key = order.id() + "/parcel-1";
+    Shipment first = engine.orders().ship(order.id(), parcel, key).orElseThrow();
+    // end::parcel[]
+    assertThat(engine.orders().find(order.id()).orElseThrow().items().get(0).toShip()).isEqualTo(3);
+    // tag::backorder[]
+    ReturnedItem rest = ReturnedItem.toStock(mug.id(), 3).neverShipped();
+    engine.orders().refundItems(order.id(), List.of(rest), order.id() + "/backorder").orElseThrow();
+    // end::backorder[]
+    assertThat(engine.orders().find(order.id()).orElseThrow().state())
+        .isEqualTo(OrderState.SHIPPED);
+    assertThat(engine.orders().shipments(order.id())).containsExactly(first);
+  }
+
+  @Test
+  void parcelOfACancelledOrderIsSubtractedOnce() {
+    ProductOption mug = shop.product("Mug", 4_000, 5);
+    Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow();
+    engine.orders().cancel(order.id()).orElseThrow();
+    for (int reports = 0; reports < 2; reports++) {
+      engine.catalog().adjustStock(mug.id(), -1, "parcel-1/" + mug.id()).orElseThrow();
+    }
+    assertThat(engine.catalog().stockLevel(mug.id()).orElseThrow().onHand()).isEqualTo(4);
+  }
+
+  @Test
+  void unitsShippedAfterStocktakeAreSubtracted() {
+    ProductOption mug = shop.product("Mug", 4_000, 9);
+    Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 4)).orElseThrow();
+    Instant countedAt = shop.clock().instant();
+    shop.clock().advance(Duration.ofHours(1));
+    // tag::late[]
+    engine.orders().ship(order.id()).orElseThrow(); // 4 units leave after the shelf was counted
+    StockLevel level = engine.catalog().setStockOnHand(mug.id(), 9, countedAt).orElseThrow();
+    long onHand = level.onHand(); // 5
+    // end::late[]
+    assertThat(onHand).isEqualTo(5);
+  }
+
+  @Test
+  void unitsDiscardedAfterStocktakeAreSubtracted() {
+    ProductOptionId mug = shop.product("Mug", 4_000, 20).id();
+    Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug, 2)).orElseThrow();
+    Instant countedAt = shop.clock().instant().plus(Duration.ofHours(1));
+    shop.clock().advance(Duration.ofHours(2));
+    engine.orders().withoutRestocking().cancel(order.id()).orElseThrow();
+
+    StockLevel level = engine.catalog().setStockOnHand(mug, 9, countedAt).orElseThrow();
+
+    assertThat(level.onHand()).isEqualTo(7);
+  }
+
+  @Test
+  void olderStocktakeChangesNothing() {
+    ProductOptionId mug = shop.product("Mug", 4_000, 20).id();
+    Instant nine = shop.clock().instant().plus(Duration.ofHours(9));
+    shop.clock().advance(Duration.ofHours(11));
+    engine.catalog().setStockOnHand(mug, 5, nine.plus(Duration.ofHours(1))).orElseThrow();
+
+    assertThat(engine.catalog().setStockOnHand(mug, 8, nine).orElseThrow().onHand()).isEqualTo(5);
+  }
+
+  /** Returns the latest stock changes, newest first. */
+  List<String> stockPage(ProductOptionId option) {
+    var newest = PageRequest.newestFirst(20);
+    return engine.catalog().stockHistory(option, newest).items().stream()
+        .map(e -> e.units() + " " + (e.orderId() == null ? e.reason() : "order " + e.orderId()))
+        .toList();
+  }
+
+  @Test
+  void orderSurvivesProductRenameAndUserErasure() {
+    ProductOption mug = shop.product("Mug", 4_000, 5);
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1).addFee(Money.of(3_000));
+    Order order = engine.orders().checkout(cart).orElseThrow();
+    engine.catalog().rename(mug.productId(), "Cup").orElseThrow();
+    engine.catalog().renameOption(mug.id(), "large").orElseThrow();
+    String bought = order.items().get(0).name(); // still Acme Mug, standard
+
+    engine.orders().ship(order.id()).orElseThrow(); // from now on, cancel(...) is rejected
+    ReturnedItem worn = ReturnedItem.toStock(mug.id(), 1).keep(Money.of(500)); // the return fee
+    List<ReturnedItem> back = List.of(worn);
+    engine.orders().refundItems(order.id(), back, "return-5").orElseThrow();
+    engine.orders().refund(order.id(), order.feeAmount(), "late-5").orElseThrow(); // delivery
+
+    engine.users().change(ada.id(), "Ada King", "ada@example.com").orElseThrow();
+    engine.users().erase(ada.id()).orElseThrow(); // the orders and the ledger stay
+    assertThat(shop.balance(ada)).isEqualTo(999_500);
+    assertThat(bought).isEqualTo("Acme Mug, standard");
+    assertThat(engine.orders().find(order.id()).orElseThrow().items())
+        .extracting(OrderItem::name)
+        .containsExactly(bought);
+    assertThat(engine.orders().cancel(order.id()).rejection().orElseThrow())
+        .isInstanceOf(AlreadyShipped.class);
+  }
+}

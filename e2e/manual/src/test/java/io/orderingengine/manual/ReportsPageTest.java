@@ -1,0 +1,131 @@
+package io.orderingengine.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.StatementLine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.PeriodTotals;
+import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.User;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs the snippets of docs/reports.md, and checks the page's example history. */
+@ExtendWith(OrderingEngineExtension.class)
+final class ReportsPageTest {
+  private final OrderingEngine engine;
+  private final User ada;
+  private final Order order;
+
+  ReportsPageTest(TestShop shop) {
+    engine = shop.engine();
+    ada = shop.user("Ada", 5_000);
+    ProductOptionId mug = shop.product("Mug", 4_000, 5).id();
+    Checkout cart = Checkout.by(ada.id()).item(mug, 4).fromBalance(Money.of(1_000));
+    order = engine.orders().place(cart).orElseThrow();
+    engine
+        .payments()
+        .record(order.id(), PaymentEvent.received("pi_1", order.toPay()))
+        .orElseThrow();
+    engine.orders().ship(order.id()).orElseThrow();
+    List<ReturnedItem> dented = List.of(ReturnedItem.discarded(mug, 1));
+    engine.orders().withReason("dented").refundItems(order.id(), dented).orElseThrow();
+    engine
+        .payments()
+        .recordManualRefund(engine.payments().pendingRefunds(order.id()).get(0).id())
+        .orElseThrow();
+  }
+
+  private static String row(OrderHistoryEntry entry) {
+    return String.format(
+            Locale.ROOT,
+            "| `%s` | %,d | %,d | %,d | %s | %s | %s |\n",
+            entry.type(),
+            entry.amount().amount(),
+            entry.balanceChange().amount(),
+            entry.providerChange().amount(),
+            entry.units(),
+            entry.paymentId(),
+            entry.reason())
+        .replace("null ", "");
+  }
+
+  @Test
+  void documentedHistoryAgreesWithActualHistory() throws IOException {
+    // tag::history[]
+    List<OrderHistoryEntry> history = engine.orders().history(order.id());
+    // end::history[]
+    assertThat(Files.readString(Path.of("..", "..", "docs", "reports.md")))
+        .contains(
+            history.stream()
+                .map(ReportsPageTest::row)
+                .collect(Collectors.joining("", "---|\n", "\n")));
+  }
+
+  @Test
+  void accountHasTheOrdersRevenue() {
+    // tag::account[]
+    OrderAccount account = engine.orders().account(order.id()).orElseThrow();
+    Money earned = account.net(); // 12,000 for the order above
+    // end::account[]
+    assertThat(earned).isEqualTo(Money.of(12_000));
+  }
+
+  @Test
+  void revenueEqualsSalesMinusRefunds() {
+    LocalDate first = LocalDate.ofInstant(order.createdAt(), ZoneId.of("Asia/Seoul"));
+    // tag::totals[]
+    ZoneId seoul = ZoneId.of("Asia/Seoul");
+    PeriodTotals month = engine.reports().totals(first, first.plusDays(30), seoul);
+    Money revenue = month.total().net().total();
+    Money cardSalesOfFirstDay = month.days().get(0).totals().sales().provider();
+    // end::totals[]
+    assertThat(List.of(revenue, cardSalesOfFirstDay))
+        .containsExactly(Money.of(12_000), Money.of(15_000));
+  }
+
+  @Test
+  void orderWithChargebackIsListedForOperator() {
+    engine
+        .payments()
+        .record(order.id(), PaymentEvent.reversed("pi_1", "dp_1", Money.of(100)))
+        .orElseThrow();
+    // tag::open[]
+    OpenWork open = engine.reports().openWork(); // each count stops at 100
+    Page<Order> disputed = engine.reports().reversedOrders(PageRequest.oldestFirst(50));
+    // end::open[]
+    assertThat(disputed.items())
+        .hasSize(open.reversedOrders())
+        .extracting(Order::id)
+        .containsExactly(order.id());
+  }
+
+  @Test
+  void newestStatementLineHasCurrentBalance() {
+    // tag::statement[]
+    Page<StatementLine> lines = engine.balances().statement(ada.id(), PageRequest.newestFirst(20));
+    Money latest = lines.items().get(0).balanceAfter();
+    // end::statement[]
+    assertThat(latest).isEqualTo(Money.of(4_000));
+  }
+}

@@ -1,0 +1,228 @@
+package io.orderingengine.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.Balance;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.testing.ShopFixtures;
+import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.RejectedException;
+import java.util.List;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Runs the snippets of docs/recipes.md that execute several commands in one transaction. */
+final class TransactionRecipesTest {
+  private static final String GIFT_CARDS =
+      "CREATE TABLE gift_card (code VARCHAR(40) PRIMARY KEY, amount BIGINT, redeemed_by BIGINT)";
+
+  private final JdbiShop application = new JdbiShop();
+  private final Jdbi jdbi = application.jdbi;
+  private final OrderingEngine engine = application.engine;
+  private final ShopFixtures shop = application.fixtures;
+  private final User ada = shop.user("Ada", 10_000);
+  private final User bob = shop.user("Bob", 10_000);
+
+  @AfterEach
+  void close() {
+    application.close();
+  }
+
+  // tag::change[]
+  /** Cancels an order and places a new one, or changes nothing. */
+  Order change(OrderId old, Checkout cart, Money agreed) {
+    String key = "change-" + old;
+    return jdbi.inTransaction(
+        handle -> {
+          engine.orders().forUser(cart.userId()).cancel(old, key).orElseThrow();
+          return engine.orders().checkout(cart.expectPayment(agreed), key).orElseThrow();
+        });
+  }
+
+  // end::change[]
+
+  @Test
+  void orderChangeIsAtomic() {
+    ProductOption mug = shop.product("Mug", 4_000, 2);
+    ProductOption cup = shop.product("Cup", 3_000, 1);
+    Checkout mugs = Checkout.by(ada.id()).item(mug.id(), 2);
+    Order old = engine.orders().checkout(mugs).orElseThrow();
+
+    Checkout tooMuch = Checkout.by(ada.id()).item(mug.id(), 1).item(cup.id(), 2);
+    assertThatThrownBy(() -> change(old.id(), tooMuch, Money.of(10_000)))
+        .isInstanceOf(RejectedException.class)
+        .hasMessageContaining("has only 1 left");
+    assertThat(engine.orders().find(old.id())).contains(old);
+    assertThat(shop.stock(mug)).isZero();
+    assertThat(shop.balance(ada)).isEqualTo(2_000);
+
+    Checkout stolen = Checkout.by(bob.id()).item(mug.id(), 1);
+    assertThatThrownBy(() -> change(old.id(), stolen, Money.of(4_000)))
+        .isInstanceOf(RejectedException.class);
+    assertThat(engine.orders().find(old.id())).contains(old);
+
+    Checkout possible = Checkout.by(ada.id()).item(mug.id(), 1).item(cup.id(), 1);
+    Order changed = change(old.id(), possible, Money.of(7_000));
+    assertThat(change(old.id(), possible, Money.of(7_000))).isEqualTo(changed);
+    assertThat(engine.orders().find(old.id()).orElseThrow().status())
+        .isEqualTo(OrderStatus.CANCELLED);
+    assertThat(shop.balance(ada)).isEqualTo(3_000);
+  }
+
+  @Test
+  void orderChangeIsRejectedIfPriceHasChanged() {
+    ProductOption mug = shop.product("Mug", 4_000, 2);
+    Order old = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 2)).orElseThrow();
+    engine.catalog().compareAndSetPrice(mug.id(), Money.of(4_000), Money.of(5_000)).orElseThrow();
+    Checkout oneMug = Checkout.by(ada.id()).item(mug.id(), 1);
+    assertThatThrownBy(() -> change(old.id(), oneMug, Money.of(4_000)))
+        .isInstanceOfSatisfying(
+            RejectedException.class,
+            e -> assertThat(e.reason().code()).isEqualTo("PAYMENT_AMOUNT_CHANGED"));
+    assertThat(engine.orders().find(old.id())).contains(old);
+  }
+
+  @Test
+  void orderIsChangedOnceAfterDoubleClick() {
+    ProductOption mug = shop.product("Mug", 100, 1);
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
+    for (int changes = 1; changes <= 20; changes++) {
+      OrderId old = engine.orders().checkout(cart).orElseThrow().id();
+      JdbiShop.runConcurrently(
+          () -> change(old, cart, Money.of(100)), () -> change(old, cart, Money.of(100)));
+      OrderId changed = change(old, cart, Money.of(100)).id();
+      assertThat(shop.balance(ada)).isEqualTo(9_900);
+      engine.orders().cancel(changed).orElseThrow();
+    }
+  }
+
+  @Test
+  void transferReturnsTheSendersBalance() {
+    String requestId = "request-1";
+    // tag::transfer[]
+    Money gift = Money.of(300);
+    Balance left = engine.balances().transfer(ada.id(), bob.id(), gift, requestId).orElseThrow();
+    // end::transfer[]
+    assertThat(left.amount()).isEqualTo(Money.of(9_700));
+    assertThat(shop.balance(bob)).isEqualTo(10_300);
+  }
+
+  // tag::redeem[]
+  /** Moves a gift card's money to a balance; false if the code is wrong or was redeemed. */
+  boolean redeem(UserId customer, String code) {
+    String claim = "UPDATE gift_card SET redeemed_by = ? WHERE code = ? AND redeemed_by IS NULL";
+    String amount = "SELECT amount FROM gift_card WHERE code = ?";
+    return jdbi.inTransaction(
+        handle -> {
+          if (handle.execute(claim, customer.value(), code) == 0) {
+            return false;
+          }
+          long money = handle.select(amount, code).mapTo(long.class).one();
+          engine.balances().topUp(customer, Money.of(money)).orElseThrow();
+          return true;
+        });
+  }
+
+  // end::redeem[]
+
+  private void addGiftCard(String code) {
+    jdbi.useHandle(handle -> handle.execute("INSERT INTO gift_card VALUES (?, 100, NULL)", code));
+  }
+
+  private long redeemed() {
+    return shop.balance(ada) + shop.balance(bob) - 20_000;
+  }
+
+  @Test
+  void giftCardIsRedeemedOnce() {
+    application.execute(GIFT_CARDS);
+    for (int card = 1; card <= 50; card++) {
+      String code = "CARD" + card;
+      addGiftCard(code);
+      JdbiShop.runConcurrently(() -> redeem(ada.id(), code), () -> redeem(bob.id(), code));
+      assertThat(redeemed()).isEqualTo(100L * card);
+    }
+  }
+
+  @Test
+  void giftCardRemainsRedeemableAfterCrash() {
+    application.execute(GIFT_CARDS);
+    addGiftCard("CARD");
+    application.before(
+        "SELECT amount",
+        () -> {
+          throw new IllegalStateException("the process dies");
+        });
+    assertThatThrownBy(() -> redeem(ada.id(), "CARD")).hasStackTraceContaining("dies");
+    assertThat(redeemed()).isZero();
+    assertThat(redeem(bob.id(), "CARD")).isTrue();
+    assertThat(redeem(ada.id(), "CARD")).isFalse();
+    assertThat(redeemed()).isEqualTo(100);
+  }
+
+  // tag::afterwards[]
+  /** Orders a cart, and then stores the order id in the cart's row. */
+  Order order(long cart, Checkout items) {
+    String name = "cart-" + cart;
+    Order order = engine.orders().checkout(items.externalId(name), name).orElseThrow();
+    note(cart, order);
+    return order;
+  }
+
+  void note(long cart, Order order) {
+    String note = "UPDATE cart SET order_id = ? WHERE id = ?";
+    jdbi.useHandle(handle -> handle.execute(note, order.id().value(), cart));
+  }
+
+  /** Runs every minute, and stores the order ids that are missing after a crash. */
+  void noteTheRest() {
+    String rest =
+        "SELECT c.id FROM cart c JOIN ordering_order o ON o.external_id = CONCAT('cart-', c.id)"
+            + " WHERE c.order_id IS NULL";
+    for (long cart : jdbi.withHandle(handle -> handle.select(rest).mapTo(long.class).list())) {
+      engine.orders().findByExternalId("cart-" + cart).ifPresent(order -> note(cart, order));
+    }
+  }
+
+  // end::afterwards[]
+
+  private List<Long> storedOrderIds() {
+    String orders = "SELECT order_id FROM cart WHERE order_id IS NOT NULL ORDER BY id";
+    return jdbi.withHandle(handle -> handle.select(orders).mapTo(long.class).list());
+  }
+
+  private void crashBeforeCartUpdate(long cart, Checkout items) {
+    application.before(
+        "UPDATE cart",
+        () -> {
+          throw new IllegalStateException("the process dies");
+        });
+    assertThatThrownBy(() -> order(cart, items)).hasStackTraceContaining("dies");
+  }
+
+  @Test
+  void orderIdIsStoredInCartEvenAfterCrash() {
+    application.execute("CREATE TABLE cart (id BIGINT PRIMARY KEY, order_id BIGINT)");
+    application.execute("INSERT INTO cart (id) VALUES (7), (8), (9)");
+    ProductOption mug = shop.product("Mug", 100, 9);
+    Checkout items = Checkout.by(ada.id()).item(mug.id(), 1);
+    crashBeforeCartUpdate(7, items);
+    noteTheRest();
+    assertThat(storedOrderIds()).hasSize(1);
+
+    crashBeforeCartUpdate(8, items);
+    JdbiShop.runConcurrently(() -> order(8, items), () -> order(8, items)); // the customer retries
+    assertThat(storedOrderIds())
+        .containsExactly(order(7, items).id().value(), order(8, items).id().value());
+    assertThat(shop.stock(mug)).isEqualTo(7);
+  }
+}
