@@ -170,8 +170,6 @@
     <h2-2.3.version>2.3.232</h2-2.3.version>
     <h2-2.4.version>2.4.240</h2-2.4.version>
     <postgresql-15-binaries.version>15.19.0</postgresql-15-binaries.version>
-    <postgresql-16-binaries.version>16.15.0</postgresql-16-binaries.version>
-    <postgresql-17-binaries.version>17.11.0</postgresql-17-binaries.version>
     <mariadb-10.11-binaries.version>10.11.5</mariadb-10.11-binaries.version>
     <!-- The driver versions of the latest releases of Spring Boot 3.4, 3.5 and 4 -->
     <postgresql-boot-3.4.version>42.7.8</postgresql-boot-3.4.version>

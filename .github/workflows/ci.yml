@@ -23,8 +23,8 @@ jobs:
       matrix:
         java: [17, 21, 25]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
@@ -32,7 +32,7 @@ jobs:
       - run: ./mvnw -B -ntp verify
       - name: Keep the test reports
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports-jdk-${{ matrix.java }}
           path: |
@@ -56,9 +56,9 @@ jobs:
         run: |
           apt-get -qq update
           apt-get -qq install -y bzip2 git maven openjdk-17-jdk procps unzip libaio1 libncurses5 libnuma1 liburing2
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Install JDK 25 for the tests of virtual threads
-        uses: actions/setup-java@v4
+        uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -69,7 +69,7 @@ jobs:
           echo JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64 >>"$GITHUB_ENV"
           echo /usr/lib/jvm/java-17-openjdk-amd64/bin >>"$GITHUB_PATH"
       # In a container, Maven's repository is not under $HOME, where setup-java would look for it.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: /root/.m2/repository
           key: maven-full-${{ hashFiles('**/pom.xml') }}
@@ -77,12 +77,12 @@ jobs:
       - if: github.event_name != 'schedule'
         run: .ci/run
       - if: github.event_name == 'schedule'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
       - if: github.event_name == 'schedule'
         run: .ci/soak --short
       - name: Keep the test reports
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports-full
           path: |

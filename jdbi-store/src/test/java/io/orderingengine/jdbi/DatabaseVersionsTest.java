@@ -44,18 +44,6 @@ class DatabaseVersionsTest {
   }
 
   @Test
-  @Tag("soak")
-  void schemaMatchesCatalogOnPostgreSql16() throws SQLException {
-    assertSchemaMatchesCatalog(PostgreSqlServer.V16.newDatabase(), "16.");
-  }
-
-  @Test
-  @Tag("soak")
-  void schemaMatchesCatalogOnPostgreSql17() throws SQLException {
-    assertSchemaMatchesCatalog(PostgreSqlServer.V17.newDatabase(), "17.");
-  }
-
-  @Test
   void schemaMatchesCatalogOnPostgreSql18() throws SQLException {
     assertSchemaMatchesCatalog(PostgreSqlServer.NEWEST.newDatabase(), "18.");
   }

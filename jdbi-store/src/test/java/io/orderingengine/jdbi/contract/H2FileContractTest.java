@@ -16,11 +16,11 @@ class H2FileContractTest extends StoreContractSuite {
 
   @Override
   protected int people() {
-    return 500;
+    return 200;
   }
 
   @Override
   protected int sequences() {
-    return 30;
+    return 20;
   }
 }

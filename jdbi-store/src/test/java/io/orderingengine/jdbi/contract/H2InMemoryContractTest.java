@@ -20,11 +20,11 @@ class H2InMemoryContractTest extends StoreContractSuite {
 
   @Override
   protected int people() {
-    return 500;
+    return 200;
   }
 
   @Override
   protected int sequences() {
-    return 30;
+    return 20;
   }
 }

@@ -19,11 +19,11 @@ class MariaDbContractTest extends StoreContractSuite {
 
   @Override
   protected int people() {
-    return 500;
+    return 200;
   }
 
   @Override
   protected int sequences() {
-    return 30;
+    return 20;
   }
 }

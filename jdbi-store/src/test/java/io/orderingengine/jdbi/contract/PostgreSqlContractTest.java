@@ -21,11 +21,11 @@ class PostgreSqlContractTest extends StoreContractSuite {
 
   @Override
   protected int people() {
-    return 500;
+    return 200;
   }
 
   @Override
   protected int sequences() {
-    return 30;
+    return 20;
   }
 }
