@@ -17,7 +17,6 @@
   <properties>
     <!-- The demos need this module. -->
     <compile.phase>compile</compile.phase>
-    <tests.lint>deprecation</tests.lint>
   </properties>
 
   <dependencies>

@@ -129,20 +129,20 @@
         </executions>
         <configuration>
           <oldVersions>
-            <oldVersion><file><path>${newest.release}/core.jar</path></file></oldVersion>
-            <oldVersion><file><path>${newest.release}/in-memory-store.jar</path></file></oldVersion>
-            <oldVersion><file><path>${newest.release}/jdbi-store.jar</path></file></oldVersion>
-            <oldVersion><file><path>${newest.release}/shop-import.jar</path></file></oldVersion>
-            <oldVersion><file><path>${newest.release}/spring-boot-starter.jar</path></file></oldVersion>
-            <oldVersion><file><path>${newest.release}/stripe.jar</path></file></oldVersion>
+            <configurationFile><path>${newest.release}/core.jar</path></configurationFile>
+            <configurationFile><path>${newest.release}/in-memory-store.jar</path></configurationFile>
+            <configurationFile><path>${newest.release}/jdbi-store.jar</path></configurationFile>
+            <configurationFile><path>${newest.release}/shop-import.jar</path></configurationFile>
+            <configurationFile><path>${newest.release}/spring-boot-starter.jar</path></configurationFile>
+            <configurationFile><path>${newest.release}/stripe.jar</path></configurationFile>
           </oldVersions>
           <newVersions>
-            <newVersion><file><path>${basedir}/../../core/target/ordering-engine-core-${project.version}.jar</path></file></newVersion>
-            <newVersion><file><path>${basedir}/../../in-memory-store/target/ordering-engine-in-memory-store-${project.version}.jar</path></file></newVersion>
-            <newVersion><file><path>${basedir}/../../jdbi-store/target/ordering-engine-jdbi-store-${project.version}.jar</path></file></newVersion>
-            <newVersion><file><path>${basedir}/../../integrations/shop-import/target/ordering-engine-shop-import-${project.version}.jar</path></file></newVersion>
-            <newVersion><file><path>${basedir}/../../integrations/spring-boot-starter/target/ordering-engine-spring-boot-starter-${project.version}.jar</path></file></newVersion>
-            <newVersion><file><path>${basedir}/../../integrations/stripe/target/ordering-engine-stripe-${project.version}.jar</path></file></newVersion>
+            <configurationFile><path>${basedir}/../../core/target/ordering-engine-core-${project.version}.jar</path></configurationFile>
+            <configurationFile><path>${basedir}/../../in-memory-store/target/ordering-engine-in-memory-store-${project.version}.jar</path></configurationFile>
+            <configurationFile><path>${basedir}/../../jdbi-store/target/ordering-engine-jdbi-store-${project.version}.jar</path></configurationFile>
+            <configurationFile><path>${basedir}/../../integrations/shop-import/target/ordering-engine-shop-import-${project.version}.jar</path></configurationFile>
+            <configurationFile><path>${basedir}/../../integrations/spring-boot-starter/target/ordering-engine-spring-boot-starter-${project.version}.jar</path></configurationFile>
+            <configurationFile><path>${basedir}/../../integrations/stripe/target/ordering-engine-stripe-${project.version}.jar</path></configurationFile>
           </newVersions>
           <parameter>
             <onlyModified>true</onlyModified>
@@ -158,6 +158,8 @@
               <exclude>io.orderingengine.jdbi.rows</exclude>
               <exclude>io.orderingengine.jdbi.sql</exclude>
               <exclude>io.orderingengine.jdbi.transaction</exclude>
+              <!-- japicmp takes a new annotation element with a default for an abstract method. -->
+              <exclude>io.orderingengine.spi.Column#isSequential()</exclude>
             </excludes>
           </parameter>
         </configuration>

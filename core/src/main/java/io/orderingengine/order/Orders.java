@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -650,6 +651,14 @@ public interface Orders {
    */
   default Orders dryRun() {
     throw new UnsupportedOperationException("these orders have no dry run");
+  }
+
+  /**
+   * Passes the {@link #dryRun} view to {@code calls}, and returns their result. A proxy around this
+   * interface sees only this call, so it cannot mistake a dry run for a command.
+   */
+  default <R> R preview(Function<Orders, R> calls) {
+    return calls.apply(dryRun());
   }
 
   /** Returns what an order has earned and what is still due, if the order exists. */

@@ -10,6 +10,7 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The ledger of each order's provider payments. Record every event that the payment provider
@@ -196,6 +197,11 @@ public interface Payments {
    */
   default Payments dryRun() {
     throw new UnsupportedOperationException("these payments have no dry run");
+  }
+
+  /** Runs calls on the {@link #dryRun} view; see {@link io.orderingengine.order.Orders#preview}. */
+  default <R> R preview(Function<Payments, R> calls) {
+    return calls.apply(dryRun());
   }
 
   /**

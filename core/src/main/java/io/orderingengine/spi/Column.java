@@ -43,6 +43,12 @@ public @interface Column {
    */
   boolean isErasable() default false;
 
+  /**
+   * Returns whether an update should fail if this {@link Kind#TIME} column is later than the new
+   * value; see {@link TableColumn#isSequential}.
+   */
+  boolean isSequential() default false;
+
   /** The kinds of columns. */
   enum Kind {
     /**

@@ -2,6 +2,7 @@ package io.orderingengine.spi;
 
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
 import java.util.List;
@@ -11,9 +12,10 @@ import java.util.function.Supplier;
  * Detects the tables that a store lacks because it was written for an earlier version. Such a store
  * may throw anything for a table that it does not know.
  *
- * <p>A table counts as missing only if reading it fails repeatedly while reading the users works
- * before and after. A conflict, a timeout or an unavailable store never counts. Callers must not
- * cache that a table is missing, so that no failure has a lasting effect.
+ * <p>A store can {@linkplain StoreQueries#presenceOf declare} its tables. Otherwise, a table counts
+ * as missing only if reading it fails repeatedly while reading the users works before and after. A
+ * conflict, a timeout or an unavailable store never counts. Callers must not cache that a table is
+ * missing, so that no failure has a lasting effect.
  */
 public final class OptionalTables {
   private static final int PROBES = 3;
@@ -22,12 +24,15 @@ public final class OptionalTables {
 
   /** Returns whether the store has the table. Throws the store's failure during an outage. */
   public static boolean exists(Table<? extends Row> table, StoreQueries queries) {
+    if (presenceOf(table, queries) == TablePresence.ABSENT) {
+      return false;
+    }
     for (int i = 0; i < PROBES; i++) {
       try {
         var unused = queries.chunk(table, 0, 1);
         return true;
       } catch (RuntimeException | AssertionError failure) {
-        if (isTransient(failure)) {
+        if (isError(failure, table, queries)) {
           throw failure;
         }
         var unused = queries.chunk(Table.USERS, 0, 1);
@@ -40,9 +45,9 @@ public final class OptionalTables {
   public static <R extends Row> List<R> read(
       Table<R> table, StoreQueries queries, Supplier<List<R>> query) {
     try {
-      return query.get();
+      return presenceOf(table, queries) == TablePresence.ABSENT ? List.of() : query.get();
     } catch (RuntimeException | AssertionError failure) {
-      if (isTransient(failure) || exists(table, queries)) {
+      if (isError(failure, table, queries) || exists(table, queries)) {
         throw failure;
       }
       return List.of();
@@ -65,8 +70,25 @@ public final class OptionalTables {
     return keys.isEmpty() ? List.of() : read(table, queries, () -> queries.findByKeys(table, keys));
   }
 
-  private static boolean isTransient(Throwable failure) {
-    return failure instanceof StoreUnavailableException
+  /**
+   * Returns what the store declares. An older proxy may throw for a table that it does not know.
+   */
+  public static TablePresence presenceOf(Table<?> table, StoreQueries queries) {
+    try {
+      return queries.presenceOf(table);
+    } catch (RuntimeException | AssertionError olderProxy) {
+      return TablePresence.UNKNOWN;
+    }
+  }
+
+  /**
+   * Returns whether a failure cannot mean that the table is missing. An older proxy may forward the
+   * declaration of the store behind it, and still throw its own exception for a newer table.
+   */
+  private static boolean isError(Throwable failure, Table<?> table, StoreQueries queries) {
+    return (failure instanceof StoreException
+            && presenceOf(table, queries) == TablePresence.PRESENT)
+        || failure instanceof StoreUnavailableException
         || failure instanceof StoreTimeoutException
         || failure instanceof StoreConflictException
         || failure instanceof HostTransactionLostException;

@@ -22,6 +22,14 @@ import org.jspecify.annotations.Nullable;
  * data sets. {@link #dueRepayments} and {@link #repayments(String)} throw unless overridden.
  */
 public interface StoreQueries {
+  /**
+   * Returns whether this store has a table. Does not query the database. The default implementation
+   * returns {@link TablePresence#UNKNOWN}.
+   */
+  default TablePresence presenceOf(Table<?> table) {
+    return TablePresence.UNKNOWN;
+  }
+
   /** Returns the row with this id. */
   <R extends Row> @Nullable R find(Table<R> table, long id);
 

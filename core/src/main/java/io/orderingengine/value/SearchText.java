@@ -1,6 +1,7 @@
 package io.orderingengine.value;
 
 import java.text.Normalizer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The rules by which searches compare text, in every store and locale. Thread-safe. */
@@ -8,6 +9,10 @@ public final class SearchText {
   /** The base letters for the code points up to the end of the Latin and Greek blocks. */
   private static final int[] BASE_LETTERS =
       IntStream.range(0, 0x2000).map(SearchText::baseLetter).toArray();
+
+  private static final Pattern SYLLABLES =
+      Pattern.compile(
+          "[\\u1100-\\u11FF\\uAC00-\\uD7A3][\\u1160-\\u11FF]+|[\\u3041-\\u30FE][\\u3099\\u309A]");
 
   private SearchText() {}
 
@@ -35,16 +40,24 @@ public final class SearchText {
 
   /**
    * Returns the form in which names are compared: in one case, without accents on Latin, Greek and
-   * Cyrillic letters, and with plain apostrophes and spaces. Each code point is folded on its own,
-   * to at most one code point.
+   * Cyrillic letters, with {@code ss} for {@code ß}, with composed Hangul and kana, and with plain
+   * apostrophes and spaces.
    */
   public static String foldName(String text) {
     var folded = new StringBuilder(text.length());
-    text.codePoints()
+    composed(text)
+        .codePoints()
         .map(SearchText::foldCase)
         .filter(each -> !isAccent(each))
         .forEach(each -> folded.appendCodePoint(plain(each)));
-    return folded.toString();
+    return folded.toString().replace("ß", "ss");
+  }
+
+  /** Composes syllables that macOS and some keyboards store as several code points. */
+  private static String composed(String text) {
+    return SYLLABLES
+        .matcher(text)
+        .replaceAll(parts -> Normalizer.normalize(parts.group(), Normalizer.Form.NFC));
   }
 
   private static boolean isInvisible(char character) {

@@ -38,8 +38,8 @@ public abstract class GuardsContract extends StoreContract {
   /** The initial value of every counter column. */
   private static final long FIVE = 5;
 
-  static Stream<MutableColumn<?>> mutableColumns() {
-    return MutableColumn.all();
+  static Stream<Table<? extends Row>> mutableTables() {
+    return Table.WITH_ID.stream().filter(table -> !MutableColumn.of(table).isEmpty());
   }
 
   /** Adds one row to each table that has guarded columns. */
@@ -84,10 +84,10 @@ public abstract class GuardsContract extends StoreContract {
   }
 
   @ParameterizedTest
-  @MethodSource("mutableColumns")
-  void eachColumnIsGuardedAccordingToItsKind(MutableColumn<?> column) {
+  @MethodSource("mutableTables")
+  <R extends Row> void eachColumnIsGuardedAccordingToItsKind(Table<R> table) {
     addRows();
-    assertGuarded(column);
+    MutableColumn.of(table).forEach(this::assertGuarded);
   }
 
   /**
@@ -156,13 +156,24 @@ public abstract class GuardsContract extends StoreContract {
   /** Asserts that the column keeps the latest time, regardless of the order of the writes. */
   private <R extends Row> void assertTime(MutableColumn<R> column, R seen) {
     assertLatest(column, seen, 2, 2);
-    assertLatest(column, seen, 1, 2);
+    try {
+      assertLatest(column, seen, 1, 2);
+    } catch (StoreGuardException refused) {
+      assertThat(column.column().isSequential())
+          .as("%s may refuse an earlier time", column)
+          .isTrue();
+      assertStoredTime(column, 2);
+    }
     assertLatest(column, seen, 3, 3);
   }
 
   private <R extends Row> void assertLatest(
       MutableColumn<R> column, R seen, int written, int latest) {
     commit(column.table(), seen, column.with(seen, START.plusSeconds(written)));
+    assertStoredTime(column, latest);
+  }
+
+  private <R extends Row> void assertStoredTime(MutableColumn<R> column, int latest) {
     assertThat(column.get(currentRow(column.table())))
         .as("%s: the latest time", column)
         .isEqualTo(START.plusSeconds(latest));
@@ -193,7 +204,7 @@ public abstract class GuardsContract extends StoreContract {
   @Test
   void updatesNeverChangeImmutableColumns() {
     addRows();
-    mutableColumns().map(MutableColumn::table).distinct().forEach(this::assertFixed);
+    mutableTables().forEach(this::assertFixed);
   }
 
   private <R extends Row> void assertFixed(Table<R> table) {

@@ -100,6 +100,7 @@ public abstract class IdSearchContract extends StoreContract {
     OrderId longer = shipped("d", "1Z-ABC");
     assertThat(tracked("1z-ab", 9)).containsExactly(third, second, first);
     assertThat(tracked("1z-ab", 2)).containsExactly(third, second);
+    assertThat(tracked("1z-ab", 1)).containsExactly(third);
     assertThat(tracked("1z-abc", 9)).containsExactly(longer);
     assertThat(tracked("1z", 9)).isEmpty();
   }

@@ -138,6 +138,9 @@ public abstract class OrderQueryContract extends StoreContract {
     assertThat(expire(engine)).isEqualTo(2);
     engine.payments().record(late, PaymentEvent.received("late", Money.of(950))).orElseThrow();
     paid(OrderState.AWAITING_SHIPMENT);
+    OrderId withOpenPayment = place(OrderState.AWAITING_SHIPMENT);
+    engine.payments().open(withOpenPayment, "open").orElseThrow();
+    engine.orders().pay(withOpenPayment).orElseThrow();
   }
 
   @Test
@@ -188,6 +191,7 @@ public abstract class OrderQueryContract extends StoreContract {
       assertFinds(orders, OrderQuery.all().inState(state), all);
     }
     assertFinds(orders, OrderQuery.all(), all);
+    assertFinds(orders, OrderQuery.all().placedBefore(all.get(all.size() - 1).createdAt()), all);
     for (int i = 0; i < 24; i++) {
       assertFinds(orders, queryLike(all.get(random.nextInt(all.size()))), all);
     }

@@ -159,6 +159,23 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
+  void reportOfOneDayIncludesStepsOfOrdersThatChangedAgainLater() {
+    OrderId prepaid = engine.orders().checkout(cart(ada, mug, 1)).orElseThrow().id();
+    OrderId card = payByCard("card");
+    for (PaymentEvent event :
+        List.of(
+            PaymentEvent.refunded("card", "first", Money.of(30)),
+            PaymentEvent.refundFailed("card", "first", Money.of(30)),
+            PaymentEvent.refunded("card", "second", Money.of(20)))) {
+      clock.advance(Duration.ofDays(1));
+      engine.orders().refund(prepaid, Money.of(10)).orElseThrow();
+      engine.payments().record(card, event).orElseThrow();
+    }
+
+    assertThat(days(3, 3)).extracting(Totals::net).containsExactly(amounts(-10, 30));
+  }
+
+  @Test
   void abandonedOrdersAndDuplicatePaymentsAreNeitherSalesNorRefunds() {
     OrderId abandoned = place(30);
     receive(engine, payByCard("card"), "again", 100);

@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,8 +82,23 @@ public abstract class StatementsContract extends StoreContract {
   @Test
   void backdatedEntryIsIncludedInLaterPages() {
     PageRequest second = second(PageRequest.newestFirst(2));
-    clock.set(START.plusMillis(1));
-    engine.balances().topUp(ada, Money.of(1)).orElseThrow();
+    BalanceRow balance = store.queries().find(Table.BALANCES, ada.value());
+    Instant earlier = START.plusMillis(1);
+    var entry =
+        new BalanceHistoryRow(
+            store.reserveIds(1),
+            balance.id(),
+            null,
+            1,
+            BalanceEntryType.TOP_UP,
+            earlier,
+            null,
+            null);
+    store.commit( // as an older process with a late clock would
+        Changes.builder()
+            .update(Table.BALANCES, balance, balance.plus(1, earlier))
+            .insert(Table.BALANCE_HISTORIES, entry)
+            .build());
 
     assertThat(balances(engine, ada, second)).containsExactly(61L, 31L, 11L, 1L, 0L);
   }

@@ -13,9 +13,11 @@ import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -182,6 +184,25 @@ public abstract class UsersContract extends StoreContract {
       assertThat(names).allSatisfy(name -> assertThat(search(name)).hasSameElementsAs(names));
     }
     assertThat(search("\u0301")).isEmpty();
+  }
+
+  @Test
+  @Tag("storage")
+  void searchIgnoresSharpSAndDecomposedSyllables() {
+    String decomposed = Normalizer.normalize("박지훈 がく", Normalizer.Form.NFD);
+    List<String> names = List.of("Strauß", "Strauss", "Straus", "박지훈", decomposed, "박진");
+    names.forEach(name -> engine.users().register(NewUser.named(name)).orElseThrow());
+    Function<String, List<String>> search =
+        text -> engine.users().search(text).stream().map(User::name).toList();
+
+    for (String text : List.of("STRAUSS", "strauß", "STRAUẞ", "uss")) {
+      assertThat(search.apply(text)).as(text).containsExactlyInAnyOrder("Strauß", "Strauss");
+    }
+    assertThat(search.apply("straus")).hasSize(3);
+    for (String text : List.of("지훈", "박지", decomposed.substring(0, 5))) {
+      assertThat(search.apply(text)).as(text).containsExactlyInAnyOrder("박지훈", decomposed);
+    }
+    assertThat(search.apply("がく")).containsExactly(decomposed);
   }
 
   @Test

@@ -5,6 +5,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.jdbi.HostConnection;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.order.Checkout;
@@ -38,7 +39,7 @@ public final class HostTransactionMain {
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE parcel (address VARCHAR(100) NOT NULL)");
       Schema.in(pool).migrate();
-      JdbiStore store = JdbiStore.of(pool).joining(CURRENT::get).build();
+      JdbiStore store = JdbiStore.of(pool).joining(HostConnection.tracking(CURRENT::get)).build();
       try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
         Checkout threeMugs = threeOfFiveMugs(engine);
         System.out.println(ship(threeMugs, engine, pool) + ", parcels: " + parcels(statement));

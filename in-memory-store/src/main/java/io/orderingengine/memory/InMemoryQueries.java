@@ -32,6 +32,7 @@ import io.orderingengine.spi.StockMovements;
 import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.WriteOffRow;
 import java.time.Instant;
@@ -52,6 +53,11 @@ final class InMemoryQueries implements StoreQueries {
   InMemoryQueries(InMemoryTables tables, ReadIsolation isolation) {
     this.tables = tables;
     this.isolation = isolation;
+  }
+
+  @Override
+  public TablePresence presenceOf(Table<?> table) {
+    return TablePresence.PRESENT;
   }
 
   @Override

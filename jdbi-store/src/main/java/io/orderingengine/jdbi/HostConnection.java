@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi;
 
+import io.orderingengine.check.Require;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,7 @@ public interface HostConnection {
 
   /**
    * Returns whether {@link #current} returns a connection only while its transaction can still
-   * commit; false by default.
+   * commit; false by default. {@link #tracking} declares this for a lambda.
    *
    * <p>If this method returns false and the application has Spring JDBC, the store supports
    * functions that call {@code DataSourceUtils.getConnection}: it closes a connection that the
@@ -84,5 +85,25 @@ public interface HostConnection {
    */
   default boolean tracksTransactions() {
     return false;
+  }
+
+  /**
+   * Returns a source that the store takes at its word, even if the application has Spring JDBC.
+   *
+   * @param function returns a connection only while its transaction can still commit
+   */
+  static HostConnection tracking(HostConnection function) {
+    Require.present("function", function);
+    return new HostConnection() {
+      @Override
+      public @Nullable Connection current() throws SQLException {
+        return function.current();
+      }
+
+      @Override
+      public boolean tracksTransactions() {
+        return true;
+      }
+    };
   }
 }

@@ -72,7 +72,9 @@ public final class StoreAuditor {
 
   private static AuditReport attempt(OrderingStore store, DoubleConsumer progress) {
     long lastId = store.reserveIds(1);
-    return store.atOneMoment(queries -> new StoreAuditor(queries, lastId, progress).report());
+    MissingTables missing = MissingTables.of(store.queries());
+    return store.atOneMoment(
+        queries -> new StoreAuditor(missing.declaredBy(queries), lastId, progress).report());
   }
 
   private AuditReport report() {
@@ -144,7 +146,7 @@ public final class StoreAuditor {
 
   private <R extends Row> void each(Table<R> table, int size, Consumer<List<R>> reader) {
     Supplier<List<R>> first = () -> queries.chunk(table, 0, size);
-    boolean isOptional = table.ordinal() >= Table.OPEN_PAYMENTS.ordinal();
+    boolean isOptional = MissingTables.isOptional(table);
     List<R> chunk = isOptional ? OptionalTables.read(table, queries, first) : first.get();
     while (!chunk.isEmpty()) {
       reader.accept(chunk);

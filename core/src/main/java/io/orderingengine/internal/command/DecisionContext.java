@@ -2,16 +2,21 @@ package io.orderingengine.internal.command;
 
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
+import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.SalesRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.value.Rejection;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +24,14 @@ import org.jspecify.annotations.Nullable;
  * current time and new ids, and collects the changes to write. Not thread-safe.
  */
 public final class DecisionContext implements Rows {
+  /**
+   * A row that is dated further ahead was not written by a running clock, but by a test or an
+   * import.
+   */
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
+
   private final Rows rows;
-  private final Instant now;
+  private Instant now;
   private final IdGenerator ids;
   private final boolean countsSales;
   private final Changes.Builder changes = Changes.builder();
@@ -40,6 +51,32 @@ public final class DecisionContext implements Rows {
 
   public Instant now() {
     return now;
+  }
+
+  /**
+   * Moves {@link #now} past a change that another process has dated ahead of this clock, so that
+   * histories list this command after that change. Call it before anything uses the time.
+   */
+  public void follow(Instant changedAt) {
+    if (changedAt.isAfter(now) && changedAt.isBefore(now.plus(MAX_CLOCK_SKEW))) {
+      now = changedAt.plus(1, ChronoUnit.MICROS);
+    }
+  }
+
+  /** {@linkplain #follow Follows} the last change of each order and balance among the keys. */
+  public void followRows(RowKeys keys) {
+    follow(Table.ORDERS, keys, OrderRow::modifiedAt);
+    follow(Table.BALANCES, keys, BalanceRow::modifiedAt);
+  }
+
+  private <R extends Row> void follow(
+      Table<R> table, RowKeys keys, Function<R, Instant> changedAt) {
+    for (long id : keys.ids(table).toArray()) {
+      R row = rows.find(table, id);
+      if (row != null) {
+        follow(changedAt.apply(row));
+      }
+    }
   }
 
   public long nextId() {

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a balance's history with a running balance. Thread-safe.
  *
- * <p>History entries do not store the running balance, because commands on the same balance would
- * then conflict. The store normally computes the running balance from the current balance and all
- * newer entries. If a page ends with an old entry, the running balance is instead passed along in
- * the request for the next page. That entry must be so old that no open transaction can still
- * commit an earlier entry.
+ * <p>History entries do not store the running balance, because all concurrent commands on the same
+ * balance would then conflict. They only have to commit in the order of their times. The store
+ * normally computes the running balance from the current balance and all newer entries. If a page
+ * ends with an old entry, the running balance is instead passed along in the request for the next
+ * page. That entry must be so old that no open transaction can still commit an earlier entry.
  */
 public record BalanceStatementReader(CommandGateway gateway) {
   /** An upper bound on the time that a command or the application's transaction takes to commit. */

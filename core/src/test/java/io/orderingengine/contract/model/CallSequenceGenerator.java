@@ -203,7 +203,8 @@ final class CallSequenceGenerator {
       case 40 -> new FindPendingRefunds();
       case 41 -> new FindAmounts(order());
       case 42, 43 -> limit();
-      default -> new AdvanceClock(oneOf(-3_600, -1, 1, 60, 600, 1_799, 1_800, 4_000));
+      // A clock never catches up, because the model does not date a command after skewed rows.
+      default -> new AdvanceClock(oneOf(-3_000_000, 1, 60, 600, 1_799, 1_800, 4_000));
     };
   }
 

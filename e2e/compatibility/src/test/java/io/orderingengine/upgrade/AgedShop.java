@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jdbi.v3.core.Jdbi;
 
 /**
  * A shop with a steady business that ends at {@link #NOW}. Shops of different ages have the same
@@ -95,8 +96,17 @@ record AgedShop(DatabaseKind kind, int orders, int ordersPerDay) {
                 "balance_history")
             .map("ordering_"::concat)
             .collect(Collectors.joining(", "));
-    TestSql.execute(
-        database,
-        (kind == DatabaseKind.POSTGRESQL ? "VACUUM ANALYZE " : "ANALYZE TABLE ") + tables);
+    if (kind != DatabaseKind.POSTGRESQL) {
+      TestSql.execute(database, "ANALYZE TABLE " + tables);
+      return;
+    }
+    // Reads every row. With a random sample, the plans differ from run to run.
+    Jdbi.create(database)
+        .useHandle(
+            handle -> {
+              handle.execute("SET default_statistics_target = 1000");
+              handle.execute("VACUUM ANALYZE " + tables);
+              handle.execute("RESET default_statistics_target");
+            });
   }
 }

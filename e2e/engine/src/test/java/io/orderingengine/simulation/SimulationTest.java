@@ -1,9 +1,5 @@
 package io.orderingengine.simulation;
 
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import java.util.logging.Logger;
-import java.util.logging.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.simulation.SimulatedCardProvider.Kind;
@@ -15,7 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +43,7 @@ class SimulationTest {
   static void showWarnings() {
     ENGINE.setLevel(null);
   }
+
   private static final long MAX_CLIENTS = 5;
   private static final long MAX_CALLS = 6;
 

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.jdbi.HostConnection;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.UserId;
@@ -81,7 +83,13 @@ final class DatabasesPageTest {
                         throw new IllegalStateException("the host rolls back");
                       }))
           .isInstanceOf(IllegalStateException.class);
-      assertThat(engine.orders().forUser(ada).page(PageRequest.newestFirst(5)).items()).hasSize(1);
+      assertThat(
+              engine
+                  .orders()
+                  .forUser(ada)
+                  .page(OrderQuery.all(), PageRequest.newestFirst(5))
+                  .items())
+          .hasSize(1);
     }
   }
 
@@ -90,7 +98,7 @@ final class DatabasesPageTest {
   void checkoutJoinsPlainJdbcTransaction() throws SQLException {
     Schema.in(pool).migrate();
     // tag::joining[]
-    OrderingStore store = JdbiStore.of(pool).joining(CURRENT::get).build();
+    OrderingStore store = JdbiStore.of(pool).joining(HostConnection.tracking(CURRENT::get)).build();
     // end::joining[]
     try (OrderingEngine engine = OrderingEngine.builder().store(store).build();
         Connection connection = pool.getConnection()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.catalog.ProductOptionId;
@@ -153,7 +154,8 @@ final class ExistingShopPageTest {
       assertThat(old.feeAmount()).isEqualTo(Money.of(600));
       assertThat(old.items().get(0).name()).isEqualTo("Mug");
       assertThat(old.createdAt()).isAfter("2026-01-01T00:00:00Z");
-      assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
+      assertThat(engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow().expiredOrders())
+          .isEqualTo(1);
       Checkout cart = Checkout.by(ada).item(ProductOptionId.of(1), 1);
       assertThat(engine.orders().checkout(cart).orElseThrow().id().value()).isGreaterThan(3);
       assertThat(engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(750));

@@ -2,6 +2,8 @@ package io.orderingengine.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
@@ -99,7 +101,8 @@ final class RecipesPageTest {
     YearMonth january = YearMonth.of(2025, 1);
     JdbiShop.runConcurrently(() -> renew(7, box, january), () -> renew(7, box, january));
     shop.clock().set(Instant.parse("2025-01-31T14:00:00Z"));
-    engine.forgetKeys(Duration.ofDays(30), 1_000);
+    MaintenanceSettings.of(engine.maintenance()).forgetKeysAfter(Duration.ofDays(30));
+    engine.maintenance().runOnce(MaintenanceTask.KEY_PURGE).orElseThrow();
     renew(7, box, january);
     assertThat(shop.balance(ada)).isEqualTo(2_000);
     assertThat(mails).isEmpty();

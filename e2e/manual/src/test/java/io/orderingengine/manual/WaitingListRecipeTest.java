@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
@@ -112,6 +113,11 @@ final class WaitingListRecipeTest {
   }
 
   private int orders(User user) {
-    return engine.orders().forUser(user.id()).page(PageRequest.newestFirst(9)).items().size();
+    return engine
+        .orders()
+        .forUser(user.id())
+        .page(OrderQuery.all(), PageRequest.newestFirst(9))
+        .items()
+        .size();
   }
 }

@@ -2,7 +2,9 @@ package io.orderingengine.spring;
 
 import io.orderingengine.jdbi.HostConnection;
 import java.sql.Connection;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.WeakHashMap;
 import javax.sql.DataSource;
@@ -15,6 +17,7 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -33,26 +36,53 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  *       broker's. The connection stays bound until that transaction ends.
  * </ul>
  */
-final class SpringTransactionTracker implements TransactionExecutionListener {
+final class SpringTransactionTracker {
 
   /** Maps each tracked connection to whether its transaction is still open. */
   private final Map<ConnectionHolder, Boolean> open =
       Collections.synchronizedMap(new WeakHashMap<>());
 
+  /**
+   * Maps the resource of each open transaction that binds no connection, such as an entity
+   * manager's holder, to the database of its manager.
+   */
+  private final Map<Object, DataSource> unjoinable =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  /** Replaces the manager's listeners, because the application's collection may be immutable. */
   void listenTo(ConfigurableTransactionManager manager) {
-    if (!manager.getTransactionExecutionListeners().contains(this)) {
-      manager.addListener(this);
+    var listeners = new LinkedHashSet<>(manager.getTransactionExecutionListeners());
+    if (listeners.add(new Listener(this, manager))) {
+      manager.setTransactionExecutionListeners(new ArrayList<>(listeners));
     }
   }
 
-  @Override
-  public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-    if (failure == null
-        && transaction.isNewTransaction()
-        && transaction instanceof DefaultTransactionStatus status
-        && status.getTransaction() instanceof JdbcTransactionObjectSupport database
-        && database.hasConnectionHolder()) {
-      track(database.getConnectionHolder());
+  private record Listener(SpringTransactionTracker tracker, ConfigurableTransactionManager manager)
+      implements TransactionExecutionListener {
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+      if (failure == null
+          && transaction.isNewTransaction()
+          && transaction instanceof DefaultTransactionStatus status) {
+        if (status.getTransaction() instanceof JdbcTransactionObjectSupport database
+            && database.hasConnectionHolder()) {
+          tracker.track(database.getConnectionHolder());
+        } else if (manager instanceof ResourceTransactionManager resources) {
+          tracker.trackUnjoinable(resources);
+        }
+      }
+    }
+  }
+
+  private void trackUnjoinable(ResourceTransactionManager manager) {
+    DataSource database = DataSources.of(manager);
+    Object resource = TransactionSynchronizationManager.getResource(manager.getResourceFactory());
+    if (database != null
+        && resource != null
+        && TransactionSynchronizationManager.isSynchronizationActive()) {
+      unjoinable.put(resource, database);
+      TransactionSynchronizationManager.registerSynchronization(
+          new CompletionCallback(() -> unjoinable.remove(resource)));
     }
   }
 
@@ -60,7 +90,7 @@ final class SpringTransactionTracker implements TransactionExecutionListener {
     open.put(holder, true);
     if (TransactionSynchronizationManager.isSynchronizationActive()) {
       TransactionSynchronizationManager.registerSynchronization(
-          new CompletionCallback(holder, open));
+          new CompletionCallback(() -> open.put(holder, false)));
     }
   }
 
@@ -69,8 +99,7 @@ final class SpringTransactionTracker implements TransactionExecutionListener {
    * The transaction still counts as open during the commit itself, when JPA calls its entity
    * listeners.
    */
-  private record CompletionCallback(ConnectionHolder holder, Map<ConnectionHolder, Boolean> open)
-      implements TransactionSynchronization {
+  private record CompletionCallback(Runnable markEnded) implements TransactionSynchronization {
     @Override
     public int getOrder() {
       return Ordered.HIGHEST_PRECEDENCE;
@@ -78,12 +107,12 @@ final class SpringTransactionTracker implements TransactionExecutionListener {
 
     @Override
     public void afterCommit() {
-      open.put(holder, false);
+      markEnded.run();
     }
 
     @Override
     public void afterCompletion(int status) {
-      open.put(holder, false);
+      markEnded.run();
     }
   }
 
@@ -92,17 +121,7 @@ final class SpringTransactionTracker implements TransactionExecutionListener {
    * transaction on {@code dataSource} is open and can still be committed.
    */
   HostConnection connectionSupplier(DataSource dataSource) {
-    return new HostConnection() {
-      @Override
-      public @Nullable Connection current() {
-        return connection(dataSource);
-      }
-
-      @Override
-      public boolean tracksTransactions() {
-        return true;
-      }
-    };
+    return HostConnection.tracking(() -> connection(dataSource));
   }
 
   private @Nullable Connection connection(DataSource dataSource) {
@@ -118,7 +137,20 @@ final class SpringTransactionTracker implements TransactionExecutionListener {
         return holder.getConnection();
       }
     }
+    requireNoUnjoinable(dataSource);
     return null;
+  }
+
+  private void requireNoUnjoinable(DataSource dataSource) {
+    for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+      DataSource database = unjoinable.get(resource);
+      if (database != null && DataSources.isSameDatabase(database, dataSource)) {
+        throw new IllegalStateException(
+            "the open transaction does not share its connection, so a rollback would not undo the"
+                + " engine's commands: give the entity manager factory a JpaVendorAdapter, such as"
+                + " HibernateJpaVendorAdapter, or call the engine outside of the transaction");
+      }
+    }
   }
 
   private boolean isOpen(DataSource key, ConnectionHolder holder) {

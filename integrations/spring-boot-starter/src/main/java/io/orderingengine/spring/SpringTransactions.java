@@ -8,16 +8,20 @@ import javax.sql.DataSource;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
+import org.springframework.util.ClassUtils;
 
 /**
- * Joins Spring's transactions in a store that you build yourself. Needs Spring JDBC, but not Spring
- * Boot.
+ * Joins Spring's transactions in a store that you build yourself. Needs Spring JDBC 6.1 or newer,
+ * but not Spring Boot.
  *
  * <pre>{@code
  * JdbiStore.of(pool).joining(SpringTransactions.of(transactionManager)).build();
  * }</pre>
  */
 public final class SpringTransactions {
+  private static final String LISTENER =
+      "org.springframework.transaction.TransactionExecutionListener";
+
   private SpringTransactions() {}
 
   /**
@@ -25,7 +29,9 @@ public final class SpringTransactions {
    * commits a command itself outside these transactions, and in the callbacks after their commit or
    * rollback.
    *
-   * <p>Call this method once, at startup: it adds a listener to each manager.
+   * <p>Call this method once, at startup: it adds a listener to each manager. In a transaction that
+   * does not share its connection, as with JPA without a {@code JpaVendorAdapter}, the engine's
+   * calls throw an {@link IllegalStateException}.
    *
    * @param manager the JDBC, JPA or Hibernate transaction manager of the store's database
    * @param others any other transaction managers of the same {@code DataSource}
@@ -35,6 +41,10 @@ public final class SpringTransactions {
    */
   public static HostConnection of(
       PlatformTransactionManager manager, PlatformTransactionManager... others) {
+    if (!ClassUtils.isPresent(LISTENER, PlatformTransactionManager.class.getClassLoader())) {
+      throw new IllegalStateException(
+          "SpringTransactions needs Spring 6.1 or newer, whose transaction managers take listeners");
+    }
     DataSource database = dataSourceOf(manager);
     for (PlatformTransactionManager other : others) {
       if (!DataSources.isSameDatabase(database, dataSourceOf(other))) {

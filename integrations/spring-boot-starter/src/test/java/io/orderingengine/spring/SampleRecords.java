@@ -26,8 +26,8 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.ClassUtils;
 
 /**
- * Creates a sample instance of every record of the public API. The projects in e2e/applications also use this
- * class.
+ * Creates a sample instance of every record of the public API. The projects in e2e/applications
+ * also use this class.
  */
 public final class SampleRecords {
   private static final Instant TIME = Instant.parse("2026-03-01T10:00:00.123456Z");

@@ -158,7 +158,12 @@ public final class H2 implements Database {
   }
 
   private void send(Connection connection, SqlStatement each) throws SQLException {
-    if (each instanceof Batch<?> batch) {
+    if (each instanceof Select<?> select && select.columns().isEmpty()) {
+      // Its values are part of its text, so it would fill the cache.
+      try (PreparedStatement statement = connection.prepareStatement(select.sql())) {
+        executeQuery(statement, select);
+      }
+    } else if (each instanceof Batch<?> batch) {
       statements.use(connection, each.sql(), cached -> send(cached, batch));
     } else {
       try (Statement statement = connection.createStatement()) {

@@ -89,6 +89,19 @@ abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, M
   }
 
   @Override
+  public String shareLockClause() {
+    return " LOCK IN SHARE MODE";
+  }
+
+  /** The sum overflows if the variable already holds the number. */
+  @Override
+  public List<SqlStatement> failIfRepeated(long number) {
+    return List.of(
+        new Simple(
+            "SET @ordering_step = (~0 + (@ordering_step <=> %1$s)) & %1$s".formatted(number)));
+  }
+
+  @Override
   public boolean prefersOneSelect() {
     return true;
   }

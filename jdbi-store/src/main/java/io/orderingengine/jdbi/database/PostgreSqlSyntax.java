@@ -93,6 +93,22 @@ final class PostgreSqlSyntax implements SqlSyntax {
   }
 
   @Override
+  public String shareLockClause() {
+    return " FOR SHARE";
+  }
+
+  /** Divides by zero if the transaction's setting already holds the number. */
+  @Override
+  public List<SqlStatement> failIfRepeated(long number) {
+    String sql =
+        "SELECT set_config('ordering_engine.step', CAST(n / CAST(CAST(n AS TEXT) IS DISTINCT FROM"
+            + " current_setting('ordering_engine.step', true) AS INTEGER) AS TEXT), true)"
+            + " FROM unnest(CAST(? AS BIGINT[])) AS n";
+    List<SqlColumn<Long>> column = List.of(new SqlColumn<>("n", SqlType.BIGINT, one -> one));
+    return List.of(new Select<>(sql, column, List.of(number), row -> {}));
+  }
+
+  @Override
   public String inBinaryOrder(String column) {
     return column + " COLLATE \"C\"";
   }

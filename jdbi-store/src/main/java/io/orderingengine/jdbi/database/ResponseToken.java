@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Not thread-safe.
  */
 public final class ResponseToken implements RowHandler {
-  private final long value = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
+  private final long token = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
   private boolean hasArrived;
-  private @Nullable String isolation;
+  private @Nullable String lastColumn;
 
   /**
    * Returns the statements with the token's query. The query follows the statements that begin or
@@ -28,6 +28,22 @@ public final class ResponseToken implements RowHandler {
    * that no foreign row or update count is used.
    */
   public List<SqlStatement> addTo(List<? extends SqlStatement> statements, SqlSyntax syntax) {
+    return insert(syntax.selectToken(token, this), statements);
+  }
+
+  /** Also selects the {@linkplain #value number} that a subquery returns, without a round trip. */
+  public List<SqlStatement> addTo(
+      List<? extends SqlStatement> statements, SqlSyntax syntax, String subquery) {
+    return insert(withColumn(syntax.selectToken(token, this), subquery), statements);
+  }
+
+  private static <T> Select<T> withColumn(Select<T> select, String subquery) {
+    return new Select<>(
+        select.sql() + ", (" + subquery + ")", select.columns(), select.items(), select.each());
+  }
+
+  private static List<SqlStatement> insert(
+      Select<?> query, List<? extends SqlStatement> statements) {
     List<SqlStatement> all = new ArrayList<>(statements);
     int index = 0;
     while (index < all.size()
@@ -35,7 +51,7 @@ public final class ResponseToken implements RowHandler {
         && !simple.equals(Simple.COMMIT)) {
       index++;
     }
-    all.add(index, syntax.selectToken(value, this));
+    all.add(index, query);
     return all;
   }
 
@@ -45,16 +61,24 @@ public final class ResponseToken implements RowHandler {
 
   @Override
   public void take(ResultSet results) throws SQLException {
-    hasArrived = Long.toString(value).equals(results.getString(1));
-    isolation =
-        hasArrived && results.getMetaData().getColumnCount() > 1 ? results.getString(2) : null;
+    hasArrived = Long.toString(token).equals(results.getString(1));
+    lastColumn = hasArrived ? results.getString(results.getMetaData().getColumnCount()) : null;
+  }
+
+  public boolean hasArrived() {
+    return hasArrived;
+  }
+
+  /** Returns the subquery's result, or null if it found no row. */
+  public @Nullable Long value() {
+    return lastColumn == null ? null : Long.valueOf(lastColumn);
   }
 
   /**
    * Returns the JDBC isolation level that {@linkplain Database#readsIsolationWithToken arrived}.
    */
   public int isolation() {
-    return switch (Objects.requireNonNull(isolation)) {
+    return switch (Objects.requireNonNull(lastColumn)) {
       case "READ-UNCOMMITTED" -> Connection.TRANSACTION_READ_UNCOMMITTED;
       case "READ-COMMITTED" -> Connection.TRANSACTION_READ_COMMITTED;
       case "REPEATABLE-READ" -> Connection.TRANSACTION_REPEATABLE_READ;

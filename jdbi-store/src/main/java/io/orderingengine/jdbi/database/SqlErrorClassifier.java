@@ -11,9 +11,9 @@ public interface SqlErrorClassifier {
   SqlErrorKind classify(SQLException e);
 
   /**
-   * Returns whether the error proves that nothing was committed, even though COMMIT was sent in the
-   * same round trip. This holds for constraint violations, out-of-range values, deadlocks and lock
-   * timeouts.
+   * Returns whether the statements that raised the error committed nothing, even though COMMIT was
+   * sent in the same round trip. This holds for constraint violations, out-of-range values,
+   * deadlocks and lock timeouts.
    */
   boolean provesNotCommitted(SQLException e);
 

@@ -106,6 +106,19 @@ public interface SqlSyntax {
     return " FOR UPDATE";
   }
 
+  /** Returns the clause that makes a SELECT wait for its rows' writers, also during a backup. */
+  default String shareLockClause() {
+    return lockClause();
+  }
+
+  /**
+   * Returns statements that fail like a guard if the same transaction has just run them with the
+   * same number. Returns none if the database is not sent a text that could be repeated as a whole.
+   */
+  default List<SqlStatement> failIfRepeated(long number) {
+    return List.of();
+  }
+
   /** Returns a null-safe equality condition. */
   default String nullSafeEquals(String one, String other) {
     return one + " IS NOT DISTINCT FROM " + other;

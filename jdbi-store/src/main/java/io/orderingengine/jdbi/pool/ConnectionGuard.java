@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionGuard {
   private final Connection connection;
   private final SqlErrorClassifier errors;
+  private final boolean isGuarding;
 
   /** Set before each call and cleared after it, because a catch block can run out of memory too. */
   private boolean isResponsePending;
@@ -36,15 +37,16 @@ public final class ConnectionGuard {
   private boolean isAborted;
   private boolean isVerified;
 
-  private ConnectionGuard(Connection connection, SqlErrorClassifier errors) {
+  private ConnectionGuard(Connection connection, Database database) {
     this.connection = connection;
-    this.errors = errors;
+    errors = database.errors();
+    isGuarding = database.needsConnectionGuard();
   }
 
   /** Returns a guarded view of a connection, or the connection itself if it needs no guard. */
   public static Connection wrap(Connection connection, Database database) {
     return database.needsConnectionGuard()
-        ? new ConnectionGuard(connection, database.errors()).proxy(Connection.class, connection)
+        ? new ConnectionGuard(connection, database).proxy(Connection.class, connection)
         : connection;
   }
 
@@ -63,7 +65,7 @@ public final class ConnectionGuard {
     if (database.needsConnectionGuard()) {
       return ((Interceptor) Proxy.getInvocationHandler(connection)).guard();
     }
-    var passive = new ConnectionGuard(connection, database.errors());
+    var passive = new ConnectionGuard(connection, database);
     passive.setVerified(true);
     return passive;
   }
@@ -96,6 +98,9 @@ public final class ConnectionGuard {
       Connection physical = BorrowedConnection.physical(connection);
       physical.abort(Runnable::run);
       isAborted = true;
+      if (isGuarding && !physical.isClosed()) {
+        physical.close(); // MariaDB's driver would otherwise reconnect, if its URL has failover
+      }
       if (physical.isClosed()) {
         failThroughPool();
       }

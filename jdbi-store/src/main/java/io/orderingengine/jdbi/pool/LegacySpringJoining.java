@@ -190,7 +190,11 @@ public final class LegacySpringJoining implements HostConnection {
   }
 
   private @Nullable Connection outsideScope() throws SQLException {
-    Connection connection = function.current();
+    // A connection that an enlisting pool lends may belong to a JTA transaction.
+    Connection connection =
+        Boolean.TRUE.equals(borrows) && !poolMayEnlist
+            ? spring.callWithoutBorrowing(function, pool)
+            : function.current();
     Object holder = holderOf(connection);
     if (holder == null ? !closeIfBorrowed(connection) : !hasEnded(holder)) {
       return connection;

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.pool;
 
+import io.orderingengine.jdbi.HostConnection;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,13 @@ final class LegacySpringState {
   private static final String JDBC = "org.springframework.jdbc.datasource.";
   private static final String CALLBACK_INVOKER = SUPPORT + "TransactionSynchronizationUtils";
   private static final int STATUS_COMMITTED = 0;
+  private static final Object PLACEHOLDER =
+      Proxy.newProxyInstance(
+          Connection.class.getClassLoader(),
+          new Class<?>[] {Connection.class},
+          (self, method, arguments) -> {
+            throw new PlaceholderUsedException();
+          });
 
   private final Class<?> holderType;
   private final Class<?> callbackType;
@@ -28,6 +37,9 @@ final class LegacySpringState {
   private final Method synchronizing;
   private final Method inTransaction;
   private final Method register;
+  private final Method isBound;
+  private final Method bind;
+  private final Method unbind;
   private final Method connection;
   private final Method holderSynchronized;
   private final Method holderActive;
@@ -45,6 +57,9 @@ final class LegacySpringState {
     resources = manager.getMethod("getResourceMap");
     synchronizing = manager.getMethod("isSynchronizationActive");
     inTransaction = manager.getMethod("isActualTransactionActive");
+    isBound = manager.getMethod("hasResource", Object.class);
+    bind = manager.getMethod("bindResource", Object.class, Object.class);
+    unbind = manager.getMethod("unbindResourceIfPossible", Object.class);
     register = manager.getMethod("registerSynchronization", callbackType);
     connection = holderType.getMethod("getConnection");
     holderSynchronized = holderType.getMethod("isSynchronizedWithTransaction");
@@ -74,6 +89,35 @@ final class LegacySpringState {
 
   Map<?, ?> resources() {
     return (Map<?, ?>) call(resources, null);
+  }
+
+  /**
+   * Calls the function, but returns null if it asks Spring to borrow a connection from the pool.
+   * The function then receives a placeholder, so that it does not wait for an exhausted pool.
+   */
+  @Nullable Connection callWithoutBorrowing(HostConnection function, DataSource pool)
+      throws SQLException {
+    try {
+      if ((boolean) isBound.invoke(null, pool)) {
+        return function.current();
+      }
+      Object holder = holderType.getConstructor(Connection.class).newInstance(PLACEHOLDER);
+      bind.invoke(null, pool, holder);
+      try {
+        Connection connection = function.current();
+        return addReferences(holder, 0) > 0 ? null : connection;
+      } catch (PlaceholderUsedException e) {
+        return null;
+      } finally {
+        unbind.invoke(null, pool);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot read the state of Spring's transaction", e);
+    }
+  }
+
+  private static final class PlaceholderUsedException extends RuntimeException {
+    private static final long serialVersionUID = 1;
   }
 
   /** Returns the connection of a bound resource, or null if the resource has none. */

@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.rows;
 import io.orderingengine.spi.UserRow;
 import io.orderingengine.value.SearchText;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +40,14 @@ final class NamePattern {
    * @param unicodeClasses whether character classes may contain non-ASCII characters
    */
   String regex(boolean unicodeClasses) {
-    return folded
-        .codePoints()
-        .limit(MAX_CHARACTERS)
-        .mapToObj(each -> anyOf(FORMS.of(each), unicodeClasses))
-        .collect(Collectors.joining(ACCENTS));
+    int[] characters = folded.codePoints().limit(MAX_CHARACTERS).toArray();
+    var regex = new StringJoiner(ACCENTS);
+    for (int i = 0; i < characters.length; i++) {
+      boolean mayEndSharpS = i > 0 && characters[i - 1] == 's' && characters[i] == 's';
+      String forms = anyOf(FORMS.of(characters[i]), unicodeClasses);
+      regex.add(mayEndSharpS ? forms + "?" : forms);
+    }
+    return regex.toString();
   }
 
   private static String anyOf(List<String> forms, boolean unicodeClasses) {
@@ -52,7 +55,7 @@ final class NamePattern {
     if (literals.size() == 1) {
       return literals.get(0);
     }
-    return unicodeClasses
+    return unicodeClasses && forms.stream().allMatch(form -> form.codePoints().count() == 1)
         ? "[" + String.join("", literals) + "]"
         : "(?:" + String.join("|", literals) + ")";
   }

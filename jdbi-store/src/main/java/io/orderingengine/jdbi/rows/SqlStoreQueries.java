@@ -39,6 +39,7 @@ import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TableColumn;
+import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.UserRow;
 import io.orderingengine.spi.WriteOffRow;
@@ -85,6 +86,11 @@ public final class SqlStoreQueries implements StoreQueries {
 
   private <R> List<R> rows(Table<R> table, RowSelection selection) {
     return runner.rows(table, selection.sql(syntax), selection.arguments());
+  }
+
+  @Override
+  public TablePresence presenceOf(Table<?> table) {
+    return TablePresence.PRESENT;
   }
 
   @Override

@@ -19,20 +19,29 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pool of a store's commit markers. A commit marker is a row that shows whether a commit took
  * effect after its response was lost. Each concurrent commit uses its own marker. Thread-safe.
  *
  * <p>The writes and the COMMIT are sent together, so most errors leave the outcome unknown; the
- * statements may even still be in transit. Each commit therefore also updates its marker row from
- * {@code n-1} to {@code n}, and fails if the row does not hold {@code n-1}. After an error, the
- * store updates the marker row too. That update blocks until the failed transaction has ended. If
- * the row then holds {@code n}, the commit took effect. Otherwise the store advances the row past
- * {@code n}, so that the original statements fail if they arrive late.
+ * statements may even still be in transit. A driver or a proxy may also send them twice, and return
+ * only the error of the second copy. Each commit therefore first raises its marker row to a number
+ * {@code n} that no other commit uses, and fails unless the row is below {@code n}. At most one
+ * copy can commit, and it has done so if the row holds {@code n}.
+ *
+ * <p>No error is trusted without the row:
+ *
+ * <ul>
+ *   <li>After a failed guard or constraint, the rollback reads the row in its own round trip.
+ *   <li>After a lock wait, a locking read also waits for a copy that is still running.
+ *   <li>After any other error, or if these reads fail, the store raises the row past {@code n}
+ *       unless it holds {@code n}, so that the statements fail if they arrive late.
+ * </ul>
  *
  * <p>A marker also records the schema version of its process. To stop processes of an incompatible
  * version, an upgrade deletes their markers and rejects new ones, so that their commits fail. A
@@ -40,59 +49,45 @@ import java.util.stream.LongStream;
  * version 6 writes version 5 into its markers.
  */
 final class CommitMarkers {
-  /**
-   * A row of the {@code commit_marker} table. Each commit increments the row's transaction number.
-   * If the response to a commit is lost, that number shows whether the commit took effect. A marker
-   * is used by one commit at a time.
-   */
+  /** A row of the {@code commit_marker} table. A marker is used by one commit at a time. */
   static final class CommitMarker {
-    private static final int MAX_FAILED_GUARDS = 3;
     private static final long IDLE = Duration.ofDays(1).toNanos();
 
     final long id;
 
-    /** The row's last known {@code transaction_number}. */
-    private long number;
+    /**
+     * The number of the current commit. It starts at random, because two stores can receive the
+     * same marker id after a failover. The next higher number is kept for stopping this commit.
+     */
+    private long number = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
 
-    private int failedGuards;
-    private long lastUsed = System.nanoTime();
+    private boolean isLost;
+    private long lastWritten = System.nanoTime();
 
     CommitMarker(long id) {
       this.id = id;
     }
 
-    /** Returns the transaction number that the current commit writes to the marker's row. */
-    long next() {
-      return number + 1;
+    /** Records that the current commit took effect. */
+    void committed() {
+      lastWritten = System.nanoTime();
     }
 
     /**
-     * Updates this marker to the transaction number that was read from its row.
+     * Returns whether the row shows that the current commit took effect.
      *
-     * @return whether the current commit took effect
+     * @param found the row's number, or null if the row was deleted
      */
-    boolean moveTo(long found) {
-      boolean committed = found == next();
-      number = found;
-      failedGuards = 0;
-      lastUsed = System.nanoTime();
-      return committed;
+    boolean isCommitted(@Nullable Long found) {
+      isLost = found == null || found > number + 1;
+      return found != null && found == number;
     }
 
     /**
-     * Counts a commit that failed an optimistic check. Such a failure may mean that the marker row
-     * was deleted.
+     * Returns whether the row is gone or taken, or has been idle for so long that it may be purged.
      */
-    void countFailedGuard() {
-      failedGuards++;
-    }
-
-    /**
-     * Returns whether the marker's row might have been deleted. Returns true if optimistic checks
-     * keep failing, or if the marker has been idle long enough for its row to be purged.
-     */
-    boolean mayBeDeleted() {
-      return failedGuards >= MAX_FAILED_GUARDS || System.nanoTime() - lastUsed > IDLE;
+    private boolean isUnusable() {
+      return isLost || System.nanoTime() - lastWritten > IDLE;
     }
   }
 
@@ -110,7 +105,7 @@ final class CommitMarkers {
   private static final List<SqlColumn<CommitMarker>> INCREMENT =
       List.of(
           new SqlColumn<>("id", SqlType.BIGINT, marker -> marker.id),
-          new SqlColumn<>("number", SqlType.BIGINT, CommitMarker::next),
+          new SqlColumn<>("number", SqlType.BIGINT, marker -> marker.number),
           new SqlColumn<>("at", SqlType.TIME, marker -> Instant.now()));
 
   private final Queue<CommitMarker> free = new ConcurrentLinkedQueue<>();
@@ -135,16 +130,20 @@ final class CommitMarkers {
             table,
             INCREMENT,
             "transaction_number = d.number, used_at = d.at",
-            "t.transaction_number = d.number - 1");
+            "t.transaction_number < d.number");
   }
 
-  /** Returns a marker that no other commit is using. */
+  /** Returns a marker that no other commit is using, with a new number. */
   CommitMarker acquire() {
     CommitMarker marker = free.poll();
-    while (marker != null && marker.mayBeDeleted()) {
+    while (marker != null && marker.isUnusable()) {
       marker = free.poll();
     }
-    return marker == null ? register() : marker;
+    if (marker == null) {
+      return register();
+    }
+    marker.number += 2;
+    return marker;
   }
 
   private CommitMarker register() {
@@ -188,8 +187,8 @@ final class CommitMarkers {
   }
 
   /**
-   * Returns the statement that increments the marker's transaction number. Every commit includes
-   * this statement.
+   * Returns the statement that raises the marker's row to its number. Every commit includes this
+   * statement.
    */
   SqlStatement increment(CommitMarker marker) {
     return new SqlStatement.Update<>(increment, INCREMENT, List.of(marker));
@@ -229,31 +228,33 @@ final class CommitMarkers {
     }
   }
 
-  /** Returns whether the current commit took effect, given that it has ended in this session. */
-  boolean isCommitted(CommitMarker marker, StoreSession session) throws SQLException {
-    var found = new AtomicLong();
-    session.select(selectNumber(marker, found));
-    return found.get() == marker.next();
+  /** Returns a query for the number in the marker's row. */
+  String selectNumber(CommitMarker marker) {
+    return "SELECT transaction_number FROM " + table + " WHERE id = " + marker.id;
   }
 
-  private Select<?> selectNumber(CommitMarker marker, AtomicLong found) {
-    return Select.of(
-        "SELECT transaction_number FROM " + table + " WHERE id = " + marker.id,
-        results -> found.set(results.getLong(1)));
+  /** Returns whether the current commit took effect, once no copy of it holds the marker's row. */
+  boolean isCommittedWhenUnlocked(CommitMarker marker, StoreSession session) throws SQLException {
+    AtomicReference<@Nullable Long> found = new AtomicReference<>();
+    session.tryLocks(
+        List.of(
+            Select.of(
+                selectNumber(marker) + syntax.shareLockClause(),
+                row -> found.set(row.getLong(1)))));
+    return marker.isCommitted(found.get());
   }
 
   private boolean resolveOutcome(CommitMarker marker) {
-    long committed = marker.next();
-    var found = new AtomicLong(Long.MIN_VALUE);
+    AtomicReference<@Nullable Long> found = new AtomicReference<>();
     sessions.commit(
         List.of(
             new Simple(
                 "UPDATE %s SET transaction_number = %s WHERE id = %s AND transaction_number < %s"
-                    .formatted(table, committed + 1, marker.id, committed)),
-            selectNumber(marker, found)));
-    if (found.get() == Long.MIN_VALUE) {
+                    .formatted(table, marker.number + 1, marker.id, marker.number)),
+            Select.of(selectNumber(marker), row -> found.set(row.getLong(1)))));
+    if (found.get() == null) {
       throw new StoreException("row " + marker.id + " of " + table + " was deleted");
     }
-    return marker.moveTo(found.get());
+    return marker.isCommitted(found.get());
   }
 }

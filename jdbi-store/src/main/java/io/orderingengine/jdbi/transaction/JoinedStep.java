@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.JdbiException;
@@ -56,6 +57,7 @@ final class JoinedStep {
   private boolean mayBePartial;
 
   private boolean hasSavepoint = true;
+  private boolean isWrite;
 
   JoinedStep(
       Handle handle,
@@ -155,8 +157,13 @@ final class JoinedStep {
    * Sends writes that have optimistic checks. If a check fails in a transaction that reads from a
    * snapshot, throws {@link HostTransactionLostException}, because a retry would see the same stale
    * rows.
+   *
+   * <p>If something sends the writes twice, the second copy fails before it sets its savepoint. The
+   * rollback then undoes a first copy that failed. After a first copy that succeeded, there is no
+   * savepoint, so the transaction is lost.
    */
   void write(List<? extends SqlStatement> statements) {
+    isWrite = true;
     try {
       send(statements);
     } catch (StoreGuardException changed) {
@@ -169,7 +176,12 @@ final class JoinedStep {
   private void send(List<? extends SqlStatement> statements, List<Simple> end) {
     retryUntilDeadline(
         slice -> {
-          List<SqlStatement> all = new ArrayList<>(begin(slice));
+          List<SqlStatement> all = new ArrayList<>();
+          if (isWrite) {
+            long number = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
+            all.addAll(database.syntax().failIfRepeated(number));
+          }
+          all.addAll(begin(slice));
           all.addAll(statements);
           all.addAll(settings.after());
           all.addAll(end);

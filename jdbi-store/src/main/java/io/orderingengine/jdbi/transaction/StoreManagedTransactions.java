@@ -2,6 +2,7 @@ package io.orderingengine.jdbi.transaction;
 
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.ResponseToken;
 import io.orderingengine.jdbi.database.SqlErrorKind;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.Timeouts;
@@ -27,7 +28,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class StoreManagedTransactions implements TransactionStrategy {
+  private static final List<SqlStatement> ROLLBACK = List.of(SqlStatement.Simple.ROLLBACK);
+
   private final StoreSessionFactory sessions;
   private final StoreSessionFactory queries;
   private final StoreSessionFactory reports;
@@ -87,18 +89,19 @@ public final class StoreManagedTransactions implements TransactionStrategy {
   @Override
   public void commit(Changes changes) {
     CommitMarker marker = markers.acquire();
-    SQLException failure;
+    Failure failure;
     try {
       failure = send(changes, marker);
     } catch (StoreException nothingSent) {
       markers.release(marker);
       throw nothingSent;
     }
-    boolean committed = isCommitted(marker, failure);
-    markers.release(marker);
-    if (!committed) {
-      throw sessions.failure(Objects.requireNonNull(failure));
+    if (failure != null && (failure.isFinal || !markers.isCommittedAfter(marker, failure.error))) {
+      markers.release(marker);
+      throw sessions.failure(failure.error);
     }
+    marker.committed();
+    markers.release(marker);
   }
 
   @Override
@@ -119,59 +122,67 @@ public final class StoreManagedTransactions implements TransactionStrategy {
   }
 
   /**
-   * Sends the changes and commits them. Returns null on success, and otherwise the error. After an
-   * error, the commit's outcome might be unknown.
+   * The error of a commit.
+   *
+   * @param isFinal whether the commit marker has shown that the commit did not take effect
    */
-  private @Nullable SQLException send(Changes changes, CommitMarker marker) {
+  private record Failure(SQLException error, boolean isFinal) {}
+
+  /** Sends the changes, and returns null if they are known to be committed. */
+  private @Nullable Failure send(Changes changes, CommitMarker marker) {
     List<SqlStatement> statements = new ArrayList<>();
     statements.add(markers.increment(marker));
     statements.addAll(writes.of(changes));
     try {
-      return sessions.<@Nullable SQLException>run(session -> send(session, statements, marker));
+      return sessions.<@Nullable Failure>run(session -> send(session, statements, marker));
     } catch (StoreException nothingSent) {
       throw nothingSent;
     } catch (RuntimeException e) {
-      return new SQLException("the JDBC driver or the connection pool failed", e);
+      return new Failure(
+          new SQLException("the JDBC driver or the connection pool failed", e), false);
     }
   }
 
-  private @Nullable SQLException send(
+  private @Nullable Failure send(
       StoreSession session, List<SqlStatement> statements, CommitMarker marker) {
-    boolean wasVerified = session.isVerified();
+    var number = new ResponseToken();
     try {
-      session.commit(statements);
+      session.commit(
+          statements,
+          error ->
+              isRefusal(error) && !isLockWait(error)
+                  ? number.addTo(ROLLBACK, database.syntax(), markers.selectNumber(marker))
+                  : ROLLBACK);
       return null;
     } catch (SQLException e) {
-      return wasVerified || SqlErrorKind.isConnectionLost(e) ? e : confirm(e, session, marker);
+      if (number.hasArrived()) {
+        return marker.isCommitted(number.value()) ? null : new Failure(e, true);
+      }
+      return isRefusal(e) && isLockWait(e)
+          ? afterLockWait(e, session, marker)
+          : new Failure(e, false);
     } catch (JdbiException e) {
-      return new SQLException(e);
+      return new Failure(new SQLException(e), false);
     }
   }
 
-  /**
-   * Returns null if the commit took effect despite the error, which the application may have left
-   * on the connection. A verified rollback does not rule that out, because Connector/J discards
-   * unread responses.
-   */
-  private @Nullable SQLException confirm(
+  private @Nullable Failure afterLockWait(
       SQLException error, StoreSession session, CommitMarker marker) {
     try {
-      return markers.isCommitted(marker, session) ? null : error;
-    } catch (SQLException | JdbiException lost) {
-      return SqlErrorKind.connectionLost(database.errors().message(error), lost);
+      return markers.isCommittedWhenUnlocked(marker, session) ? null : new Failure(error, true);
+    } catch (SQLException | JdbiException | StoreException stillLocked) {
+      return new Failure(error, false);
     }
   }
 
-  private boolean isCommitted(CommitMarker marker, @Nullable SQLException failure) {
-    if (failure == null) {
-      return marker.moveTo(marker.next());
-    }
-    if (SqlErrorKind.isGuardFailure(failure)) {
-      marker.countFailedGuard();
-      return false;
-    }
-    return !database.errors().provesNotCommitted(failure)
-        && markers.isCommittedAfter(marker, failure);
+  /** Returns whether the server refused the copy of the commit that the error belongs to. */
+  private boolean isRefusal(SQLException e) {
+    return SqlErrorKind.isGuardFailure(e) || database.errors().provesNotCommitted(e);
+  }
+
+  private boolean isLockWait(SQLException e) {
+    SqlErrorKind kind = database.errors().classify(e);
+    return kind == SqlErrorKind.TIMEOUT || kind == SqlErrorKind.SERIALIZATION_FAILURE;
   }
 
   /** Returns a runner for queries in the handle's transaction. */

@@ -21,6 +21,14 @@ import org.jspecify.annotations.Nullable;
  * connection can still be used after a failure. Not thread-safe.
  */
 final class StoreSession implements AutoCloseable {
+  /** The round trip that ends a transaction after an error. */
+  @FunctionalInterface
+  interface Rollback {
+    Rollback PLAIN = error -> List.of(Simple.ROLLBACK);
+
+    List<? extends SqlStatement> after(SQLException error);
+  }
+
   private final Handle handle;
   private final Connection connection;
   private final StatementPipeline pipeline;
@@ -56,16 +64,6 @@ final class StoreSession implements AutoCloseable {
     }
   }
 
-  boolean isVerified() {
-    return guard.isVerified();
-  }
-
-  /** Runs one query without beginning a transaction, which also works on a read-only server. */
-  void select(Select<?> select) throws SQLException {
-    hasEnded = false;
-    pipeline.send(List.of(select));
-  }
-
   /** Runs queries in one transaction. */
   void read(List<Select<?>> selects) throws SQLException {
     List<Simple> begin = database.beginRead(timeouts);
@@ -73,7 +71,7 @@ final class StoreSession implements AutoCloseable {
       hasEnded = false;
       pipeline.send(selects);
     } else {
-      send(pipeline, begin, selects, Simple.ROLLBACK);
+      send(pipeline, begin, selects, Simple.ROLLBACK, Rollback.PLAIN);
     }
   }
 
@@ -82,15 +80,16 @@ final class StoreSession implements AutoCloseable {
    * transaction has locked the whole table.
    */
   void tryLocks(List<Select<?>> selects) throws SQLException {
-    withWriteLock(timeouts.forLockProbe(), selects, Simple.ROLLBACK);
+    withWriteLock(timeouts.forLockProbe(), selects, Simple.ROLLBACK, Rollback.PLAIN);
   }
 
   /** Runs statements and commits them. */
-  void commit(List<? extends SqlStatement> writes) throws SQLException {
-    withWriteLock(timeouts, writes, Simple.COMMIT);
+  void commit(List<? extends SqlStatement> writes, Rollback rollback) throws SQLException {
+    withWriteLock(timeouts, writes, Simple.COMMIT, rollback);
   }
 
-  private void withWriteLock(Timeouts limits, List<? extends SqlStatement> statements, Simple end)
+  private void withWriteLock(
+      Timeouts limits, List<? extends SqlStatement> statements, Simple end, Rollback rollback)
       throws SQLException {
     database.writeLock().acquire(timeouts.answer());
     try {
@@ -98,7 +97,8 @@ final class StoreSession implements AutoCloseable {
           new StatementPipeline(handle, database, limits),
           database.beginWrite(limits),
           statements,
-          end);
+          end,
+          rollback);
     } finally {
       database.writeLock().release();
     }
@@ -165,7 +165,8 @@ final class StoreSession implements AutoCloseable {
       StatementPipeline pipeline,
       List<Simple> begin,
       List<? extends SqlStatement> statements,
-      Simple end)
+      Simple end,
+      Rollback rollback)
       throws SQLException {
     List<SqlStatement> all = new ArrayList<>(begin);
     all.addAll(statements);
@@ -177,7 +178,7 @@ final class StoreSession implements AutoCloseable {
       hasEnded = true;
       mustAbort = false;
     } catch (SQLException | RuntimeException | Error e) {
-      end(List.of(Simple.ROLLBACK), e);
+      end(e instanceof SQLException error ? rollback.after(error) : List.of(Simple.ROLLBACK), e);
       throw e;
     }
   }
@@ -188,7 +189,7 @@ final class StoreSession implements AutoCloseable {
    *
    * @throws SQLException instead of the failure, if the failure may belong to an earlier statement
    */
-  private void end(List<Simple> statements, Throwable failure) throws SQLException {
+  private void end(List<? extends SqlStatement> statements, Throwable failure) throws SQLException {
     try {
       pipeline.send(statements);
       mustAbort = false;

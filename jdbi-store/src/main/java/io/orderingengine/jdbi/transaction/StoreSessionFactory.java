@@ -158,7 +158,7 @@ public final class StoreSessionFactory {
   void commit(List<? extends SqlStatement> statements) {
     run(
         session -> {
-          session.commit(statements);
+          session.commit(statements, StoreSession.Rollback.PLAIN);
           return statements;
         });
   }

@@ -11,6 +11,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.sql.SQLException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.SocketFactory;
 import javax.sql.DataSource;
@@ -47,6 +49,25 @@ public final class FaultySockets {
         });
   }
 
+  /**
+   * Sends the nth statement twice, and drops the first response, as a wrapper that retries would.
+   */
+  private Object execute(String sql, Callable<Object> send) throws Exception {
+    if (fault == SocketFault.SENT_TWICE && isNth()) {
+      try {
+        send.call();
+      } catch (SQLException dropped) {
+        // An error is a response too.
+      }
+    }
+    return send.call();
+  }
+
+  /** Returns a view of the pool that can raise {@link SocketFault#SENT_TWICE}. */
+  DataSource resending(DataSource pool) {
+    return JdbcProxy.statements(pool, this::execute);
+  }
+
   /** Makes the nth read or write from now fail, counting from 1. */
   void arm(int n, SocketFault next) {
     fault = next;
@@ -59,13 +80,17 @@ public final class FaultySockets {
   }
 
   private void count() throws IOException {
-    String thread = Thread.currentThread().getName();
-    if (!thread.startsWith("HikariPool")
-        && !thread.startsWith("PostgreSQL")
-        && !thread.equals("ordering-engine-connections")
-        && remaining.getAndUpdate(left -> Math.max(0, left - 1)) == 1) {
+    if (fault != SocketFault.SENT_TWICE && isNth()) {
       fault.raise();
     }
+  }
+
+  private boolean isNth() {
+    String thread = Thread.currentThread().getName();
+    return !thread.startsWith("HikariPool")
+        && !thread.startsWith("PostgreSQL")
+        && !thread.equals("ordering-engine-connections")
+        && remaining.getAndUpdate(left -> Math.max(0, left - 1)) == 1;
   }
 
   private static final class FaultySocket extends Socket {

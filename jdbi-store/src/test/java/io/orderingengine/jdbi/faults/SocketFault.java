@@ -2,6 +2,8 @@ package io.orderingengine.jdbi.faults;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** The ways in which a socket read or write can fail. None of them closes the socket. */
 enum SocketFault {
@@ -9,7 +11,11 @@ enum SocketFault {
   TIMEOUT,
   RUNTIME_EXCEPTION,
   ERROR,
-  INTERRUPT;
+  INTERRUPT,
+  /** Counts whole statements instead of reads and writes. */
+  SENT_TWICE;
+
+  static final Set<SocketFault> OF_SOCKETS = Set.copyOf(EnumSet.range(IO_EXCEPTION, INTERRUPT));
 
   void raise() throws IOException {
     switch (this) {
@@ -18,6 +24,7 @@ enum SocketFault {
       case RUNTIME_EXCEPTION -> throw new NullPointerException("injected");
       case ERROR -> throw new OutOfMemoryError("injected");
       case INTERRUPT -> Thread.currentThread().interrupt();
+      case SENT_TWICE -> throw new IllegalStateException("no socket sends twice");
     }
   }
 }

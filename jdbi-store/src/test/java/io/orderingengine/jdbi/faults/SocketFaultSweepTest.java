@@ -1,5 +1,8 @@
 package io.orderingengine.jdbi.faults;
 
+import static io.orderingengine.jdbi.faults.SocketFault.IO_EXCEPTION;
+import static io.orderingengine.jdbi.faults.SocketFault.OF_SOCKETS;
+import static io.orderingengine.jdbi.faults.SocketFault.SENT_TWICE;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL_PLAIN_URL;
@@ -14,10 +17,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -51,24 +56,82 @@ class SocketFaultSweepTest {
           "UPDATE %sproduct SET brand = brand",
           "INSERT INTO %1$sproduct SELECT * FROM %1$sproduct");
 
-  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL, MYSQL_PLAIN_URL})
-  void engineRecoversFromFaultInItsOwnTransaction(DatabaseKind kind) throws SQLException {
+  private static Map<String, Scenario> inOwnTransactions() {
     Map<String, Scenario> scenarios = new LinkedHashMap<>();
     for (Call call : Call.values()) {
       scenarios.put(call.name(), (shop, fault) -> fault.during(() -> shop.callAlone(call)));
     }
-    sweep(kind + ", own", () -> new VerifiedShop(kind, 2, DEFAULT_TIMEOUT), scenarios);
+    return scenarios;
   }
 
-  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL, MYSQL_PLAIN_URL})
-  void applicationTransactionIsCompleteOrLostAfterFault(DatabaseKind kind) throws SQLException {
+  private static Map<String, Scenario> inJoinedTransactions() {
     Map<String, Scenario> scenarios = new LinkedHashMap<>();
     for (Call call : Call.values()) {
       scenarios.put(
           call.name(),
           (shop, fault) -> shop.inTransaction(() -> fault.during(() -> shop.call(call))));
     }
-    sweep(kind + ", joined", () -> new VerifiedShop(kind, 1, DEFAULT_TIMEOUT), scenarios);
+    return scenarios;
+  }
+
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL, MYSQL_PLAIN_URL})
+  void engineRecoversFromFaultInItsOwnTransaction(DatabaseKind kind) throws SQLException {
+    sweep(
+        kind + ", own",
+        () -> new VerifiedShop(kind, 2, DEFAULT_TIMEOUT),
+        inOwnTransactions(),
+        OF_SOCKETS);
+  }
+
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL, MYSQL_PLAIN_URL})
+  void applicationTransactionIsCompleteOrLostAfterFault(DatabaseKind kind) throws SQLException {
+    sweep(
+        kind + ", joined",
+        () -> new VerifiedShop(kind, 1, DEFAULT_TIMEOUT),
+        inJoinedTransactions(),
+        OF_SOCKETS);
+  }
+
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL, MYSQL_PLAIN_URL})
+  void commitThatIsSentTwiceTakesEffectOnce(DatabaseKind kind) throws SQLException {
+    sweep(
+        kind + ", own, sent twice",
+        () -> new VerifiedShop(kind, 2, DEFAULT_TIMEOUT),
+        inOwnTransactions(),
+        Set.of(SENT_TWICE));
+  }
+
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL, MYSQL_PLAIN_URL})
+  void joinedWriteThatIsSentTwiceTakesEffectAtMostOnce(DatabaseKind kind) throws SQLException {
+    sweep(
+        kind + ", joined, sent twice",
+        () -> new VerifiedShop(kind, 1, DEFAULT_TIMEOUT),
+        inJoinedTransactions(),
+        Set.of(SENT_TWICE));
+  }
+
+  @OnEachDatabase(MARIADB)
+  void driverMayReplayOwnTransactions(DatabaseKind kind) throws SQLException {
+    sweep(
+        "transactionReplay, own",
+        () -> replayingShop(2),
+        inOwnTransactions(),
+        Set.of(IO_EXCEPTION));
+  }
+
+  @OnEachDatabase(MARIADB)
+  void driverMayReplayJoinedTransactions(DatabaseKind kind) throws SQLException {
+    sweep(
+        "transactionReplay, joined",
+        () -> replayingShop(1),
+        inJoinedTransactions(),
+        Set.of(IO_EXCEPTION));
+  }
+
+  private static VerifiedShop replayingShop(int poolSize) {
+    String url =
+        MARIADB.url().replace("mariadb://", "mariadb:sequential://") + "&transactionReplay=true";
+    return new VerifiedShop(MARIADB, url, poolSize, DEFAULT_TIMEOUT);
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL, MYSQL_PLAIN_URL})
@@ -94,7 +157,11 @@ class SocketFaultSweepTest {
                     shop.call(call);
                   }));
     }
-    sweep(kind + ", shared pool", () -> new VerifiedShop(kind, 1, SHORT_TIMEOUT), scenarios);
+    sweep(
+        kind + ", shared pool",
+        () -> new VerifiedShop(kind, 1, SHORT_TIMEOUT),
+        scenarios,
+        OF_SOCKETS);
   }
 
   @FunctionalInterface
@@ -135,10 +202,13 @@ class SocketFaultSweepTest {
   }
 
   private static void sweep(
-      String name, Supplier<VerifiedShop> shops, Map<String, Scenario> scenarios)
+      String name,
+      Supplier<VerifiedShop> shops,
+      Map<String, Scenario> scenarios,
+      Set<SocketFault> faults)
       throws SQLException {
     VerifiedShop shop = shops.get();
-    List<FaultPoint> points = faultPoints(shop, scenarios);
+    List<FaultPoint> points = faultPoints(shop, scenarios, faults);
     List<FaultPoint> sample = points.subList(0, Math.min(SAMPLE, points.size()));
     List<FaultPoint> findings = new ArrayList<>();
     int raised = 0;
@@ -162,18 +232,20 @@ class SocketFaultSweepTest {
   }
 
   /** Counts each scenario's reads and writes, and returns all fault points in random order. */
-  private static List<FaultPoint> faultPoints(VerifiedShop shop, Map<String, Scenario> scenarios)
+  private static List<FaultPoint> faultPoints(
+      VerifiedShop shop, Map<String, Scenario> scenarios, Set<SocketFault> faults)
       throws SQLException {
     List<FaultPoint> points = new ArrayList<>();
     for (String name : scenarios.keySet()) {
-      var counter = new Injection(shop, new FaultPoint(name, Integer.MAX_VALUE, SocketFault.ERROR));
+      var counter =
+          new Injection(shop, new FaultPoint(name, Integer.MAX_VALUE, Collections.min(faults)));
       int operations = 0;
       for (int run = 0; run < 3; run++) { // the number of reads depends on when packets arrive
         scenarios.get(name).run(shop, counter);
         operations = Math.max(operations, counter.operations);
       }
       for (int n = 1; n <= operations; n++) {
-        for (SocketFault fault : SocketFault.values()) {
+        for (SocketFault fault : EnumSet.copyOf(faults)) {
           points.add(new FaultPoint(name, n, fault));
         }
       }

@@ -31,7 +31,7 @@ import javax.sql.DataSource;
 
 /**
  * A shop on {@link FaultySockets} that compares every answer with plain SQL on healthy connections.
- * No call has an idempotency key, so a repeated commit would show. Not thread-safe.
+ * Most calls have no idempotency key, so a repeated commit would show. Not thread-safe.
  */
 final class VerifiedShop implements AutoCloseable {
   private static final long PRICE = 100_000;
@@ -44,6 +44,7 @@ final class VerifiedShop implements AutoCloseable {
     /** A checkout without funds. It is decided on cached rows, so its commit must fail. */
     REJECTED_CHECKOUT,
     CHECKOUT,
+    KEYED_CHECKOUT,
     REFUND,
     QUERY
   }
@@ -63,6 +64,7 @@ final class VerifiedShop implements AutoCloseable {
   private final OrderId refundable;
   private long orders = 1;
   private long refunds;
+  private long keys;
 
   /**
    * Opens the shop.
@@ -70,9 +72,13 @@ final class VerifiedShop implements AutoCloseable {
    * @param poolSize 1 to make all calls share one connection, or 2 to add the connection reserve
    */
   VerifiedShop(DatabaseKind kind, int poolSize, Duration answerTimeout) {
+    this(kind, kind.url(), poolSize, answerTimeout);
+  }
+
+  VerifiedShop(DatabaseKind kind, String url, int poolSize, Duration answerTimeout) {
     database = kind.take();
     var config = new HikariConfig();
-    DataSource faulty = sockets.dataSource(kind.url());
+    DataSource faulty = sockets.dataSource(url);
     config.setDataSource(
         kind != DatabaseKind.MYSQL_PLAIN_URL
             ? faulty
@@ -90,7 +96,7 @@ final class VerifiedShop implements AutoCloseable {
     config.setAutoCommit(AUTO_COMMIT);
     pool = new HikariDataSource(config);
     JdbiStore store =
-        JdbiStore.of(pool)
+        JdbiStore.of(sockets.resending(pool))
             .tablePrefix(database.prefix())
             .answerTimeout(answerTimeout)
             .joining(transaction::get)
@@ -112,6 +118,10 @@ final class VerifiedShop implements AutoCloseable {
               .contains("InsufficientBalance");
       case CHECKOUT -> {
         engine.orders().checkout(Checkout.by(rich).item(mug, 1)).orElseThrow();
+        orders++;
+      }
+      case KEYED_CHECKOUT -> {
+        engine.orders().checkout(Checkout.by(rich).item(mug, 1), "key " + ++keys).orElseThrow();
         orders++;
       }
       case REFUND -> {
@@ -146,7 +156,7 @@ final class VerifiedShop implements AutoCloseable {
   void inTransaction(Runnable calls) throws SQLException {
     String name = "Ben " + System.nanoTime();
     boolean isLost = false;
-    try (Connection connection = pool.getConnection()) {
+    try (Connection connection = sockets.resending(pool).getConnection()) {
       connection.setAutoCommit(false);
       execute(connection, "UPDATE %suser SET name = '" + name + "' WHERE id = " + poor.value());
       transaction.set(connection);

@@ -38,9 +38,10 @@ import javax.sql.DataSource;
 class SentStatementsTest {
   private static final Path DOCUMENTS = Path.of("..", "docs", "statements");
 
-  /** Matches timestamps and response tokens, which are masked because they vary. */
+  /** Matches timestamps, response tokens and commit numbers, which are masked because they vary. */
   private static final Pattern VARYING =
-      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\d+(?= AS token)");
+      Pattern.compile(
+          "\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\d+(?= AS token)|(?<=transaction_number [=<] )\\d+");
 
   private final Queue<String> sent = new ConcurrentLinkedQueue<>();
 

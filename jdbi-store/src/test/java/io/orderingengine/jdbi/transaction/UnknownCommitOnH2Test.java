@@ -31,9 +31,4 @@ class UnknownCommitOnH2Test extends UnknownCommitSuite {
       assertSoldOne(SingleConnectionPool.of(failing), fault);
     }
   }
-
-  @Override
-  int commitsAfterCancellation() {
-    return 2; // H2 has no connection guard
-  }
 }

@@ -107,12 +107,14 @@ class UnknownCommitOnPostgreSqlTest {
     proxied.assertSold(2);
   }
 
-  private void sellWhileCommitIsDelayed() {
+  private void sellWhileCommitIsDelayed() throws Exception {
     CountDownLatch fault =
         proxied.proxy.next(
             PostgreSqlFaultProxy.statement("BEGIN ISOLATION LEVEL READ COMMITTED"), Action.DELAY);
     proxied.shop.assertSells();
     assertThat(fault.getCount()).as("faults not yet injected").isZero();
+    // The balance's time would stop the late commit too, but not every commit changes a balance.
+    proxied.sql("UPDATE ${prefix}balance SET modified_at = created_at");
   }
 
   /**

@@ -79,12 +79,7 @@ abstract class UnknownCommitSuite {
       shop.assertSold(verificationStore, 1);
       assertThat(commits.get() - before)
           .as("commits")
-          .isEqualTo(
-              switch (fault) {
-                case NOT_COMMITTED -> 3;
-                case COMMITTED -> 2;
-                case COMMITTED_AND_CANCELLED -> commitsAfterCancellation();
-              });
+          .isEqualTo(fault == Fault.NOT_COMMITTED ? 3 : 2);
     }
   }
 
@@ -92,10 +87,5 @@ abstract class UnknownCommitSuite {
   @EnumSource(Fault.class)
   void orderIsStoredOnceDespiteCommitError(Fault fault) {
     assertSoldOne(JdbcProxy.statements(database, this::execute), fault);
-  }
-
-  /** Returns 1, because the store reads the marker on a guarded connection without a commit. */
-  int commitsAfterCancellation() {
-    return 1;
   }
 }

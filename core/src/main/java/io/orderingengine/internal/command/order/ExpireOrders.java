@@ -48,6 +48,7 @@ public record ExpireOrders(
                   tracking,
                   grace));
     }
+    context.followRows(keys());
     int expired = 0;
     List<Long> broken = new ArrayList<>();
     for (PrefetchedOrder prefetched : orders) {

@@ -56,7 +56,9 @@ public record OrderCommand<T>(
 
   @Override
   public Decision<T> decide(DecisionContext context) {
-    if (!prefetched.isCurrent(context) || hasUnknownPayment(context)) {
+    RowKeys keys = keys();
+    context.followRows(keys);
+    if (!prefetched.isCurrent(context) || hasUnknownPayment(keys, context)) {
       return new Decision.NeedsRows<>(
           queries ->
               new OrderCommand<>(
@@ -83,8 +85,8 @@ public record OrderCommand<T>(
    * Returns whether the provider payment that the operation refers to was added or changed after
    * the order was prefetched. Such a change does not always increment the order's version.
    */
-  private boolean hasUnknownPayment(DecisionContext context) {
-    return keys().uniqueKeys().stream()
+  private boolean hasUnknownPayment(RowKeys keys, DecisionContext context) {
+    return keys.uniqueKeys().stream()
         .anyMatch(
             key ->
                 context.find(key) instanceof OutsidePaymentRow payment

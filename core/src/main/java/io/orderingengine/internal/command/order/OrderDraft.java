@@ -55,7 +55,7 @@ final class OrderDraft {
   /** The price of the goods plus charges and the fee, before discounts. */
   private long total;
 
-  private @Nullable BalanceRow balance;
+  private final @Nullable BalanceRow balance;
 
   private long fromBalance;
 
@@ -63,6 +63,10 @@ final class OrderDraft {
     this.command = command;
     this.context = context;
     checkout = command.checkout();
+    balance = command.debits() ? context.find(Table.BALANCES, checkout.userId().value()) : null;
+    if (balance != null) {
+      context.follow(balance.modifiedAt());
+    }
     now = context.now();
     coupon = new CheckoutCoupon(checkout, context);
     options = new ProductOptionRow[checkout.items().size()];
@@ -88,7 +92,6 @@ final class OrderDraft {
 
   private @Nullable Rejection findUser() {
     long user = checkout.userId().value();
-    balance = command.debits() ? context.find(Table.BALANCES, user) : null;
     boolean exists = command.debits() ? balance != null : context.find(Table.USERS, user) != null;
     return exists ? null : new UserNotFound(checkout.userId());
   }

@@ -88,6 +88,7 @@ public record ChangeBalance(
       return new AmountOutOfRange("balance", amount);
     }
     long id = balance.id();
+    context.follow(balance.modifiedAt());
     Instant now = context.now();
     context.update(Table.BALANCES, balance, balance.plus(moved, now));
     context.insert(

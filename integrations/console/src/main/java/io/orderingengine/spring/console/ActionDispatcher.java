@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,8 @@ final class ActionDispatcher implements FormPage {
       PageReadLimiter reads,
       ActionLog actionLog,
       @Nullable RepaymentAttempts attempts,
-      Clock clock) {
+      Clock clock,
+      Set<String> hidden) {
     this.reads = reads;
     this.actionLog = actionLog;
     var catalog = new CatalogActions(engine);
@@ -68,6 +71,14 @@ final class ActionDispatcher implements FormPage {
     for (BulkCommand command : BulkCommand.values()) {
       actions.put(command.code, new BulkAction(command, engine, reads, actionLog, clock));
     }
+    for (String code : hidden) {
+      if (!actions.containsKey(code)) {
+        throw new IllegalArgumentException(
+            "ordering-engine.console-hidden-actions names the unknown action '%s'; the actions are %s"
+                .formatted(code, new TreeSet<>(actions.keySet())));
+      }
+    }
+    actions.keySet().removeAll(hidden);
   }
 
   private void add(String code, Message title, Function<PageContext, PreparedAction> prepare) {

@@ -60,7 +60,8 @@ class ConsoleAutoConfiguration {
             attempts.getIfUnique(),
             clock,
             properties.zone(),
-            Money.of(properties.consoleCreditLimit()))
+            new ActionRules(
+                Money.of(properties.consoleCreditLimit()), properties.consoleHiddenActions()))
         .routes();
   }
 

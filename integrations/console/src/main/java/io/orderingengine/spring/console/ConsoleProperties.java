@@ -22,6 +22,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     to the JVM's time zone.
  * @param consoleCreditLimit The most credit that an operator may add or take back in one action, in
  *     the currency's smallest unit. Zero turns both actions off.
+ * @param consoleHiddenActions The codes of the actions that the console neither offers nor accepts,
+ *     such as exchange.
  */
 @ConfigurationProperties("ordering-engine")
 record ConsoleProperties(
@@ -31,7 +33,8 @@ record ConsoleProperties(
     @Nullable Currency consoleCurrency,
     @DefaultValue("4") String consoleAuditHour,
     @Nullable ZoneId consoleTimeZone,
-    @DefaultValue("0") long consoleCreditLimit) {
+    @DefaultValue("0") long consoleCreditLimit,
+    @DefaultValue Set<String> consoleHiddenActions) {
   private static final int LAST_HOUR = 23;
 
   /**

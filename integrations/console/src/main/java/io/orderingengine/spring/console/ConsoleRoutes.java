@@ -4,7 +4,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
-import io.orderingengine.value.Money;
 import java.net.URI;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -40,7 +39,7 @@ final class ConsoleRoutes {
 
   private final AccessPolicy access;
   private final MoneyFormat money;
-  private final Money creditLimit;
+  private final ActionRules rules;
   private final Map<String, ConsolePage> pages = new HashMap<>();
   private final Map<String, Function<PageContext, CsvFile>> exports = new HashMap<>();
 
@@ -60,8 +59,8 @@ final class ConsoleRoutes {
       @Nullable RepaymentAttempts attempts,
       Clock clock,
       ZoneId zone,
-      Money creditLimit) {
-    this.creditLimit = creditLimit;
+      ActionRules rules) {
+    this.rules = rules;
     this.access = access;
     this.money = money;
     var reads = new PageReadLimiter();
@@ -90,7 +89,8 @@ final class ConsoleRoutes {
     pages.put("/events", new EventsPage(engine, reads, actionLog));
     pages.put("/repayments", new RefundsPage(engine, reads, attempts, actionLog));
     pages.put("/audit", new AuditPage(engine, reads, nightly));
-    pages.put("/act", new ActionDispatcher(engine, reads, actionLog, attempts, clock));
+    pages.put(
+        "/act", new ActionDispatcher(engine, reads, actionLog, attempts, clock, rules.hidden()));
     pages.put("/actions", actionLog);
   }
 
@@ -229,7 +229,7 @@ final class ConsoleRoutes {
         .attribute("_csrf")
         .ifPresent(csrf -> parameters.remove(property(csrf, "parameterName")));
     return new PageContext(
-        language(request), parameters, token, money, access.operator(request), creditLimit);
+        language(request), parameters, token, money, access.operator(request), rules);
   }
 
   /**

@@ -33,7 +33,7 @@ record CreditActions(OrderingEngine engine) {
 
   /** Renders the links for a customer's page, or returns null if the actions are off. */
   @Nullable Html links(LocalizedHtml html, UserId user) {
-    if (!html.context().creditLimit().isPositive()) {
+    if (!html.context().rules().creditLimit().isPositive()) {
       return null;
     }
     Money balance = balance(user);
@@ -56,7 +56,7 @@ record CreditActions(OrderingEngine engine) {
   }
 
   private PreparedAction prepare(PageContext context, ActionResultType type, Message hint) {
-    if (!context.creditLimit().isPositive()) {
+    if (!context.rules().creditLimit().isPositive()) {
       throw new InvalidInputException(context.translate(Message.CREDIT_OFF));
     }
     User user = context.require(engine.users().find(UserId.of(context.id("id"))));
@@ -64,7 +64,7 @@ record CreditActions(OrderingEngine engine) {
     Html inputs =
         tag(
             "div",
-            html.hint(hint, context.format(context.creditLimit())),
+            html.hint(hint, context.format(context.rules().creditLimit())),
             html.field("amount", Message.AMOUNT, ""),
             html.note(Message.REQUIRED_NOTE));
     return new PreparedAction(target(html, user), inputs, () -> change(context, user.id(), type));
@@ -84,9 +84,10 @@ record CreditActions(OrderingEngine engine) {
 
   private Outcome<ActionResult> change(PageContext context, UserId user, ActionResultType type) {
     Money amount = context.positiveAmount("amount");
-    if (amount.compareTo(context.creditLimit()) > 0) {
+    if (amount.compareTo(context.rules().creditLimit()) > 0) {
       throw new InvalidInputException(
-          context.translate(Message.ABOVE_CREDIT_LIMIT, context.format(context.creditLimit())));
+          context.translate(
+              Message.ABOVE_CREDIT_LIMIT, context.format(context.rules().creditLimit())));
     }
     if (context.note().isEmpty()) {
       throw new InvalidInputException(context.translate(Message.NOTE_MISSING));

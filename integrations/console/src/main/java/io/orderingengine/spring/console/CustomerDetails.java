@@ -67,7 +67,6 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.REFUND_PENDING,
                 Message.CREATED),
             listed.stream().map(this::row).toList()),
-        OrderWithAccount.notice(html, listed),
         html.nextPageLink(more, orders));
   }
 

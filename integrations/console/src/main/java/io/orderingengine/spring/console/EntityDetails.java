@@ -154,7 +154,9 @@ final class EntityDetails {
         "span",
         Map.of("class", "links"),
         html.actionLink(
-            "sale", option.forSale() ? Message.TAKE_OFF_SALE : Message.PUT_ON_SALE, sale),
+            option.forSale() ? "sale" : "on-sale",
+            option.forSale() ? Message.TAKE_OFF_SALE : Message.PUT_ON_SALE,
+            sale),
         html.actionLink("price", Message.CHANGE_PRICE, id),
         html.actionLink("stock", Message.CHANGE_STOCK, id),
         html.actionLink("option-external-id", Message.CHANGE_SKU, id),

@@ -236,7 +236,7 @@ record LocalizedHtml(PageContext context) {
    * operator.
    */
   @Nullable Html actionLink(String code, Message text, Map<String, ?> parameters) {
-    return context.mayAct()
+    return context.mayTake(code)
         ? tag(
             "a",
             Map.of("class", "act " + style(text), "href", url("act", parameters, "do", code)),
@@ -261,7 +261,7 @@ record LocalizedHtml(PageContext context) {
    */
   @Nullable Html inlineAction(
       String code, Message action, Map<String, ?> parameters, @Nullable Html... question) {
-    if (!context.mayAct()) {
+    if (!context.mayTake(code)) {
       return null;
     }
     Map<String, Object> fields = new TreeMap<>(parameters);

@@ -45,8 +45,7 @@ record OrderDetails(
   Html page() {
     return tag(
         "div",
-        html.section(
-            Message.ORDER, facts(), actions(), OrderWithAccount.notice(html, List.of(books))),
+        html.section(Message.ORDER, facts(), actions()),
         history(),
         html.section(Message.ITEMS, amounts(), items()),
         shipments());
@@ -157,7 +156,10 @@ record OrderDetails(
             linkIf(ShipmentActions.canShip(order), "ship", Message.SHIP),
             linkIf(ShipmentActions.canRecordLeft(order), "already-left", Message.RECORD_LEFT),
             linkIf(expectsPayment, "confirm", Message.RECORD_PAYMENT),
-            linkIf(preview.writeOff().isOffered(), "write-off", Message.WRITE_OFF),
+            linkIf(
+                !books.isWrittenOff() && preview.writeOff().isOffered(),
+                "write-off",
+                Message.WRITE_OFF),
             linkIf(preview.acceptUnpaid().isOffered(), "accept", Message.ACCEPT_UNPAID),
             linkIf(preview.waive().isOffered(), "waive", Message.WAIVE),
             linkIf(canCancel, "cancel", Message.CANCEL_ORDER),

@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +67,7 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
 
   private List<@Nullable Object> row(OrderWithAccount listed, String customer) {
     Order order = listed.order();
+    OrderAccount account = listed.account();
     return Arrays.asList(
         order.id().value(),
         order.externalId(),
@@ -79,12 +79,12 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
         order.discountAmount(),
         order.feeAmount(),
         order.paymentAmount(),
-        listed.amount(OrderAccount::refunds),
-        Objects.requireNonNullElse(listed.amount(OrderAccount::amountDue), order.toPay()),
-        listed.amount(OrderAccount::sales),
-        listed.amount(OrderAccount::chargebacks),
-        listed.amount(OrderAccount::recovered),
-        listed.amount(OrderAccount::net),
-        listed.amount(OrderAccount::writtenOff));
+        account.refunds(),
+        account.amountDue(),
+        account.sales(),
+        account.chargebacks(),
+        account.recovered(),
+        account.net(),
+        account.writtenOff());
   }
 }

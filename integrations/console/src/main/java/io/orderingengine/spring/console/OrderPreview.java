@@ -10,11 +10,12 @@ import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * The results of the engine's dry runs for one order. Each call queries the store, so lists do not
@@ -22,50 +23,51 @@ import java.util.function.Supplier;
  */
 record OrderPreview(OrderingEngine engine, Order order) {
   Preview<Order> cancel() {
-    return change(() -> orders().cancel(order.id())).ifUnknown(BulkCommand.CANCEL.appliesTo(order));
+    return change(orders -> orders.cancel(order.id()))
+        .ifUnknown(BulkCommand.CANCEL.appliesTo(order));
   }
 
   Preview<Order> returnUnpaid() {
-    return change(() -> orders().returnUnpaid(order.id()))
+    return change(orders -> orders.returnUnpaid(order.id()))
         .ifUnknown(order.status() == OrderStatus.PLACED && ShipmentActions.hasShippedUnits(order));
   }
 
   Preview<Order> returnAllUnpaid() {
-    return change(() -> orders().returnAllUnpaid(order.id()));
+    return change(orders -> orders.returnAllUnpaid(order.id()));
   }
 
   Preview<Order> acceptUnpaid() {
-    return change(() -> orders().acceptUnpaid(order.id()))
+    return change(orders -> orders.acceptUnpaid(order.id()))
         .ifUnknown(order.state() == OrderState.AWAITING_PAYMENT);
   }
 
   Preview<Order> voidShipment(Shipment shipment) {
-    return change(() -> orders().voidShipment(order.id(), shipment.id()))
+    return change(orders -> orders.voidShipment(order.id(), shipment.id()))
         .ifUnknown(ShipmentActions.isActive(order, shipment));
   }
 
   Preview<Order> writeOff() {
-    return change(() -> engine.payments().dryRun().writeOff(order.id()))
+    return changeOfPayments(payments -> payments.writeOff(order.id()))
         .ifUnknown(order.toPay().isPositive());
   }
 
   Preview<Order> receive(PaymentEvent payment) {
-    return change(() -> engine.payments().dryRun().record(order.id(), payment));
+    return changeOfPayments(payments -> payments.record(order.id(), payment));
   }
 
   Preview<Order> exchange(ReturnedItem units, ProductOptionId replacement) {
-    return change(() -> orders().exchange(order.id(), units, replacement, "preview"));
+    return change(orders -> orders.exchange(order.id(), units, replacement, "preview"));
   }
 
   Preview<Refund> waive() {
-    return Preview.of(() -> orders().waive(order.id(), "preview"))
+    return Preview.of(engine.orders(), orders -> orders.waive(order.id(), "preview"))
         .ifUnknown(WaiverFallback.appliesTo(order));
   }
 
   Optional<Refund> refundRest() {
     Money rest = order.refundableAmount();
     return rest.isPositive()
-        ? Preview.of(() -> orders().refund(order.id(), rest)).result()
+        ? Preview.of(engine.orders(), orders -> orders.refund(order.id(), rest)).result()
         : Optional.empty();
   }
 
@@ -75,7 +77,9 @@ record OrderPreview(OrderingEngine engine, Order order) {
         .findFirst()
         .map(
             units ->
-                Preview.of(() -> orders().refundItems(order.id(), List.of(units.returned(1, true))))
+                Preview.of(
+                        engine.orders(),
+                        orders -> orders.refundItems(order.id(), List.of(units.returned(1, true))))
                     .ifUnknown(
                         order.status() != OrderStatus.CANCELLED
                             && order.state() != OrderState.AWAITING_PAYMENT));
@@ -84,7 +88,8 @@ record OrderPreview(OrderingEngine engine, Order order) {
   /** Returns whether the order holds provider money, and the application supports store credit. */
   boolean offersStoreCredit() {
     return order.heldFromProviders().isPositive()
-        && Preview.of(() -> orders().asStoreCredit().cancel(order.id())).isKnown();
+        && Preview.of(engine.orders(), orders -> orders.asStoreCredit().cancel(order.id()))
+            .isKnown();
   }
 
   /** Returns how much less money the order holds after a command. */
@@ -96,11 +101,15 @@ record OrderPreview(OrderingEngine engine, Order order) {
     return order.heldFromBalance().plus(order.heldFromProviders());
   }
 
-  private Orders orders() {
-    return engine.orders().dryRun();
+  private Preview<Order> change(Function<Orders, Outcome<Order>> command) {
+    return Preview.of(engine.orders(), command).onlyIf(this::differs);
   }
 
-  private Preview<Order> change(Supplier<Outcome<Order>> dryRun) {
-    return Preview.of(dryRun).onlyIf(after -> after.version() != order.version());
+  private Preview<Order> changeOfPayments(Function<Payments, Outcome<Order>> command) {
+    return Preview.of(engine.payments(), command).onlyIf(this::differs);
+  }
+
+  private boolean differs(Order after) {
+    return after.version() != order.version();
   }
 }

@@ -7,46 +7,38 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An order with its account: the one source of the amounts that pages and exports share.
- *
- * @param account null if the application's decorator does not forward {@code Orders.accounts}
- */
-record OrderWithAccount(Order order, @Nullable OrderAccount account) {
+/** An order with its account: the one source of the amounts that pages and exports share. */
+record OrderWithAccount(Order order, OrderAccount account) {
   /** Reads the accounts of a page of orders with one call. */
   static Stream<OrderWithAccount> read(OrderingEngine engine, List<Order> orders) {
     try {
       Map<OrderId, OrderAccount> accounts =
           engine.orders().accounts(orders.stream().map(Order::id).toList());
-      return orders.stream().map(order -> new OrderWithAccount(order, accounts.get(order.id())));
+      return orders.stream()
+          .map(
+              order ->
+                  new OrderWithAccount(order, Objects.requireNonNull(accounts.get(order.id()))));
     } catch (UnsupportedOperationException notForwarded) {
-      return orders.stream().map(order -> new OrderWithAccount(order, null));
+      return orders.stream()
+          .map(
+              order ->
+                  new OrderWithAccount(
+                      order, AccountFallback.of(order, engine.orders().history(order.id()))));
     }
   }
 
-  /** Renders what the application must forward, or returns null if all accounts are known. */
-  static @Nullable Html notice(LocalizedHtml html, List<OrderWithAccount> orders) {
-    return orders.stream().anyMatch(each -> each.account == null)
-        ? html.hint(Message.NOT_FORWARDED)
-        : null;
-  }
-
-  /** Returns an amount of the account, or null if it is unknown. */
-  @Nullable Money amount(Function<OrderAccount, Money> figure) {
-    return account == null ? null : figure.apply(account);
-  }
-
-  /** Returns an amount of the account, or null if it is unknown or zero. */
+  /** Returns an amount of the account, or null if it is zero. */
   @Nullable Money nonZero(Function<OrderAccount, Money> figure) {
-    return account == null ? null : OrderDetails.nullIfZero(figure.apply(account));
+    return OrderDetails.nullIfZero(figure.apply(account));
   }
 
   boolean isWrittenOff() {
-    return account != null && account.writtenOff().isPositive();
+    return account.writtenOff().isPositive();
   }
 
   /**
@@ -54,8 +46,7 @@ record OrderWithAccount(Order order, @Nullable OrderAccount account) {
    * account's refunds. The order's own figure includes waivers and refunds that were never sent.
    */
   @Nullable Money refundedWithoutUnits() {
-    return account == null
-            || account.deducted().isPositive()
+    return account.deducted().isPositive()
             || account.refunds().compareTo(order.refundedAmount()) < 0
         ? null
         : OrderDetails.nullIfZero(order.otherRefunds());

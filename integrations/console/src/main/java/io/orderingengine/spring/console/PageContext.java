@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param csrfField the hidden form field with the application's CSRF token
  * @param money the format for displaying and parsing amounts
  * @param operator the user's name, or null if the user has read-only access
- * @param creditLimit the most credit that one action may add or take back; zero turns both off
  */
 record PageContext(
     Locale language,
@@ -32,7 +31,7 @@ record PageContext(
     Html csrfField,
     MoneyFormat money,
     @Nullable String operator,
-    Money creditLimit) {
+    ActionRules rules) {
   private static final Money EXAMPLE = Money.of(120_000);
   private static final int MAX_NAME = 200;
   private static final int MAX_REASON = 255;
@@ -45,11 +44,16 @@ record PageContext(
       Html csrfField,
       MoneyFormat money,
       @Nullable String operator) {
-    this(language, parameters, csrfField, money, operator, Money.ZERO);
+    this(language, parameters, csrfField, money, operator, ActionRules.DEFAULT);
   }
 
   boolean mayAct() {
     return operator != null;
+  }
+
+  /** Returns whether the user may take the action with this code. */
+  boolean mayTake(String action) {
+    return mayAct() && !rules.hidden().contains(action);
   }
 
   String format(Money amount) {
@@ -162,7 +166,7 @@ record PageContext(
   PageContext without(String name) {
     Map<String, String> others = new HashMap<>(parameters);
     others.remove(name);
-    return new PageContext(language, others, csrfField, money, operator, creditLimit);
+    return new PageContext(language, others, csrfField, money, operator, rules);
   }
 
   /**

@@ -1,7 +1,10 @@
 package io.orderingengine.spring.console;
 
+import io.orderingengine.order.Orders;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.value.Outcome;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +16,22 @@ import org.jspecify.annotations.Nullable;
  * @param isOffered whether the console offers the action
  */
 record Preview<T>(@Nullable Outcome<T> outcome, boolean isOffered) {
-  static <T> Preview<T> of(Supplier<Outcome<T>> dryRun) {
+  /** The dry run's outcome stays inside a preview, which an application's proxy does not know. */
+  static <T> Preview<T> of(Orders orders, Function<Orders, Outcome<T>> command) {
+    return ifSupported(() -> orders.preview(dryRun -> of(command.apply(dryRun))));
+  }
+
+  static <T> Preview<T> of(Payments payments, Function<Payments, Outcome<T>> command) {
+    return ifSupported(() -> payments.preview(dryRun -> of(command.apply(dryRun))));
+  }
+
+  private static <T> Preview<T> of(Outcome<T> outcome) {
+    return new Preview<>(outcome, outcome.isAccepted());
+  }
+
+  private static <T> Preview<T> ifSupported(Supplier<Preview<T>> dryRun) {
     try {
-      Outcome<T> outcome = dryRun.get();
-      return new Preview<>(outcome, outcome.isAccepted());
+      return dryRun.get();
     } catch (UnsupportedOperationException olderApplication) {
       return new Preview<>(null, false);
     }

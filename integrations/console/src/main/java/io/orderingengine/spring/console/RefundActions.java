@@ -119,16 +119,15 @@ record RefundActions(OrderingEngine engine) {
    */
   private String preview(PageContext context, Function<Orders, Outcome<Refund>> command) {
     try {
-      return command
-          .apply(engine.orders().dryRun())
-          .fold(
+      Outcome<Refund> outcome = Preview.of(engine.orders(), command).outcome();
+      return outcome == null
+          ? ""
+          : outcome.fold(
               refund ->
                   RefundDestination.chosen(context)
                       .describe(context, refund.toBalance(), throughProvider(refund)),
               context::describe);
-    } catch (InvalidInputException
-        | InvalidArgumentException
-        | UnsupportedOperationException reportedOnSubmit) {
+    } catch (InvalidInputException | InvalidArgumentException reportedOnSubmit) {
       return "";
     }
   }

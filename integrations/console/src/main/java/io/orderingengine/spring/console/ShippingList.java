@@ -79,7 +79,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
                 Message.LEFT_TO_SHIP,
                 Message.CHANGE),
             orders.stream().map(this::row).toList()),
-        context.mayAct() && !orders.isEmpty() ? buttons(orders) : null);
+        context.mayTake(BulkCommand.SHIP.code) && !orders.isEmpty() ? buttons(orders) : null);
   }
 
   private List<@Nullable Object> row(Order order) {
@@ -97,7 +97,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
         tag(
             "span",
             Map.of("class", "selection"),
-            html.context().mayAct() ? box : null,
+            html.context().mayTake(BulkCommand.SHIP.code) ? box : null,
             LocalizedHtml.link(EntityType.ORDER, order.id().value())),
         order.createdAt(),
         OrderDetails.customer(engine, order),

@@ -30,6 +30,7 @@ import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
@@ -122,7 +123,7 @@ final class ConsoleFixture {
       UnaryOperator<OrderingEngineBuilder> settings,
       MoneyFormat money,
       UnaryOperator<OrderingEngine> wrapper) {
-    this(store, settings, money, wrapper, Money.ZERO);
+    this(store, settings, money, wrapper, ActionRules.DEFAULT);
   }
 
   private ConsoleFixture(
@@ -130,7 +131,7 @@ final class ConsoleFixture {
       UnaryOperator<OrderingEngineBuilder> settings,
       MoneyFormat money,
       UnaryOperator<OrderingEngine> wrapper,
-      Money creditLimit) {
+      ActionRules rules) {
     var recent = new RecentActivity(nanos::get);
     OrderingEngineBuilder builder =
         settings.apply(OrderingEngine.builder().store(store).clock(clock));
@@ -146,7 +147,7 @@ final class ConsoleFixture {
             attempts,
             clock,
             ZONE,
-            creditLimit);
+            rules);
     routes = console.routes();
     web = MockMvcBuilders.routerFunctions(routes).build();
   }
@@ -161,12 +162,16 @@ final class ConsoleFixture {
   }
 
   static ConsoleFixture withCreditLimit(OrderingStore store, long limit) {
+    return withRules(store, new ActionRules(Money.of(limit), Set.of()));
+  }
+
+  static ConsoleFixture withRules(OrderingStore store, ActionRules rules) {
     return new ConsoleFixture(
         store,
         builder -> builder.repayments(true),
         new MoneyFormat(null),
         UnaryOperator.identity(),
-        Money.of(limit));
+        rules);
   }
 
   Order find(Order order) {

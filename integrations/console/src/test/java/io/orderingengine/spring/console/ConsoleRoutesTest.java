@@ -63,7 +63,7 @@ class ConsoleRoutesTest {
                       null,
                       Clock.systemUTC(),
                       ZoneOffset.UTC,
-                      Money.ZERO)
+                      ActionRules.DEFAULT)
                   .routes())
           .build();
 

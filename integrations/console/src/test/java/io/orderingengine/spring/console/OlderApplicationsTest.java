@@ -8,17 +8,21 @@ import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,6 +36,7 @@ final class OlderApplicationsTest {
           "exchange",
           "exchanges",
           "dryRun",
+          "preview",
           "waive",
           "asStoreCredit",
           "returnAllUnpaid");
@@ -148,13 +153,77 @@ final class OlderApplicationsTest {
   }
 
   @Test
-  void unknownAmountsAreLeftOut() throws Exception {
+  void amountsAreShownThroughOlderDecorators() throws Exception {
     ConsoleFixture shop = withDecorators();
     Order order =
         shop.payByCard(Checkout.by(shop.customer("Ada", 0)).item(shop.mug(50), 1), "card");
-
-    assertThat(shop.exported("Sales")).isEmpty();
-    assertThat(shop.orderPage(order.id())).contains("must forward");
     assertThat(shop.page("act?do=cancel&id=" + order.id())).doesNotContain("is refunded 0");
+
+    shop.engine.orders().refund(order.id(), Money.of(5)).orElseThrow();
+    shop.engine
+        .payments()
+        .record(order.id(), PaymentEvent.reversed("card", "dispute", Money.of(20)))
+        .orElseThrow();
+
+    assertThat(shop.exported("Sales")).isEqualTo("50");
+    assertThat(shop.exported("Refunded")).isEqualTo("5");
+    assertThat(shop.exported("Chargebacks")).isEqualTo("20");
+    assertThat(shop.exported("Recovered")).as("the refund that was not sent").isEqualTo("5");
+    assertThat(shop.exported("Net sales")).isEqualTo("30");
+  }
+
+  @Test
+  void writtenOffInvoiceIsNotOfferedAgainThroughOlderDecorators() throws Exception {
+    ConsoleFixture shop = withDecorators();
+    Checkout cart = Checkout.by(shop.customer("Ada", 0)).item(shop.mug(50), 1);
+    Order invoice = shop.engine.orders().place(cart).orElseThrow();
+    for (String action : List.of("Allow shipping", "Ship", "Write off")) {
+      assertThat(act(shop, invoice, action)).as(action).contains("banner good");
+    }
+
+    assertThat(shop.orderPage(invoice.id())).doesNotContain("do=write-off");
+    assertThat(shop.exported("Written off")).isEqualTo("50");
+  }
+
+  /** Records each accepted command, as a proxy that sends mail would, and wraps every view. */
+  private static <T> T mailing(Class<T> type, Object target, List<String> accepted) {
+    return proxy(
+        type,
+        (proxy, method, arguments) -> {
+          try {
+            Object result = method.invoke(target, arguments);
+            if (result instanceof Outcome<?> outcome && outcome.isAccepted()) {
+              accepted.add(method.getName());
+            }
+            return result instanceof Orders || result instanceof Payments
+                ? mailing(method.getReturnType(), result, accepted)
+                : result;
+          } catch (InvocationTargetException failure) {
+            throw failure.getCause();
+          }
+        });
+  }
+
+  @Test
+  void proxySeesOnlyCommandsThatTakeEffect() throws Exception {
+    List<String> accepted = new CopyOnWriteArrayList<>();
+    var shop =
+        new ConsoleFixture(
+            InMemoryStore.create(),
+            builder -> builder.repayments(true),
+            new MoneyFormat(null),
+            engine -> mailing(OrderingEngine.class, engine, accepted));
+    Checkout cart = Checkout.by(shop.customer("Ada", 0)).item(shop.shirt(50).get(0), 2);
+    Order paid = shop.payByCard(cart, "card");
+    Order unpaid = shop.engine.orders().place(cart).orElseThrow();
+
+    assertThat(shop.orderPage(paid.id())).contains("do=cancel", "do=refund-items", "do=exchange");
+    assertThat(shop.page("act?do=refund&amount=5&id=" + paid.id())).contains("Store credit");
+    String review = act(shop, unpaid, "Record payment", "reference", "bank", "amount", "98");
+    assertThat(accepted).isEmpty();
+
+    assertThat(shop.submitForm(review)).contains("Recorded a payment of 98");
+    assertThat(act(shop, paid, "Refund", "amount", "5")).contains("Granted a refund of 5.");
+    assertThat(accepted).containsExactly("record", "refund");
   }
 }

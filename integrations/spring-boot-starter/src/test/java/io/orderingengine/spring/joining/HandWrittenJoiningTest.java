@@ -2,9 +2,16 @@ package io.orderingengine.spring.joining;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.jdbi.HostConnection;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
 import io.orderingengine.spring.joining.Setup.Manager;
 import io.orderingengine.spring.joining.Setup.Proxies;
+import io.orderingengine.user.NewUser;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Tests the log and the concurrency of {@code () -> DataSourceUtils.getConnection(pool)}. */
 @Tag("everything")
@@ -39,6 +48,37 @@ final class HandWrittenJoiningTest {
               Place.NO_TRANSACTION, Place.AFTER_COMMIT, Place.AFTER_COMPLETION, Place.IN_OTHER)) {
         place.run(app, false, app::checkout);
         assertThat(warnings.containing("SpringTransactions.of")).hasSize(1);
+      }
+    }
+  }
+
+  @Test
+  void commandOutsideTransactionsNeedsOnlyTheReserve() throws SQLException {
+    List<Connection> held = new ArrayList<>();
+    try (var pool = Database.hikari("jdbc:h2:mem:exhausted", true)) {
+      pool.setConnectionTimeout(2_000);
+      Schema.in(pool).migrate();
+      var store = JdbiStore.of(pool).joining(() -> DataSourceUtils.getConnection(pool)).build();
+      try (var engine = OrderingEngine.builder().store(store).build()) {
+        engine.users().register(NewUser.named("Ada")).orElseThrow();
+        while (held.size() < 8) {
+          held.add(pool.getConnection());
+        }
+
+        assertThat(engine.users().register(NewUser.named("Ben")).isAccepted()).isTrue();
+        assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void trackingFunctionIsTakenAtItsWord() throws SQLException {
+    try (var database = new Database(PLAIN)) {
+      HostConnection function = () -> DataSourceUtils.getConnection(database.pool);
+      try (var store =
+          JdbiStore.of(database.pool).joining(HostConnection.tracking(function)).build()) {
+        assertThat(store.joined()).isNotNull();
+        assertThat(warnings.containing("SpringTransactions.of")).isEmpty();
       }
     }
   }

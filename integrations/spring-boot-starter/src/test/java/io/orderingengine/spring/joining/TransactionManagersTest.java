@@ -4,6 +4,7 @@ import static io.orderingengine.spring.joining.Scopes.afterCommit;
 import static io.orderingengine.spring.joining.Scopes.in;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.orderingengine.spring.SpringTransactions;
 import io.orderingengine.spring.joining.Setup.Manager;
@@ -13,7 +14,9 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.List;
 import javax.sql.DataSource;
+import org.hibernate.jpa.HibernatePersistenceProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +26,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.util.ClassUtils;
 
 /** Tests which transaction managers the typed call and the starter accept. */
@@ -42,6 +48,44 @@ final class TransactionManagersTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> SpringTransactions.of(new JpaTransactionManager()))
         .withMessageContaining("has no DataSource");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"TYPED", "STARTER"})
+  void jpaTransactionWithoutVendorAdapterIsRefused(Joining joining) throws SQLException {
+    var entities = new LocalContainerEntityManagerFactoryBean();
+    try (var database = new Database(PLAIN)) {
+      entities.setDataSource(database.pool);
+      entities.setManagedTypes(PersistenceManagedTypes.of());
+      entities.setPersistenceProviderClass(HibernatePersistenceProvider.class);
+      entities.afterPropertiesSet();
+      var manager = new JpaTransactionManager(entities.getObject());
+      try (var app = new Application(database, joining, manager)) {
+        assertThatIllegalStateException()
+            .isThrownBy(in(manager, app::checkout)::run)
+            .withMessageContaining("JpaVendorAdapter");
+        assertThatIllegalStateException()
+            .isThrownBy(in(manager, in(app.otherManager, app::checkout))::run);
+        assertThat(database.committedOrders()).isZero();
+
+        app.checkout();
+        in(manager, afterCommit(app::checkout)).run();
+        assertThat(database.committedOrders()).isEqualTo(2);
+      } finally {
+        entities.destroy();
+      }
+    }
+  }
+
+  @Test
+  void immutableListenersAreKept() {
+    var manager = new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:own"));
+    var own = new TransactionExecutionListener() {};
+    manager.setTransactionExecutionListeners(List.of(own));
+
+    var unused = SpringTransactions.of(manager);
+
+    assertThat(manager.getTransactionExecutionListeners()).hasSize(2).startsWith(own);
   }
 
   @Test

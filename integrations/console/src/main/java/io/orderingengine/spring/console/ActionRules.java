@@ -1,0 +1,14 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.value.Money;
+import java.util.Set;
+
+/**
+ * The application's limits on what operators may do.
+ *
+ * @param creditLimit the most credit that one action may add or take back; zero turns both off
+ * @param hidden the codes of the actions that are neither offered nor accepted
+ */
+record ActionRules(Money creditLimit, Set<String> hidden) {
+  static final ActionRules DEFAULT = new ActionRules(Money.ZERO, Set.of());
+}
