@@ -93,7 +93,7 @@ abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, M
     return " LOCK IN SHARE MODE";
   }
 
-  /** The sum overflows if the variable already holds the number. */
+  /** Overflows a sum if the variable already holds the number. */
   @Override
   public List<SqlStatement> failIfRepeated(long number) {
     return List.of(

@@ -142,7 +142,8 @@ public final class LegacySpringJoining implements HostConnection {
   }
 
   /**
-   * A connection that Spring binds in a JTA transaction looks only borrowed. HikariCP has no JTA.
+   * Returns whether a connection that looks only borrowed may belong to a JTA transaction. That is
+   * never the case with HikariCP, which has no JTA.
    */
   private boolean mayBeJta() {
     return poolMayEnlist && spring.isInTransaction();
