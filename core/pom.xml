@@ -17,7 +17,7 @@
   <properties>
     <!-- The demos need this module. -->
     <compile.phase>compile</compile.phase>
-    <javadoc.optional>**/internal/**,**/check/**</javadoc.optional>
+    <javadoc.optional>**/internal/**,**/support/**</javadoc.optional>
   </properties>
 
   <dependencies>
@@ -67,7 +67,7 @@
           <legacyMode>true</legacyMode>
           <sourcepath>src/main/java/io</sourcepath>
           <sourceFileExcludes>
-            <sourceFileExclude>orderingengine/check/**</sourceFileExclude>
+            <sourceFileExclude>orderingengine/support/**</sourceFileExclude>
             <sourceFileExclude>orderingengine/internal/**</sourceFileExclude>
           </sourceFileExcludes>
           <additionalDependencies>

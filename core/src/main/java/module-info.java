@@ -12,7 +12,7 @@ module io.orderingengine.core {
   exports io.orderingengine.audit;
   exports io.orderingengine.balance;
   exports io.orderingengine.catalog;
-  exports io.orderingengine.check to
+  exports io.orderingengine.support to
       io.orderingengine.imports,
       io.orderingengine.jdbi,
       io.orderingengine.spring,

@@ -8,7 +8,6 @@ import static io.orderingengine.MaintenanceTask.REFUNDS;
 import static java.util.Objects.requireNonNull;
 
 import io.orderingengine.MaintenanceReport.Failure;
-import io.orderingengine.check.Require;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.internal.maintenance.LegacyMaintenanceWork;
 import io.orderingengine.internal.maintenance.MaintenanceRunner;
@@ -17,6 +16,7 @@ import io.orderingengine.internal.maintenance.PeriodicTask;
 import io.orderingengine.internal.maintenance.TaskRun;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.support.Require;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.orderingengine;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.support.Require;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

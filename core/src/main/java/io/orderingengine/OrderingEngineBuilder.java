@@ -1,12 +1,12 @@
 package io.orderingengine;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.monitoring.EngineListener;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.support.Require;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

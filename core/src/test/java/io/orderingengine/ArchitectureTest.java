@@ -33,7 +33,7 @@ class ArchitectureTest {
 
   /**
    * Returns a rule that lets a package depend only on the listed packages, the JDK, JSpecify, and
-   * the {@code exception} and {@code check} packages.
+   * the {@code exception} and {@code support} packages.
    */
   private static ArchRule mayDependOn(String name, String... dependencies) {
     List<String> allowed =
@@ -43,7 +43,7 @@ class ArchitectureTest {
                 "jdk.jfr",
                 "org.jspecify.annotations",
                 ROOT + ".exception",
-                ROOT + ".check",
+                ROOT + ".support",
                 ROOT + "." + name + ".."));
     for (String other : dependencies) {
       allowed.add(ROOT + "." + other + "..");
@@ -59,7 +59,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule exceptionPackageHasOnlyAllowedDependencies = mayDependOn("exception");
 
-  @ArchTest static final ArchRule checkPackageHasOnlyAllowedDependencies = mayDependOn("check");
+  @ArchTest static final ArchRule supportPackageHasOnlyAllowedDependencies = mayDependOn("support");
   @ArchTest static final ArchRule valuePackageHasOnlyAllowedDependencies = mayDependOn("value");
 
   @ArchTest
@@ -128,16 +128,26 @@ class ArchitectureTest {
   static final ArchRule commandsDoNotDependOnStore =
       noClasses()
           .that()
-          .resideInAPackage(ROOT + ".internal.command..")
+          .resideInAnyPackage(ROOT + ".internal.command..", ROOT + ".internal.order..")
           .should()
           .dependOnClassesThat()
           .haveFullyQualifiedName(ROOT + ".spi.OrderingStore");
+
+  /** {@code DecisionContext} reads rows, so this rule also keeps it out. */
+  @ArchTest
+  static final ArchRule orderModelKnowsNoRows =
+      noClasses()
+          .that()
+          .resideInAPackage(ROOT + ".internal.order.model")
+          .should()
+          .transitivelyDependOnClassesThat()
+          .resideInAPackage(ROOT + ".spi");
 
   @ArchTest
   static final ArchRule commandsUseNoClockOrRandomness =
       noClasses()
           .that()
-          .resideInAPackage(ROOT + ".internal.command..")
+          .resideInAnyPackage(ROOT + ".internal.command..", ROOT + ".internal.order..")
           .should()
           .dependOnClassesThat(nameMatching(UNPREDICTABLE_TYPES))
           .orShould()
@@ -163,7 +173,7 @@ class ArchitectureTest {
           .that(
               not(
                   resideInAnyPackage(
-                      ROOT + ".spi", ROOT + ".exception", ROOT + ".check", ROOT + ".internal..")))
+                      ROOT + ".spi", ROOT + ".exception", ROOT + ".support", ROOT + ".internal..")))
           .and()
           .areNotInterfaces()
           .and()

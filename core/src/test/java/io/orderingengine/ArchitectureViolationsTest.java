@@ -36,7 +36,7 @@ class ArchitectureViolationsTest {
   private static final String VIOLATIONS =
       """
       exceptionPackageHasOnlyAllowedDependencies exception ~.value.Money.class
-      checkPackageHasOnlyAllowedDependencies check ~.value.Money.class
+      supportPackageHasOnlyAllowedDependencies support ~.value.Money.class
       valuePackageHasOnlyAllowedDependencies value ~.user.User.class
       valuePackageHasOnlyAllowedDependencies value java.util.List.of(org.junit.jupiter.api.Test.class)
       userPackageHasOnlyAllowedDependencies user ~.catalog.Catalog.class
@@ -53,7 +53,10 @@ class ArchitectureViolationsTest {
       internalPackageHasOnlyAllowedDependencies internal.command ~.OrderingEngine.class
       packagesHaveNoCycles internal.first ~.internal.second.Target.class
       commandsDoNotDependOnStore internal.command.order ~.spi.OrderingStore.class
-      commandsUseNoClockOrRandomness internal.command.order java.time.Instant.now()
+      orderModelKnowsNoRows internal.order.model ~.spi.OrderRow.class
+      orderModelKnowsNoRows internal.order.model ~.internal.command.DecisionContext.class
+      orderModelKnowsNoRows internal.order.model ~.internal.command.ledger.LedgerPersistence.class
+      commandsUseNoClockOrRandomness internal.order.model java.time.Instant.now()
       commandsUseNoClockOrRandomness internal.command java.time.LocalDate.now()
       commandsUseNoClockOrRandomness internal.command java.time.ZonedDateTime.now(java.time.ZoneOffset.UTC)
       commandsUseNoClockOrRandomness internal.command java.time.chrono.IsoChronology.INSTANCE.dateNow()
@@ -80,7 +83,7 @@ class ArchitectureViolationsTest {
       apiClassesAreFinal order null
       onlyEngineDependsOnInternalPackages order ~.internal.second.Target.class
       contractTestsUseNoInternalClasses contract ~.internal.second.Target.class
-      contractTestsUseNoInternalClasses contract ~.check.Require.class
+      contractTestsUseNoInternalClasses contract ~.support.Require.class
       contractTestsUseNoInternalClasses contract.model ~.internal.second.Target.class
       onlyDeprecatedSuitesMakeDeprecatedCalls contract ((~.OrderingEngine) null).repayments()
       """;

@@ -23,7 +23,7 @@ class ContractArchitectureTest {
           .resideInAPackage("io.orderingengine.contract..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("io.orderingengine.internal..", "io.orderingengine.check..");
+          .resideInAnyPackage("io.orderingengine.internal..", "io.orderingengine.support..");
 
   /**
    * Allows deprecated payment calls only in classes named {@code Deprecated*}. The {@code model}

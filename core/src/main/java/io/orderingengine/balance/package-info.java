@@ -11,5 +11,5 @@
 @NullMarked
 package io.orderingengine.balance;
 
-import io.orderingengine.check.CheckReturnValue;
+import io.orderingengine.support.CheckReturnValue;
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
 package io.orderingengine.catalog;
 
-import io.orderingengine.check.CopyOnWriteFields;
-import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.support.CopyOnWriteFields;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
 import java.util.List;

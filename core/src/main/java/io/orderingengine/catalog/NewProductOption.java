@@ -1,7 +1,7 @@
 package io.orderingengine.catalog;
 
-import io.orderingengine.check.CopyOnWriteFields;
-import io.orderingengine.check.Require;
+import io.orderingengine.support.CopyOnWriteFields;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.orderingengine.catalog;
 
-import io.orderingengine.check.Truncate;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.support.Truncate;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

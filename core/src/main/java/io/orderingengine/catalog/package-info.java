@@ -13,5 +13,5 @@
 @NullMarked
 package io.orderingengine.catalog;
 
-import io.orderingengine.check.CheckReturnValue;
+import io.orderingengine.support.CheckReturnValue;
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
 package io.orderingengine.coupon;
 
-import io.orderingengine.check.CopyOnWriteFields;
-import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.support.CopyOnWriteFields;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;

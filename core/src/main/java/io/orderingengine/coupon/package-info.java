@@ -14,5 +14,5 @@
 @NullMarked
 package io.orderingengine.coupon;
 
-import io.orderingengine.check.CheckReturnValue;
+import io.orderingengine.support.CheckReturnValue;
 import org.jspecify.annotations.NullMarked;

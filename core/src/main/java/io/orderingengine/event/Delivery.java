@@ -1,6 +1,6 @@
 package io.orderingengine.event;
 
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

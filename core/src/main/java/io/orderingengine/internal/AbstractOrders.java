@@ -1,12 +1,12 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.internal.command.order.OrderConverter;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.OrderHistories;
+import io.orderingengine.internal.order.mapper.ExchangeEncoding;
+import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.Order;
@@ -16,6 +16,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.spi.RowIds;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
@@ -68,7 +69,7 @@ abstract class AbstractOrders {
   }
 
   public Page<Order> page(OrderQuery query, PageRequest request) {
-    return calls.pageOfFacts(request, new OrderSearch(Require.present("query", query))::orders);
+    return calls.pageOfStored(request, new OrderSearch(Require.present("query", query))::orders);
   }
 
   public final List<Shipment> shipments(OrderId orderId) {
@@ -91,6 +92,6 @@ abstract class AbstractOrders {
   }
 
   public final List<Exchange> exchanges(OrderId orderId) {
-    return calls.read(orderId, OrderConverter::exchanges).orElse(List.of());
+    return calls.read(orderId, ExchangeEncoding::read).orElse(List.of());
   }
 }

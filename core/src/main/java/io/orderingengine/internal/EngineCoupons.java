@@ -1,6 +1,5 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.Coupons;
@@ -25,6 +24,7 @@ import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.support.Require;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;

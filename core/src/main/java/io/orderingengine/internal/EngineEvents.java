@@ -1,6 +1,5 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventRelay;
@@ -18,6 +17,7 @@ import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;

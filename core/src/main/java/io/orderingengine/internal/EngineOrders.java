@@ -1,17 +1,15 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.internal.command.checkout.PlaceOrder;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
-import io.orderingengine.internal.command.order.PlaceOrder;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.job.OrderExpiry;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
-import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
@@ -27,6 +25,7 @@ import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -190,22 +189,12 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   @Override
   public Outcome<Order> returnUnpaid(OrderId orderId) {
-    return endInvoice(orderId, false);
+    return calls.run(orderId, OrderOperation.returnUnpaid());
   }
 
   @Override
   public Outcome<Order> returnAllUnpaid(OrderId orderId) {
-    return endInvoice(orderId, true);
-  }
-
-  /** Only the history tells how an order became paid. That never changes, so it needs no guard. */
-  private Outcome<Order> endInvoice(OrderId orderId, boolean areAllBack) {
-    Outcome<Order> outcome = calls.run(orderId, OrderOperation.returnUnpaid(areAllBack, false));
-    boolean isPaid =
-        outcome.rejection().equals(Optional.of(new NotCancellable(orderId, OrderStatus.PAID)));
-    return isPaid && calls.read(orderId, OrderHistories::wasPaidByReturn).orElse(false)
-        ? calls.run(orderId, OrderOperation.returnUnpaid(areAllBack, true))
-        : outcome;
+    return calls.run(orderId, OrderOperation.returnAllUnpaid());
   }
 
   @Override

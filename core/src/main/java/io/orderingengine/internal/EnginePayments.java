@@ -1,16 +1,16 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.ledger.LedgerConverter;
 import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
-import io.orderingengine.internal.command.order.PrefetchedOrder;
-import io.orderingengine.internal.command.order.StoreCredits;
+import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.gateway.RefundTrackingResolver;
 import io.orderingengine.internal.job.RefundSender;
+import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.StoreCredits;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -24,6 +24,7 @@ import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -60,14 +61,13 @@ public final class EnginePayments implements Payments {
   @Override
   public Outcome<Order> open(OrderId orderId, String paymentId) {
     return calls.run(
-        orderId, OrderOperation.openPayment(Require.text("paymentId", paymentId, Require.TEXT)));
+        orderId, PaymentOperations.open(Require.text("paymentId", paymentId, Require.TEXT)));
   }
 
   @Override
   public Outcome<Order> close(OrderId orderId, String paymentId) {
     Require.text("paymentId", paymentId, Require.TEXT);
-    return calls.run(
-        orderId, OrderOperation.changeOpenPayments("close payment", open -> open.close(paymentId)));
+    return calls.run(orderId, PaymentOperations.close(paymentId));
   }
 
   @Override
@@ -146,7 +146,7 @@ public final class EnginePayments implements Payments {
 
   @Override
   public Outcome<Order> retryRefund(long refundId) {
-    Outcome<Order> outcome = onRefund(refundId, OrderOperation.retryRefund(refundId));
+    Outcome<Order> outcome = onRefund(refundId, PaymentOperations.retryRefund(refundId));
     afterRetry.run();
     return outcome;
   }
@@ -158,7 +158,7 @@ public final class EnginePayments implements Payments {
 
   @Override
   public Outcome<Order> recordManualRefund(long refundId) {
-    return onRefund(refundId, OrderOperation.recordManualRefund(refundId));
+    return onRefund(refundId, PaymentOperations.recordManualRefund(refundId));
   }
 
   @Override

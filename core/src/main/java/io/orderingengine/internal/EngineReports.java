@@ -1,7 +1,6 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.check.Require;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.command.ledger.LedgerConverter;
@@ -18,6 +17,7 @@ import io.orderingengine.report.Reports;
 import io.orderingengine.report.Shortage;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
@@ -94,24 +94,24 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public Page<Order> reversedOrders(PageRequest request) {
-    return calls.pageOfFacts(request, OrderSearch::reversed);
+    return calls.pageOfStored(request, OrderSearch::reversed);
   }
 
   @Override
   public Page<Order> refundedUnshippedOrders(PageRequest request) {
-    return calls.pageOfFacts(request, OrderSearch::refundedUnshipped);
+    return calls.pageOfStored(request, OrderSearch::refundedUnshipped);
   }
 
   @Override
   public Page<Order> unpaidInvoices(PageRequest request) {
-    return calls.pageOfFacts(request, OrderSearch::unpaidInvoices);
+    return calls.pageOfStored(request, OrderSearch::unpaidInvoices);
   }
 
   @Override
   public Page<Order> overdueOrders(PageRequest request) {
     Instant time = storable(gateway().now().minus(MAX_EXPIRY_DELAY));
     Instant withOpenPayments = storable(time.minus(grace));
-    return calls.pageOfFacts(
+    return calls.pageOfStored(
         request, (queries, keyset) -> OrderSearch.overdue(time, withOpenPayments, queries, keyset));
   }
 

@@ -1,8 +1,7 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.check.Require;
+import io.orderingengine.internal.command.checkout.PlaceOrder;
 import io.orderingengine.internal.command.order.OrderOperation;
-import io.orderingengine.internal.command.order.PlaceOrder;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -12,6 +11,7 @@ import io.orderingengine.order.UserOrders;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.support.Require;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;

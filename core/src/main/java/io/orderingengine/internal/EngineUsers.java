@@ -1,11 +1,11 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;

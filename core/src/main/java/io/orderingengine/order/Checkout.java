@@ -1,14 +1,14 @@
 package io.orderingengine.order;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.check.CopyOnWriteFields;
-import io.orderingengine.check.Require;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
 import io.orderingengine.coupon.CouponNotOpen;
 import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.support.CopyOnWriteFields;
+import io.orderingengine.support.Require;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;

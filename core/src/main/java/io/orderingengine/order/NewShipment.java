@@ -1,7 +1,7 @@
 package io.orderingengine.order;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.orderingengine.order;
 
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 
 /**
  * The id of an order, assigned by the engine. Immutable.

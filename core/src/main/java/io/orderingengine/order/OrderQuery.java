@@ -1,9 +1,9 @@
 package io.orderingengine.order;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.check.Require;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.support.Require;
 import io.orderingengine.user.UserId;
 import java.time.Instant;
 import java.util.EnumSet;

@@ -1,7 +1,7 @@
 package io.orderingengine.order;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 
 /**
  * The units of one product option in a shipment. Immutable.

@@ -22,5 +22,5 @@
 @NullMarked
 package io.orderingengine.order;
 
-import io.orderingengine.check.CheckReturnValue;
+import io.orderingengine.support.CheckReturnValue;
 import org.jspecify.annotations.NullMarked;

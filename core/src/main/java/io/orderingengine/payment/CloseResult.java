@@ -1,6 +1,6 @@
 package io.orderingengine.payment;
 
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

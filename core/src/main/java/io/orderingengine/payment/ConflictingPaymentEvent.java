@@ -1,6 +1,6 @@
 package io.orderingengine.payment;
 
-import io.orderingengine.check.Truncate;
+import io.orderingengine.support.Truncate;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 

@@ -1,6 +1,6 @@
 package io.orderingengine.payment;
 
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.orderingengine.payment;
 
-import io.orderingengine.check.Truncate;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.support.Truncate;
 import io.orderingengine.value.Rejection;
 
 /**

@@ -1,9 +1,9 @@
 package io.orderingengine.payment;
 
-import io.orderingengine.check.CanIgnoreReturnValue;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.support.CanIgnoreReturnValue;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;

@@ -1,6 +1,6 @@
 package io.orderingengine.payment;
 
-import io.orderingengine.check.Truncate;
+import io.orderingengine.support.Truncate;
 
 /**
  * Thrown by a {@link RefundHandler} for a payment that its provider does not have, such as a bank

@@ -32,5 +32,5 @@
 @CheckReturnValue
 package io.orderingengine.payment;
 
-import io.orderingengine.check.CheckReturnValue;
+import io.orderingengine.support.CheckReturnValue;
 import org.jspecify.annotations.NullMarked;

@@ -12,5 +12,5 @@
 @CheckReturnValue
 package io.orderingengine.report;
 
-import io.orderingengine.check.CheckReturnValue;
+import io.orderingengine.support.CheckReturnValue;
 import org.jspecify.annotations.NullMarked;

@@ -5,8 +5,7 @@ import static io.orderingengine.spi.Column.Kind.KEY;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
-import io.orderingengine.check.Require;
-import io.orderingengine.check.RowEdit;
+import io.orderingengine.support.Require;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -245,15 +244,22 @@ public record CouponRow(
       @Nullable Instant usable,
       @Nullable Instant earlier,
       Instant at) {
-    var copy = new RowEdit<>(this);
-    copy.set(CouponRow::quantity).to(left);
-    copy.set(CouponRow::openingQuantity).to(opening);
-    copy.set(CouponRow::validityMicros).to(validity);
-    copy.set(CouponRow::issueUntil).to(issued);
-    copy.set(CouponRow::modifiedAt).to(Table.later(modifiedAt, at));
-    copy.set(CouponRow::name).to(named);
-    copy.set(CouponRow::usableUntil).to(usable);
-    copy.set(CouponRow::earlierEnd).to(earlier);
-    return copy.build();
+    return new CouponRow(
+        id,
+        discountPrice,
+        left,
+        opening,
+        validity,
+        issueFrom,
+        issued,
+        externalId,
+        createdAt,
+        Table.later(modifiedAt, at),
+        named,
+        percent,
+        highestDiscount,
+        minimumOrder,
+        usable,
+        earlier);
   }
 }

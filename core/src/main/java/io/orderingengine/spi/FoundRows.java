@@ -1,6 +1,6 @@
 package io.orderingengine.spi;
 
-import io.orderingengine.check.Truncate;
+import io.orderingengine.support.Truncate;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

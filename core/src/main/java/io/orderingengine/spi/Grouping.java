@@ -1,6 +1,6 @@
 package io.orderingengine.spi;
 
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

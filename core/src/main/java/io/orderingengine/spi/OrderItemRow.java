@@ -3,7 +3,6 @@ package io.orderingengine.spi;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
-import io.orderingengine.check.RowEdit;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -221,13 +220,22 @@ public record OrderItemRow(
       @Nullable Long shipped,
       @Nullable Long returned,
       Instant at) {
-    var copy = new RowEdit<>(this);
-    copy.set(OrderItemRow::discountShare).to(discountShare);
-    copy.set(OrderItemRow::refunded).to(refunded);
-    copy.set(OrderItemRow::restocked).to(restocked);
-    copy.set(OrderItemRow::modifiedAt).to(Table.later(modifiedAt, at));
-    copy.set(OrderItemRow::shipped).to(shipped);
-    copy.set(OrderItemRow::returned).to(returned);
-    return copy.build();
+    return new OrderItemRow(
+        id,
+        orderId,
+        productDetailId,
+        unitPrice,
+        quantity,
+        discountShare,
+        refunded,
+        restocked,
+        createdAt,
+        Table.later(modifiedAt, at),
+        name,
+        customerLimitId,
+        charge,
+        ownDiscount,
+        shipped,
+        returned);
   }
 }

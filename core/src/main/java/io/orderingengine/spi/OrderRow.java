@@ -4,7 +4,6 @@ import static io.orderingengine.spi.Column.Kind.KEY;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
-import io.orderingengine.check.RowEdit;
 import io.orderingengine.order.OrderStatus;
 import java.time.Instant;
 import java.util.Objects;
@@ -421,13 +420,13 @@ public record OrderRow(
       @Nullable Instant shipped,
       @Nullable Instant accepted,
       Instant at) {
-    var copy = new RowEdit<>(this);
-    copy.set(OrderRow::issuedCouponId).to(coupon);
-    copy.set(OrderRow::status).to(next);
-    copy.set(OrderRow::version).to(version + 1);
-    copy.set(OrderRow::modifiedAt).to(Table.later(modifiedAt, at));
-    copy.set(OrderRow::shippedAt).to(shipped);
-    copy.set(OrderRow::acceptedAt).to(accepted);
+    var copy = new OrderRowBuilder(this);
+    copy.issuedCouponId = coupon;
+    copy.status = next;
+    copy.version = version + 1;
+    copy.modifiedAt = Table.later(modifiedAt, at);
+    copy.shippedAt = shipped;
+    copy.acceptedAt = accepted;
     return copy.build();
   }
 
@@ -493,11 +492,11 @@ public record OrderRow(
 
   private OrderRow with(
       @Nullable Long chosen, @Nullable Long refunds, @Nullable Long outside, @Nullable Long kept) {
-    var copy = new RowEdit<>(this);
-    copy.set(OrderRow::otherRefunds).to(refunds);
-    copy.set(OrderRow::outsideAmount).to(outside);
-    copy.set(OrderRow::keptAmount).to(kept);
-    copy.set(OrderRow::chosenBalanceAmount).to(chosen);
+    var copy = new OrderRowBuilder(this);
+    copy.otherRefunds = refunds;
+    copy.outsideAmount = outside;
+    copy.keptAmount = kept;
+    copy.chosenBalanceAmount = chosen;
     return copy.build();
   }
 }

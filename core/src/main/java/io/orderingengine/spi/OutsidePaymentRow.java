@@ -4,7 +4,6 @@ import static io.orderingengine.spi.Column.Kind.KEY;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
-import io.orderingengine.check.RowEdit;
 import java.time.Instant;
 
 /**
@@ -26,9 +25,13 @@ public record OutsidePaymentRow(
     implements Row {
   /** Returns a copy with {@code amount} added to the amount received. */
   public OutsidePaymentRow plus(long amount, Instant at) {
-    var copy = new RowEdit<>(this);
-    copy.set(OutsidePaymentRow::received).to(Math.addExact(received, amount));
-    copy.set(OutsidePaymentRow::modifiedAt).to(Table.later(modifiedAt, at));
-    return copy.build();
+    return new OutsidePaymentRow(
+        id,
+        orderId,
+        reference,
+        Math.addExact(received, amount),
+        isRefused,
+        createdAt,
+        Table.later(modifiedAt, at));
   }
 }

@@ -3,7 +3,6 @@ package io.orderingengine.spi;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
-import io.orderingengine.check.RowEdit;
 import io.orderingengine.order.PaymentStatus;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,14 @@ public record PaymentRow(
    */
   @Deprecated
   public PaymentRow paid(String outside, Instant at) {
-    var copy = new RowEdit<>(with(PaymentStatus.PAID, at, at));
-    copy.set(PaymentRow::reference).to(outside);
-    return copy.build();
+    return new PaymentRow(
+        id,
+        orderId,
+        PaymentStatus.PAID,
+        amount,
+        at,
+        outside,
+        createdAt,
+        Table.later(modifiedAt, at));
   }
 }

@@ -5,7 +5,6 @@ import static io.orderingengine.spi.Column.Kind.KEY;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
-import io.orderingengine.check.RowEdit;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -298,9 +297,9 @@ public record ProductOptionRow(
 
   /** Returns a copy with the next {@code countVersion} and the given time of the last count. */
   public ProductOptionRow withCount(@Nullable Instant lastCountedAt) {
-    var copy = new RowEdit<>(this);
-    copy.set(ProductOptionRow::countedAt).to(lastCountedAt);
-    copy.set(ProductOptionRow::countVersion).to(countVersion == null ? 1 : countVersion + 1);
+    var copy = new ProductOptionRowBuilder(this);
+    copy.countedAt = lastCountedAt;
+    copy.countVersion = countVersion == null ? 1 : countVersion + 1;
     return copy.build();
   }
 
@@ -313,8 +312,8 @@ public record ProductOptionRow(
 
   /** Returns a copy with the given shortage, which may be zero. */
   public ProductOptionRow withShortage(long units) {
-    var copy = new RowEdit<>(this);
-    copy.set(ProductOptionRow::shortage).to(units == 0 ? null : (Long) units);
+    var copy = new ProductOptionRowBuilder(this);
+    copy.shortage = units == 0 ? null : (Long) units;
     return copy.build();
   }
 
@@ -378,11 +377,11 @@ public record ProductOptionRow(
 
   private ProductOptionRow sold(
       boolean onSale, @Nullable Long perCustomer, @Nullable Long limitOptionId, Instant at) {
-    var copy = new RowEdit<>(this);
-    copy.set(ProductOptionRow::onSale).to(onSale);
-    copy.set(ProductOptionRow::modifiedAt).to(Table.later(modifiedAt, at));
-    copy.set(ProductOptionRow::perCustomer).to(perCustomer);
-    copy.set(ProductOptionRow::limitOptionId).to(limitOptionId);
+    var copy = new ProductOptionRowBuilder(this);
+    copy.onSale = onSale;
+    copy.modifiedAt = Table.later(modifiedAt, at);
+    copy.perCustomer = perCustomer;
+    copy.limitOptionId = limitOptionId;
     return copy.build();
   }
 }

@@ -4,7 +4,6 @@ import static io.orderingengine.spi.Column.Kind.KEY;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
-import io.orderingengine.check.RowEdit;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -217,9 +216,26 @@ public record RepaymentRow(
    */
   @Deprecated
   public RepaymentRow withKey(String key) {
-    var copy = new RowEdit<>(this);
-    copy.set(RepaymentRow::idempotencyKey).to(key);
-    return copy.build();
+    return new RepaymentRow(
+        id,
+        orderId,
+        reason,
+        cause,
+        reference,
+        amount,
+        doneAt,
+        createdAt,
+        modifiedAt,
+        key,
+        movement,
+        failedAt,
+        claimedUntil,
+        kind,
+        matchedAmount,
+        attempts,
+        attemptedAt,
+        retryAt,
+        lastError);
   }
 
   /**
@@ -272,12 +288,25 @@ public record RepaymentRow(
       @Nullable Instant failed,
       @Nullable Instant claimed,
       Instant at) {
-    var copy = new RowEdit<>(this);
-    copy.set(RepaymentRow::doneAt).to(done);
-    copy.set(RepaymentRow::modifiedAt).to(Table.later(modifiedAt, at));
-    copy.set(RepaymentRow::movement).to(movement);
-    copy.set(RepaymentRow::failedAt).to(failed);
-    copy.set(RepaymentRow::claimedUntil).to(claimed);
-    return copy.build();
+    return new RepaymentRow(
+        id,
+        orderId,
+        reason,
+        cause,
+        reference,
+        amount,
+        done,
+        createdAt,
+        Table.later(modifiedAt, at),
+        idempotencyKey,
+        movement,
+        failed,
+        claimed,
+        kind,
+        matchedAmount,
+        attempts,
+        attemptedAt,
+        retryAt,
+        lastError);
   }
 }

@@ -1,7 +1,7 @@
 package io.orderingengine.spi;
 
-import io.orderingengine.check.Truncate;
 import io.orderingengine.spi.Column.Kind;
+import io.orderingengine.support.Truncate;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.time.Instant;

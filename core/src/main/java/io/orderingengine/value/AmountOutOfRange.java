@@ -1,6 +1,6 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.Truncate;
+import io.orderingengine.support.Truncate;
 
 /**
  * A total would overflow the 64-bit integer in which amounts are stored.

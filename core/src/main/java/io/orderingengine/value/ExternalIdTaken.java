@@ -1,6 +1,6 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.Truncate;
+import io.orderingengine.support.Truncate;
 
 /**
  * An external id or an application-assigned id is already in use. To move the external id of a

@@ -1,6 +1,6 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.Truncate;
+import io.orderingengine.support.Truncate;
 
 /**
  * The idempotency key was already used with different arguments.

@@ -1,6 +1,6 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 
 /**
  * An amount of money in minor units, such as cents, won or yen. An engine uses a single currency.

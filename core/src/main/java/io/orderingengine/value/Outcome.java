@@ -1,7 +1,7 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.CanIgnoreReturnValue;
-import io.orderingengine.check.Require;
+import io.orderingengine.support.CanIgnoreReturnValue;
+import io.orderingengine.support.Require;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

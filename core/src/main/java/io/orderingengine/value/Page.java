@@ -1,6 +1,6 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

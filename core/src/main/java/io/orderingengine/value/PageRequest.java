@@ -1,8 +1,8 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.Require;
-import io.orderingengine.check.Truncate;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.support.Require;
+import io.orderingengine.support.Truncate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -10,5 +10,5 @@
 @NullMarked
 package io.orderingengine.value;
 
-import io.orderingengine.check.CheckReturnValue;
+import io.orderingengine.support.CheckReturnValue;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi;
 
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.orderingengine.jdbi;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.rows.SqlStoreQueries;
@@ -16,6 +15,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.support.Require;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;

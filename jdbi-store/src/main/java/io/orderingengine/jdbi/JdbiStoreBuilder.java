@@ -1,6 +1,5 @@
 package io.orderingengine.jdbi;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.TablePrefix;
@@ -15,6 +14,7 @@ import io.orderingengine.jdbi.transaction.JoinedTransactions;
 import io.orderingengine.jdbi.transaction.JtaConnectionSource;
 import io.orderingengine.jdbi.transaction.OpenHandleTracker;
 import io.orderingengine.jdbi.transaction.StoreManagedTransactions;
+import io.orderingengine.support.Require;
 import java.time.Duration;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;

@@ -1,6 +1,5 @@
 package io.orderingengine.jdbi;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.MigrationSupport;
@@ -14,6 +13,7 @@ import io.orderingengine.jdbi.pool.MicronautDataSourceCheck;
 import io.orderingengine.jdbi.pool.SpringDataSourceCheck;
 import io.orderingengine.jdbi.transaction.StoreSessionFactory;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,8 +2,9 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.internal.command.order.OrderExchanges;
-import io.orderingengine.internal.command.order.OrderRowFacts;
+import io.orderingengine.internal.order.mapper.OrderOutline;
+import io.orderingengine.internal.order.mapper.PaymentStatusEncoding;
+import io.orderingengine.order.Exchange;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -19,6 +20,7 @@ import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.StockAdjustmentRow;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -128,7 +130,7 @@ final class AuditRules {
     toBalance.actual(row.orderId(), row.balanceAmount() == null ? 0 : row.balanceAmount());
   }
 
-  void order(OrderRows rows, OrderExchanges exchanges) {
+  void order(OrderRows rows, List<Exchange> exchanges) {
     OrderRow order = rows.order();
     long id = order.id();
     boolean isLive = order.status() != OrderStatus.CANCELLED;
@@ -148,17 +150,15 @@ final class AuditRules {
         limits.expected(item.customerLimitId(), item.refunded() - item.quantity());
       }
     }
-    var state = new OrderRowFacts(rows);
-    refunds.expected(id, state.money().refunded());
-    deducted.expected(id, state.money().deducted());
-    toBalance.expected(id, rows.payment().reference() == null ? 0 : state.money().balanceRefunds());
-    spent.expected(order.userId(), state.money().takenFromBalance());
+    var outline = new OrderOutline(rows);
+    refunds.expected(id, outline.refunded());
+    deducted.expected(id, outline.deducted());
+    toBalance.expected(id, rows.payment().reference() == null ? 0 : outline.balanceRefunds());
+    spent.expected(order.userId(), outline.takenFromBalance());
     if (order.issuedCouponId() != null && isLive) {
       uses.expected(order.issuedCouponId(), 1);
     }
-    // A process of schema version 8 stores the status of an exchanged order as if it were a return.
-    boolean fits = rows.payment().status() == state.paymentStatus();
-    payment(rows, (fits ? state : new OrderRowFacts(rows, exchanges)).paymentStatus());
+    payment(rows, PaymentStatusEncoding.expected(rows, exchanges));
     openPayments.actual(id, Objects.requireNonNullElse(order.openPayments(), 0L));
     ownDiscounts(rows);
   }

@@ -1,9 +1,12 @@
 package io.orderingengine.internal.audit;
 
-import io.orderingengine.internal.command.order.OrderExchanges;
+import io.orderingengine.internal.order.mapper.ExchangeEncoding;
+import io.orderingengine.internal.order.model.Goods;
+import io.orderingengine.internal.order.model.Line;
+import io.orderingengine.order.Exchange;
 import io.orderingengine.spi.ItemExchangeRow;
-import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
+import java.util.List;
 
 /** The audit rules that compare exchanges with their old and new items. */
 final class ExchangeAuditRules {
@@ -19,24 +22,28 @@ final class ExchangeAuditRules {
     units.actual(row.orderId(), row.quantity());
   }
 
-  void order(OrderRows order, OrderExchanges exchanges) {
-    for (ItemExchangeRow row : exchanges.rows()) {
-      value.actual(row.id(), row.amount());
-      for (OrderItemRow item : order.items()) {
-        units.expected(item.orderId(), item.id() == row.replacementItemId() ? item.quantity() : 0);
-        if (item.id() == row.returnedItemId() && item.refunded() >= row.quantity()) {
-          value.expected(row.id(), nearestValue(row, item, exchanges));
+  void order(OrderRows order, List<Exchange> exchanges) {
+    Goods goods = ExchangeEncoding.goods(order, exchanges);
+    for (Exchange exchange : exchanges) {
+      value.actual(exchange.id(), exchange.value().amount());
+      for (Line line : goods.lines()) {
+        units.expected(
+            order.order().id(),
+            line.id() == exchange.replacementItemId() ? line.units().ordered() : 0);
+        if (line.id() == exchange.returnedItemId()
+            && line.units().takenBack() >= exchange.quantity()) {
+          value.expected(exchange.id(), nearestValue(exchange, line, goods));
         }
       }
     }
   }
 
   /** The value of a part of an item depends on the rounding of earlier returns, by at most 1. */
-  private static long nearestValue(
-      ItemExchangeRow row, OrderItemRow old, OrderExchanges exchanges) {
-    long ofFirstUnits = exchanges.valueOf(old, row.quantity());
-    return old.refunded() > row.quantity() && Math.abs(row.amount() - ofFirstUnits) <= 1
-        ? row.amount()
+  private static long nearestValue(Exchange exchange, Line old, Goods goods) {
+    long stored = exchange.value().amount();
+    long ofFirstUnits = goods.valueOf(old, exchange.quantity());
+    return old.units().takenBack() > exchange.quantity() && Math.abs(stored - ofFirstUnits) <= 1
+        ? stored
         : ofFirstUnits;
   }
 }

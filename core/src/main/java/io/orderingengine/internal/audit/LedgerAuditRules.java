@@ -8,10 +8,10 @@ import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.ProviderPayment;
 import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.internal.command.ledger.StoredLedger;
-import io.orderingengine.internal.command.order.ClosedOrderMark;
-import io.orderingengine.internal.command.order.OrderFacts;
-import io.orderingengine.internal.command.order.OrderRowFacts;
-import io.orderingengine.internal.command.order.WriteOffs;
+import io.orderingengine.internal.order.mapper.ClosedMarkEncoding;
+import io.orderingengine.internal.order.mapper.OrderOutline;
+import io.orderingengine.internal.order.mapper.StoredOrder;
+import io.orderingengine.internal.order.mapper.WriteOffRows;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
@@ -82,40 +82,44 @@ final class LedgerAuditRules {
             .collect(groupingBy(RepaymentRow::orderId));
     List<OrderRows> marked = new ArrayList<>();
     for (OrderRows order : chunk) {
-      var facts = new OrderRowFacts(order);
-      long id = facts.id();
-      outside.expected(id, facts.money().held());
+      long id = order.order().id();
+      outside.expected(id, new OrderOutline(order).held());
       List<RepaymentRow> own = entries.getOrDefault(id, List.of());
       boolean isValid = own.stream().allMatch(LedgerEntryEncoding::isValid);
       if (payments.containsKey(id) && isValid) {
-        recompute(facts, StoredLedger.of(order, payments.get(id), own, queries));
+        recompute(order, StoredLedger.of(order, payments.get(id), own, queries));
       }
-      if (ClosedOrderMark.isOn(order.order()) && isValid) {
+      if (ClosedMarkEncoding.isMarked(order.order()) && isValid) {
         marked.add(order);
       }
     }
-    checkMarks(OrderFacts.read(marked, queries));
+    checkMarks(StoredOrder.read(marked, queries));
   }
 
-  private void checkMarks(List<OrderFacts> marked) {
-    List<OrderFacts> due = marked.stream().filter(order -> order.amountDue() > 0).toList();
-    WriteOffs writeOffs = WriteOffs.read(RowIds.of(due, OrderFacts::id), queries);
+  private void checkMarks(List<StoredOrder> marked) {
+    List<StoredOrder> due = marked.stream().filter(order -> order.facts().amountDue() > 0).toList();
+    WriteOffRows writeOffs = WriteOffRows.read(RowIds.of(due, StoredOrder::id), queries);
     marked.forEach(
         order ->
-            hidden.actual(order.id(), ClosedOrderMark.fits(order, writeOffs.cover(order)) ? 0 : 1));
+            hidden.actual(
+                order.id(),
+                ClosedMarkEncoding.isClosed(order.facts(), writeOffs.cover(order.facts()))
+                    ? 0
+                    : 1));
   }
 
-  private void recompute(OrderRowFacts order, StoredLedger source) {
+  private void recompute(OrderRows order, StoredLedger source) {
     try {
       compare(order, source);
     } catch (ArithmeticException overflow) {
-      invalid.actual(order.id(), 1);
+      invalid.actual(order.order().id(), 1);
     }
   }
 
-  private void compare(OrderRowFacts order, StoredLedger source) {
-    long id = order.id();
-    var rows = new LedgerPersistence(order.rows(), source, null);
+  private void compare(OrderRows order, StoredLedger source) {
+    long id = order.order().id();
+    var outline = new OrderOutline(order);
+    var rows = new LedgerPersistence(order, source, null);
     PaymentLedger ledger = rows.ledger();
     long refused = 0;
     for (ProviderPayment each : ledger.payments()) {
@@ -131,10 +135,10 @@ final class LedgerAuditRules {
     // Engines on schema version 6 subtracted a payment's refunds and reversals even before the
     // payment was received. The audit therefore also accepts totals that were computed that way.
     long early = beforeReceipt(ledger);
-    boolean countsEarly = order.money().held() == sumOfRows(source);
+    boolean countsEarly = outline.held() == sumOfRows(source);
     outside.actual(id, countsEarly ? 0 : early);
     long held = ledger.held() - (countsEarly ? early : 0);
-    owed.expected(id, refused + Math.max(0, held - order.money().entitled()));
+    owed.expected(id, refused + Math.max(0, held - outline.entitled()));
   }
 
   /**

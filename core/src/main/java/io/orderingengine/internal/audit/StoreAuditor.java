@@ -2,8 +2,9 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
-import io.orderingengine.internal.command.order.OrderExchanges;
 import io.orderingengine.internal.execution.RetryPolicy;
+import io.orderingengine.internal.order.mapper.ExchangeEncoding;
+import io.orderingengine.order.Exchange;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
@@ -131,7 +132,7 @@ public final class StoreAuditor {
   private void orders(List<OrderRow> chunk, ShortageAuditRules shortages) {
     chunk.forEach(order -> rules.completeOrders.expected(order.id(), 1));
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
-    Function<OrderRows, OrderExchanges> exchanged = OrderExchanges.read(whole, queries);
+    Function<OrderRows, List<Exchange>> exchanged = ExchangeEncoding.read(whole, queries);
     whole.forEach(order -> rules.order(order, exchanged.apply(order)));
     whole.forEach(order -> exchanges.order(order, exchanged.apply(order)));
     whole.forEach(shipments::order);

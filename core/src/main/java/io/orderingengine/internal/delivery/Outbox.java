@@ -1,7 +1,5 @@
 package io.orderingengine.internal.delivery;
 
-import io.orderingengine.check.ExponentialBackoff;
-import io.orderingengine.check.ThrottledLogger;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.delivery.EventBatch.Progress;
@@ -17,6 +15,8 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.ExponentialBackoff;
+import io.orderingengine.support.ThrottledLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

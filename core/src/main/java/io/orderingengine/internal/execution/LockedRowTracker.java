@@ -1,10 +1,10 @@
 package io.orderingengine.internal.execution;
 
-import io.orderingengine.check.ThrottledLogger;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.support.ThrottledLogger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.execution;
 
-import io.orderingengine.check.ExponentialBackoff;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
@@ -9,6 +8,7 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.support.ExponentialBackoff;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;

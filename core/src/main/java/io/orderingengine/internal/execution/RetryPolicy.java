@@ -1,11 +1,11 @@
 package io.orderingengine.internal.execution;
 
-import io.orderingengine.check.ExponentialBackoff;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.spi.StoreGuardException;
+import io.orderingengine.support.ExponentialBackoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

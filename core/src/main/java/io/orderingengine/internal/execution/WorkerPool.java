@@ -1,6 +1,6 @@
 package io.orderingengine.internal.execution;
 
-import io.orderingengine.check.ThrottledLogger;
+import io.orderingengine.support.ThrottledLogger;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,16 +1,16 @@
 package io.orderingengine.internal.gateway;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.CommandLookup;
 import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.NotFoundCommand;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderCommand;
-import io.orderingengine.internal.command.order.OrderConverter;
-import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.internal.command.order.OrderOperation;
-import io.orderingengine.internal.command.order.PrefetchedOrder;
-import io.orderingengine.internal.command.order.RefundTrackingMode;
+import io.orderingengine.internal.command.order.PaymentOperations;
+import io.orderingengine.internal.order.mapper.OrderConverter;
+import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.RefundTrackingMode;
+import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
@@ -19,6 +19,7 @@ import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
@@ -144,11 +145,12 @@ public record OrderGateway(
   }
 
   public Page<Order> page(PageRequest request, CommandGateway.PageQuery<OrderRows> query) {
-    return pageOfFacts(
-        request, (queries, keyset) -> OrderFacts.read(query.rows(queries, keyset), queries));
+    return pageOfStored(
+        request, (queries, keyset) -> StoredOrder.read(query.rows(queries, keyset), queries));
   }
 
-  public Page<Order> pageOfFacts(PageRequest request, CommandGateway.PageQuery<OrderFacts> query) {
+  public Page<Order> pageOfStored(
+      PageRequest request, CommandGateway.PageQuery<StoredOrder> query) {
     return gateway.page(
         request,
         (queries, keyset) ->
@@ -173,6 +175,6 @@ public record OrderGateway(
 
   public Outcome<Order> record(OrderId orderId, PaymentEvent event) {
     trackingResolver().requireOn();
-    return run(orderId, OrderOperation.record(event));
+    return run(orderId, PaymentOperations.record(event));
   }
 }

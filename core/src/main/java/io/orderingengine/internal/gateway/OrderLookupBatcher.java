@@ -1,6 +1,6 @@
 package io.orderingengine.internal.gateway;
 
-import io.orderingengine.internal.command.order.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RowIds;

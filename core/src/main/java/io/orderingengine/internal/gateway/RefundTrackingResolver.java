@@ -1,6 +1,6 @@
 package io.orderingengine.internal.gateway;
 
-import io.orderingengine.internal.command.order.RefundTrackingMode;
+import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import org.jspecify.annotations.Nullable;

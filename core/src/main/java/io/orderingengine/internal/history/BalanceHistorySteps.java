@@ -10,7 +10,7 @@ import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
 import static io.orderingengine.order.OrderHistoryType.REINSTATED;
 import static io.orderingengine.order.OrderHistoryType.RETURNED_TO_BALANCE;
 
-import io.orderingengine.internal.command.order.OrderRowFacts;
+import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OrderRow;
 import java.time.Instant;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Entries can be missing, because some queries skip them and earlier versions stored them
  * without an order id. Missing entries are derived from the order's amounts.
  */
-record BalanceHistorySteps(HistoryRows source, OrderRowFacts facts) {
+record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
   /** Returns {@code others} merged with the balance steps, sorted by recording time. */
   List<HistoryStep> addTo(Stream<HistoryStep> others) {
     Stream<HistoryStep> entries = entries().map(BalanceHistorySteps::step);

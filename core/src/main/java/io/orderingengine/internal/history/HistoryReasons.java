@@ -3,7 +3,7 @@ package io.orderingengine.internal.history;
 import static io.orderingengine.order.OrderHistoryType.COUPON_RETURNED;
 import static io.orderingengine.order.OrderHistoryType.OTHER_CHANGE;
 
-import io.orderingengine.internal.command.order.HistoryNotes;
+import io.orderingengine.internal.order.mapper.NoteEncoding;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.spi.OrderChangeRow;
@@ -22,7 +22,7 @@ final class HistoryReasons {
   static void addNotes(List<OrderChangeRow> changes, List<HistoryStep> steps) {
     for (OrderChangeRow row : changes) {
       var step = new HistoryStep(OTHER_CHANGE, row.createdAt(), row.id());
-      step.reference = HistoryNotes.decode(row);
+      step.reference = NoteEncoding.decode(row);
       if (step.reference != null) {
         steps.add(step);
       }

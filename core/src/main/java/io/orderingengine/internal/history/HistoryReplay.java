@@ -8,7 +8,7 @@ import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
 import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
 import static io.orderingengine.order.OrderHistoryType.UNEXPLAINED;
 
-import io.orderingengine.internal.command.order.OrderRowFacts;
+import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.value.Money;
@@ -24,15 +24,16 @@ import org.jspecify.annotations.Nullable;
  * Replays an order's steps to build its history entries. Single-use; not thread-safe.
  *
  * <p>After each step, the provider payments count only up to the price that remains after refunds
- * and balance payments. Any excess is immediately owed to the customer, as in {@code
- * OrderSettlement}. Pending refunds therefore do not affect the history, and orders get the same
- * entries with or without refund tracking.
+ * and balance payments. Any excess is immediately owed to the customer, as in {@code Settlement}.
+ * Pending refunds therefore do not affect the history, and orders get the same entries with or
+ * without refund tracking.
  *
  * <p>Steps are applied in order of time and id. A step is deferred while its preconditions are not
  * met, because clocks differ between processes and webhooks arrive out of order.
  */
 final class HistoryReplay {
-  private final OrderRowFacts facts;
+  private final OrderFacts facts;
+  private final Instant modifiedAt;
   private final List<HistoryStep> remaining;
   private final Map<String, ReplayedPayment> payments;
   private final List<OrderHistoryEntry> entries = new ArrayList<>();
@@ -55,7 +56,8 @@ final class HistoryReplay {
   }
 
   private HistoryReplay(HistoryRows source) {
-    facts = new OrderRowFacts(source.rows());
+    facts = source.prefetched().stored().facts();
+    modifiedAt = source.rows().order().modifiedAt();
     paidAt = source.rows().payment().paidAt();
     var ledger = new LedgerHistorySteps(source, facts);
     payments = ledger.payments;
@@ -202,7 +204,7 @@ final class HistoryReplay {
           }
         });
     if (fromBalance != facts.money().takenFromBalance() || fromProviders != facts.money().held()) {
-      var step = new HistoryStep(UNEXPLAINED, facts.rows().order().modifiedAt(), 0);
+      var step = new HistoryStep(UNEXPLAINED, modifiedAt, 0);
       step.balanceChange = facts.money().takenFromBalance() - fromBalance;
       add(UNEXPLAINED, step, facts.money().held());
     }

@@ -3,8 +3,8 @@ package io.orderingengine.internal.history;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.StoredLedger;
-import io.orderingengine.internal.command.order.PrefetchedOrder;
-import io.orderingengine.internal.command.order.WriteOffs;
+import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.WriteOffRows;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 record HistoryRows(
     PrefetchedOrder prefetched,
-    WriteOffs writeOffs,
+    WriteOffRows writeOffs,
     List<RefundRow> refunds,
     List<OrderChangeRow> changes,
     List<BalanceHistoryRow> balanceEntries,
@@ -85,7 +85,7 @@ record HistoryRows(
         queries.refunds(ids).stream().collect(Collectors.groupingBy(RefundRow::orderId));
     Map<Long, List<OrderChangeRow>> changes =
         changes(ids, queries).stream().collect(Collectors.groupingBy(OrderChangeRow::orderId));
-    WriteOffs writeOffs = WriteOffs.read(ids, queries);
+    WriteOffRows writeOffs = WriteOffRows.read(ids, queries);
     Map<Long, List<BalanceHistoryRow>> entries =
         balanceEntries(
             orders.stream()

@@ -7,20 +7,20 @@ import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
 import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
 import static io.orderingengine.order.OrderHistoryType.REINSTATED;
 
-import io.orderingengine.check.CanIgnoreReturnValue;
 import io.orderingengine.internal.command.ledger.LedgerEntry;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.internal.command.ledger.Reinstatement;
 import io.orderingengine.internal.command.ledger.Reversal;
 import io.orderingengine.internal.command.ledger.StoredLedger;
-import io.orderingengine.internal.command.order.OrderRowFacts;
+import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.StoreCreditRow;
+import io.orderingengine.support.CanIgnoreReturnValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,7 +38,7 @@ final class LedgerHistorySteps {
 
   private final HistoryRows source;
 
-  LedgerHistorySteps(HistoryRows source, OrderRowFacts facts) {
+  LedgerHistorySteps(HistoryRows source, OrderFacts facts) {
     this.source = source;
     StoredLedger ledger = source.prefetched().ledger();
     ledger.payments().stream()

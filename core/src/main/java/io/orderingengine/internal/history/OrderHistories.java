@@ -1,8 +1,10 @@
 package io.orderingengine.internal.history;
 
+import io.orderingengine.internal.order.model.PaidBy;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
@@ -28,11 +30,13 @@ public final class OrderHistories {
     return accounts;
   }
 
-  /** Returns whether an invoice became paid only because returned units left nothing due. */
-  public static boolean wasPaidByReturn(OrderRows order, StoreQueries queries) {
-    return order.order().deductedAmount() != null && wasPaidByReturn(of(order, queries));
+  /** Returns what has paid an order that exists. */
+  public static PaidBy paidBy(OrderId id, StoreQueries queries) {
+    OrderRows order = Objects.requireNonNull(queries.order(id.value()));
+    return wasPaidByReturn(of(order, queries)) ? PaidBy.RETURNS : PaidBy.CUSTOMER;
   }
 
+  /** Returns whether an invoice became paid only because returned units left nothing due. */
   static boolean wasPaidByReturn(List<OrderHistoryEntry> history) {
     int paid =
         history.stream().map(OrderHistoryEntry::type).toList().indexOf(OrderHistoryType.PAID);

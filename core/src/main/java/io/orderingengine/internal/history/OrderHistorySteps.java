@@ -10,8 +10,8 @@ import static io.orderingengine.order.OrderHistoryType.REFUNDED;
 import static io.orderingengine.order.OrderHistoryType.SHIPMENT_VOIDED;
 import static io.orderingengine.order.OrderHistoryType.SHIPPED;
 
-import io.orderingengine.internal.command.order.OrderConverter;
-import io.orderingengine.internal.command.order.OrderRowFacts;
+import io.orderingengine.internal.order.mapper.OrderConverter;
+import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
@@ -29,7 +29,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Derives the history steps that changed an order's price, units or status. */
-record OrderHistorySteps(HistoryRows source, OrderRowFacts facts) {
+record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   Stream<HistoryStep> all() {
     return Stream.of(
             Stream.of(placed()),
@@ -96,18 +96,18 @@ record OrderHistorySteps(HistoryRows source, OrderRowFacts facts) {
   }
 
   private Stream<HistoryStep> exchanges() {
-    return source.prefetched().exchanges().rows().stream()
+    return source.prefetched().exchanges().stream()
         .map(
             row -> {
               var step = new HistoryStep(OrderHistoryType.EXCHANGED, row.createdAt(), row.id());
               step.reference = Long.toString(row.id());
               step.followsPayment = order().acceptedAt() == null;
-              return step.amount(row.amount()).units(row.quantity());
+              return step.amount(row.value().amount()).units(row.quantity());
             });
   }
 
   private long exchangedUnits() {
-    return source.prefetched().exchanges().units();
+    return facts.goods().exchangedUnits();
   }
 
   private Stream<HistoryStep> accepted() {

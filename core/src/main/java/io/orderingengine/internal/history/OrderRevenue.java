@@ -1,11 +1,9 @@
 package io.orderingengine.internal.history;
 
-import io.orderingengine.internal.command.order.OrderFacts;
-import io.orderingengine.internal.command.order.OrderRowFacts;
+import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
-import io.orderingengine.order.OrderId;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.OrderRow;
@@ -40,7 +38,7 @@ final class OrderRevenue {
 
   private final HistoryRows rows;
   private final List<OrderHistoryEntry> history;
-  private final OrderRowFacts order;
+  private final OrderFacts order;
   private Totals total = Totals.ZERO;
   private Amounts held = Amounts.ZERO;
 
@@ -55,15 +53,14 @@ final class OrderRevenue {
   OrderRevenue(HistoryRows rows, List<OrderHistoryEntry> history) {
     this.rows = rows;
     this.history = history;
-    order = new OrderRowFacts(rows.rows());
+    order = rows.prefetched().stored().facts();
   }
 
   OrderAccount account() {
     history.forEach(this::apply);
-    OrderFacts facts = rows.prefetched().facts();
-    Money due = Money.of(facts.amountDue());
+    Money due = Money.of(order.amountDue());
     return new OrderAccount(
-        OrderId.of(order.id()),
+        order.id(),
         total.sales().total(),
         total.refunds().total(),
         storeCredit,
@@ -72,7 +69,7 @@ final class OrderRevenue {
         total.net().total(),
         Money.of(order.money().deducted()),
         due,
-        rows.writeOffs().cover(facts) ? due : Money.ZERO);
+        rows.writeOffs().cover(order) ? due : Money.ZERO);
   }
 
   /**
@@ -118,7 +115,8 @@ final class OrderRevenue {
     }
     hasEndedUnpaid |=
         entry.type() == OrderHistoryType.CANCELLED
-            && (!isPaid || (order.hasShippedUnits() && OrderHistories.wasPaidByReturn(history)));
+            && (!isPaid
+                || (order.goods().hasShippedUnits() && OrderHistories.wasPaidByReturn(history)));
     unsold = withNet(unsold, loss(), entry);
     total = hasEndedUnpaid || total.orders() == 0 ? unsold : withNet(total, earned(), entry);
   }

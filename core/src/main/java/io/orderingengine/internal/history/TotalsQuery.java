@@ -1,6 +1,5 @@
 package io.orderingengine.internal.history;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.DayTotals;
 import io.orderingengine.report.PeriodTotals;
@@ -10,6 +9,7 @@ import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.time.LocalDate;

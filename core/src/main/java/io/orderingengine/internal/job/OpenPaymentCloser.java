@@ -1,10 +1,12 @@
 package io.orderingengine.internal.job;
 
-import io.orderingengine.internal.command.order.OpenPaymentTracker;
 import io.orderingengine.internal.command.order.OrderOperation;
-import io.orderingengine.internal.command.order.PaymentGracePeriod;
+import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.order.model.GracePeriod;
+import io.orderingengine.internal.order.model.OpenPayments;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentCloser;
@@ -19,12 +21,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * One maintenance run that calls the provider to close the open payments that are due. The rules
- * are in {@link OpenPaymentTracker}. Each step is a separate command, so no transaction is open
- * while the provider is called.
+ * are in {@link OpenPayments}. Each step is a separate command, so no transaction is open while the
+ * provider is called.
  */
 final class OpenPaymentCloser {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.payments");
@@ -38,7 +39,7 @@ final class OpenPaymentCloser {
 
   private final OrderGateway calls;
   private final PaymentCloser closer;
-  private final PaymentGracePeriod grace;
+  private final GracePeriod grace;
   private final BooleanSupplier isStopped;
   private final Consumer<Throwable> onFailure;
   private final AtomicInteger failures = new AtomicInteger();
@@ -46,7 +47,7 @@ final class OpenPaymentCloser {
   OpenPaymentCloser(
       OrderGateway calls,
       PaymentCloser closer,
-      PaymentGracePeriod grace,
+      GracePeriod grace,
       BooleanSupplier isStopped,
       Consumer<Throwable> onFailure) {
 
@@ -101,8 +102,8 @@ final class OpenPaymentCloser {
   }
 
   private void close(OrderId order, String paymentId) throws Exception {
-    OpenPaymentTracker.Check check =
-        step(order, "claim open payment", open -> open.claim(paymentId, grace)).orElse(null);
+    OpenPayments.Check check =
+        calls.run(order, PaymentOperations.beginCheck(paymentId, grace)).orElseThrow().orElse(null);
     if (check == null) {
       return;
     }
@@ -112,22 +113,18 @@ final class OpenPaymentCloser {
           Objects.requireNonNull(closer.close(check.request()), "the payment closer returned null");
       result.events().forEach(event -> calls.record(order, event).orElseThrow());
     } catch (Exception | Error failure) {
-      change(order, "open payment failed", open -> open.backOff(check, grace));
+      change(order, PaymentOperations.failCheck(check, grace));
       throw failure;
     }
     Duration wait = result.checkAgainAfter();
     if (wait == null) {
-      change(order, "close payment", open -> open.close(paymentId));
+      change(order, PaymentOperations.close(paymentId));
     } else {
-      change(order, "keep open payment", open -> open.keepFor(check, wait, grace));
+      change(order, PaymentOperations.keepOpen(check, wait, grace));
     }
   }
 
-  private void change(OrderId order, String kind, Consumer<OpenPaymentTracker> change) {
-    var unused = calls.run(order, OrderOperation.changeOpenPayments(kind, change)).orElseThrow();
-  }
-
-  private <T> T step(OrderId order, String kind, Function<OpenPaymentTracker, T> step) {
-    return calls.run(order, OrderOperation.onOpenPayments(kind, step)).orElseThrow();
+  private void change(OrderId order, OrderOperation<Order> operation) {
+    var unused = calls.run(order, operation).orElseThrow();
   }
 }

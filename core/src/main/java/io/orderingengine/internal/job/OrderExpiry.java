@@ -1,17 +1,19 @@
 package io.orderingengine.internal.job;
 
-import io.orderingengine.check.Truncate;
 import io.orderingengine.internal.command.order.ExpireOrders;
-import io.orderingengine.internal.command.order.PaymentGracePeriod;
-import io.orderingengine.internal.command.order.PrefetchedOrder;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.order.mapper.GracePeriodEncoding;
+import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.model.GracePeriod;
+import io.orderingengine.internal.order.model.OpenPayment;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.support.Truncate;
 import io.orderingengine.value.Position;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -53,7 +55,7 @@ public final class OrderExpiry {
   /**
    * Creates an instance.
    *
-   * @param grace the length of the {@link PaymentGracePeriod}
+   * @param grace the length of the {@link GracePeriod}
    * @param engineCloser supplies the engine's current payment closer
    */
   public OrderExpiry(
@@ -67,7 +69,7 @@ public final class OrderExpiry {
   /** Checks one batch of open payments at the provider, and returns whether more could be due. */
   public boolean closePayments(
       PaymentCloser closer, BooleanSupplier isStopped, Consumer<Throwable> onFailure) {
-    var period = new PaymentGracePeriod(grace, true);
+    var period = new GracePeriod(grace, true);
     return new OpenPaymentCloser(calls, closer, period, isStopped, onFailure).run();
   }
 
@@ -85,7 +87,7 @@ public final class OrderExpiry {
    * @param failedIds receives the ids of the orders that cannot be cancelled
    */
   public int expire(int max, boolean hasCloser, Set<Long> failedIds) {
-    var period = new PaymentGracePeriod(grace, hasCloser);
+    var period = new GracePeriod(grace, hasCloser);
     int limit = gateway.isJoined() ? Math.min(max, BATCH_SIZE) : max;
     int expired = 0;
     int more;
@@ -108,7 +110,7 @@ public final class OrderExpiry {
     return expired;
   }
 
-  private int expireBatch(int limit, PaymentGracePeriod period, Set<Long> failedIds) {
+  private int expireBatch(int limit, GracePeriod period, Set<Long> failedIds) {
     int expired = 0;
     for (int search = 0; search < MAX_SEARCHES && expired == 0; search++) {
       List<PrefetchedOrder> overdue =
@@ -121,7 +123,7 @@ public final class OrderExpiry {
     return expired;
   }
 
-  private int commit(List<PrefetchedOrder> orders, PaymentGracePeriod period, Set<Long> failedIds) {
+  private int commit(List<PrefetchedOrder> orders, GracePeriod period, Set<Long> failedIds) {
     int expired = 0;
     for (int done = 0; done < orders.size(); ) {
       List<PrefetchedOrder> batch = firstCommitBatch(orders.subList(done, orders.size()));
@@ -135,7 +137,7 @@ public final class OrderExpiry {
   }
 
   /** Pages through the overdue orders with open payments, to update or end their grace period. */
-  private int expireWithOpenPayments(int max, PaymentGracePeriod period, Set<Long> failedIds) {
+  private int expireWithOpenPayments(int max, GracePeriod period, Set<Long> failedIds) {
     Instant now = gateway.now();
     Instant latest =
         period.hasCloser() ? Collections.max(List.of(Instant.EPOCH, now.minus(grace))) : now;
@@ -160,7 +162,7 @@ public final class OrderExpiry {
   }
 
   private List<PrefetchedOrder> atStartOrEnd(
-      List<OrderRows> page, PaymentGracePeriod period, StoreQueries queries) {
+      List<OrderRows> page, GracePeriod period, StoreQueries queries) {
     Instant now = gateway.now();
     List<OrderRows> waiting =
         page.stream().filter(rows -> rows.order().openPayments() != null).toList();
@@ -171,13 +173,12 @@ public final class OrderExpiry {
     List<PrefetchedOrder> found = new ArrayList<>();
     for (OrderRows rows : waiting) {
       Instant deadline = Objects.requireNonNull(rows.order().expiresAt());
-      List<OpenPaymentRow> open =
+      List<OpenPayment> open =
           payments.stream()
               .filter(row -> row.orderId() == rows.order().id() && row.checkAt() != null)
+              .map(GracePeriodEncoding::decode)
               .toList();
-      if (open.stream().anyMatch(row -> period.beginsUnasked(row, deadline, now))
-          || open.stream().anyMatch(row -> period.extendsUnasked(row, deadline, now))
-          || open.stream().allMatch(row -> period.isGivenUp(row, deadline, now))) {
+      if (period.needsStep(open, deadline, now)) {
         found.add(PrefetchedOrder.of(rows, false, queries).withClaim(queries));
       }
     }

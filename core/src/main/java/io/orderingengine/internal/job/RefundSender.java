@@ -1,12 +1,11 @@
 package io.orderingengine.internal.job;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.ledger.FailedAttemptRecorder;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.RefundScheduler;
 import io.orderingengine.internal.command.ledger.RefundScheduler.Attempt;
 import io.orderingengine.internal.command.ledger.RefundScheduler.Lease;
-import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.order.OrderId;
@@ -18,6 +17,7 @@ import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.RejectedException;
@@ -182,7 +182,9 @@ public final class RefundSender {
     String error =
         "look up the request with the key %s at the provider: the handler returned the id of another refund, %s"
             .formatted(request.key(), refundId);
-    if (calls.run(order, OrderOperation.completeRefund(attempt, refunded, error)).orElseThrow()) {
+    if (calls
+        .run(order, PaymentOperations.completeRefund(attempt, refunded, error))
+        .orElseThrow()) {
       onSent.run();
     } else {
       report(stillPending(order, attempt.lease()), new IllegalStateException(error));
@@ -221,8 +223,8 @@ public final class RefundSender {
     return calls
         .run(
             order,
-            OrderOperation.onLedger(
-                kind, null, update -> update.accept(change.apply(update.order().refundAttempts()))))
+            PaymentOperations.onLedger(
+                kind, null, update -> update.accept(change.apply(update.refundAttempts()))))
         .orElseThrow();
   }
 }

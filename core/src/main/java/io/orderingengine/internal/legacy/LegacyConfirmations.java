@@ -1,20 +1,20 @@
 package io.orderingengine.internal.legacy;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.internal.PaymentConfirmations;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.order.OrderAggregate;
-import io.orderingengine.internal.command.order.OrderFacts;
-import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.OrderUpdate;
+import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.WrongPaymentAmount;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -53,17 +53,17 @@ public record LegacyConfirmations(OrderGateway calls) implements PaymentConfirma
       OrderId orderId, String kind, String reference, Function<OrderUpdate, Decision<Order>> body) {
     return calls.run(
         orderId,
-        OrderOperation.onLedger(
+        PaymentOperations.onLedger(
             kind,
             reference,
             update ->
-                update.order().otherOwner(reference) == null
+                update.otherOwner(reference) == null
                     ? body.apply(update)
                     : Decision.reject(new KeyReused(reference))));
   }
 
   private static Decision<Order> receive(OrderUpdate update, String reference, long total) {
-    return update.decide(update.order().record(PaymentEvent.received(reference, Money.of(total))));
+    return update.decide(update.record(PaymentEvent.received(reference, Money.of(total))));
   }
 
   /**
@@ -75,7 +75,7 @@ public record LegacyConfirmations(OrderGateway calls) implements PaymentConfirma
    */
   private static Decision<Order> confirm(
       OrderUpdate update, String reference, @Nullable Money amount) {
-    OrderAggregate order = update.order();
+    SalesOrder order = update.order();
     OrderFacts facts = order.facts();
     PaymentLedger ledger = order.ledger();
     boolean isUnpaid = facts.status() == OrderStatus.PLACED;
@@ -84,18 +84,18 @@ public record LegacyConfirmations(OrderGateway calls) implements PaymentConfirma
     long due =
         isUnpaid
             ? facts.amountDue()
-            : facts.wasPaidAtCheckout()
+            : facts.lifecycle().wasPaidAtCheckout()
                 ? 0
-                : facts.money().payable() - facts.money().chosenBalancePart();
+                : facts.money().payable() - facts.funding().chosenBalancePart();
     long paid = amount != null ? amount.amount() : known > 0 ? known : due;
     if (isKnown ? !ledger.payment(reference).isRefused() : isUnpaid && paid == due) {
       return receive(update, reference, paid);
     }
     Rejection reason =
         isUnpaid
-            ? new WrongPaymentAmount(order.id(), Money.of(due), Money.of(isKnown ? known : paid))
+            ? new WrongPaymentAmount(facts.id(), Money.of(due), Money.of(isKnown ? known : paid))
             : new NotPayable(
-                order.id(), facts.status(), Money.of(update.hidesToReturn() ? 0 : paid));
+                facts.id(), facts.status(), Money.of(update.hidesToReturn() ? 0 : paid));
     if (paid <= known || (isUnpaid && !update.isTracked())) {
       return Decision.reject(reason);
     }

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.legacy;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.ledger.LedgerEntry;
 import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
@@ -9,6 +8,7 @@ import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.internal.command.ledger.ProviderRefund.State;
 import io.orderingengine.internal.command.ledger.UnidentifiedRefundMatcher;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.util.Comparator;

@@ -1,13 +1,12 @@
 package io.orderingengine.internal.legacy;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.internal.command.ledger.ProviderRefund.State;
-import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.OrderUpdate;
+import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.order.Order;
@@ -22,6 +21,7 @@ import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
@@ -105,7 +105,7 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
           if (refund.isPending() || (refund.is(State.WITHDRAWN) && !wasReported(ledger, refund))) {
             refund.markSent(null, ledger.now());
           }
-          return view(update.ledgerRows().row(repaymentId));
+          return view(update.writer().ledger().row(repaymentId));
         });
   }
 
@@ -127,7 +127,7 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
     return calls.runOnOwner(
         OrderGateway.ownerOfRefund(id),
         new RepaymentNotFound(id),
-        OrderOperation.onLedger(
+        PaymentOperations.onLedger(
             kind,
             null,
             update -> update.accept(change.apply(update, update.order().ledger().refund(id)))));
@@ -160,12 +160,10 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
             Optional.ofNullable(queries.find(Table.OUTSIDE_PAYMENTS.key(reference)))
                 .map(OutsidePaymentRow::orderId),
         new PaymentNotFound(reference),
-        OrderOperation.onLedger(
+        PaymentOperations.onLedger(
             kind,
             null,
-            update ->
-                update.decide(
-                    report.record(movement, update.order().eventRecorderFor(reference)))));
+            update -> update.decide(report.record(movement, update.order().eventsOf(reference)))));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.maintenance;
 
-import io.orderingengine.check.Truncate;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.internal.EngineEvents;
@@ -11,6 +10,7 @@ import io.orderingengine.internal.job.IdempotencyKeyPurger;
 import io.orderingengine.internal.job.OrderExpiry;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.support.Truncate;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Objects;

@@ -4,11 +4,10 @@ import static io.orderingengine.order.OrderStatus.CANCELLED;
 import static io.orderingengine.order.OrderStatus.PAID;
 import static io.orderingengine.order.OrderStatus.PLACED;
 
-import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.order.OrderFacts;
-import io.orderingengine.internal.command.order.OrderRowFacts;
-import io.orderingengine.internal.command.order.PaymentGracePeriod;
-import io.orderingengine.internal.command.order.WriteOffs;
+import io.orderingengine.internal.order.mapper.GracePeriodEncoding;
+import io.orderingengine.internal.order.mapper.OrderOutline;
+import io.orderingengine.internal.order.mapper.StoredOrder;
+import io.orderingengine.internal.order.mapper.WriteOffRows;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
@@ -21,6 +20,7 @@ import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,14 +46,14 @@ public record OrderSearch(OrderQuery query) {
           OrderQuery.all()
               .inState(OrderState.PAYMENT_REVERSED, OrderState.CANCELLED, OrderState.EXPIRED));
 
-  public List<OrderFacts> orders(StoreQueries queries, Keyset wanted) {
+  public List<StoredOrder> orders(StoreQueries queries, Keyset wanted) {
     List<OrderFilter> filters = filters();
     return fillPage(
         wanted, next -> candidates(filters, queries, next), rows -> matching(rows, queries));
   }
 
   /** Finds the orders whose amount due after a reversal is not written off. */
-  public static List<OrderFacts> reversed(StoreQueries queries, Keyset wanted) {
+  public static List<StoredOrder> reversed(StoreQueries queries, Keyset wanted) {
     return fillPage(
         wanted,
         queries::openReversedOrders,
@@ -61,32 +61,34 @@ public record OrderSearch(OrderQuery query) {
   }
 
   /** Finds the shipped, unpaid orders that are not written off. */
-  public static List<OrderFacts> unpaidInvoices(StoreQueries queries, Keyset wanted) {
+  public static List<StoredOrder> unpaidInvoices(StoreQueries queries, Keyset wanted) {
     var filter = OrderFilter.of(PLACED, Condition.SHIPPED);
     return fillPage(
         wanted,
         next -> queries.orders(filter, next),
-        rows -> pursued(OrderFacts.read(rows, queries).stream(), queries));
+        rows -> pursued(StoredOrder.read(rows, queries).stream(), queries));
   }
 
-  private static Stream<OrderFacts> pursued(Stream<OrderFacts> orders, StoreQueries queries) {
-    List<OrderFacts> due = orders.filter(order -> order.amountDue() > 0).toList();
-    WriteOffs writeOffs = WriteOffs.read(RowIds.of(due, OrderFacts::id), queries);
-    return due.stream().filter(order -> !writeOffs.cover(order));
+  private static Stream<StoredOrder> pursued(Stream<StoredOrder> orders, StoreQueries queries) {
+    List<StoredOrder> due = orders.filter(order -> order.facts().amountDue() > 0).toList();
+    WriteOffRows writeOffs = WriteOffRows.read(RowIds.of(due, StoredOrder::id), queries);
+    return due.stream().filter(order -> !writeOffs.cover(order.facts()));
   }
 
-  public static List<OrderFacts> refundedUnshipped(StoreQueries queries, Keyset wanted) {
+  public static List<StoredOrder> refundedUnshipped(StoreQueries queries, Keyset wanted) {
     return fillPage(
         wanted,
         queries::refundedUnshippedOrders,
-        rows -> OrderFacts.read(rows, queries).stream().filter(OrderFacts::isRefundedButUnshipped));
+        rows ->
+            StoredOrder.read(rows, queries).stream()
+                .filter(order -> order.facts().isRefundedButUnshipped()));
   }
 
   /**
    * Finds the unpaid orders that were due by {@code time}. An order with open payments must have
    * been due by {@code withOpenPayments}, or its checks must have failed since {@code time}.
    */
-  public static List<OrderFacts> overdue(
+  public static List<StoredOrder> overdue(
       Instant time, Instant withOpenPayments, StoreQueries queries, Keyset wanted) {
     return fillPage(
         wanted,
@@ -100,7 +102,7 @@ public record OrderSearch(OrderQuery query) {
             }
           }
           removeFailingSince(time, waiting, queries);
-          return OrderFacts.read(rows, queries).stream()
+          return StoredOrder.read(rows, queries).stream()
               .filter(order -> !waiting.containsKey(order.id()));
         });
   }
@@ -115,17 +117,19 @@ public record OrderSearch(OrderQuery query) {
       Instant deadline = deadlines.get(row.orderId());
       if (deadline != null
           && row.checkAt() != null
-          && PaymentGracePeriod.hasBegun(row, deadline)
-          && !row.modifiedAt().isAfter(time)) {
+          && GracePeriodEncoding.decode(row)
+              .failingSince(deadline)
+              .filter(start -> !start.isAfter(time))
+              .isPresent()) {
         deadlines.remove(row.orderId());
       }
     }
   }
 
-  private static List<OrderFacts> fillPage(
+  private static List<StoredOrder> fillPage(
       Keyset wanted,
       Function<Keyset, List<OrderRows>> source,
-      Function<List<OrderRows>, Stream<OrderFacts>> matching) {
+      Function<List<OrderRows>, Stream<StoredOrder>> matching) {
     return FilteredPage.fill(wanted, source, OrderRows::order, matching);
   }
 
@@ -174,31 +178,20 @@ public record OrderSearch(OrderQuery query) {
             keyset.newestFirst() ? filter.before() : end.plusNanos(1_000));
   }
 
-  private Stream<OrderFacts> matching(List<OrderRows> candidates, StoreQueries queries) {
+  private Stream<StoredOrder> matching(List<OrderRows> candidates, StoreQueries queries) {
     Map<Long, Long> coupons = query.couponId() == null ? Map.of() : coupons(candidates, queries);
     OrderFilter inAnyState = filter(null);
     List<OrderRows> possible =
         candidates.stream()
             .filter(rows -> inAnyState.matches(rows, issued -> coupons.getOrDefault(issued, 0L)))
-            .filter(this::mayHaveState)
+            .filter(rows -> new OrderOutline(rows).mayBeIn(query.states()))
             .toList();
-    return OrderFacts.read(possible, queries).stream()
-        .filter(order -> query.states().contains(order.state()));
+    return StoredOrder.read(possible, queries).stream()
+        .filter(order -> query.states().contains(order.facts().state()));
   }
 
   private boolean isInAnyState() {
     return query.states().size() == OrderState.values().length;
-  }
-
-  /**
-   * Returns whether the order might be in one of the requested states. The exact amount due is
-   * unknown until the ledger is read, so this pre-check also tests the state that the order would
-   * have if nothing were due.
-   */
-  private boolean mayHaveState(OrderRows rows) {
-    var order = new OrderRowFacts(rows);
-    return (order.mayBeDueAgain() && query.states().contains(OrderState.PAYMENT_REVERSED))
-        || query.states().contains(order.stateIfNothingIsDue());
   }
 
   /**

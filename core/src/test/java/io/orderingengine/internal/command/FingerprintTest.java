@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.internal.command.order.PlaceOrder;
-import io.orderingengine.internal.command.order.RefundTrackingMode;
+import io.orderingengine.internal.command.checkout.PlaceOrder;
 import io.orderingengine.internal.command.user.RegisterUser;
+import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;

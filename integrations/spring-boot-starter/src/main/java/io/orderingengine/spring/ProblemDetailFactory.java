@@ -1,8 +1,8 @@
 package io.orderingengine.spring;
 
-import io.orderingengine.check.Truncate;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.support.Truncate;
 import io.orderingengine.value.RejectedException;
 import io.orderingengine.value.Rejection;
 import java.lang.System.Logger;

@@ -1,9 +1,9 @@
 package io.orderingengine.spring;
 
-import io.orderingengine.check.ExponentialBackoff;
-import io.orderingengine.check.Truncate;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.Repayments;
+import io.orderingengine.support.ExponentialBackoff;
+import io.orderingengine.support.Truncate;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.lang.System.Logger;

@@ -2,7 +2,7 @@ package io.orderingengine.stripe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orderingengine.check.ThrottledLogger;
+import io.orderingengine.support.ThrottledLogger;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ReadListener;

@@ -1,8 +1,8 @@
 package io.orderingengine.jdbi.pool;
 
-import io.orderingengine.check.ThrottledLogger;
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.pool.PoolMonitor.State;
+import io.orderingengine.support.ThrottledLogger;
 import java.lang.System.Logger;
 import java.lang.ref.WeakReference;
 import java.sql.Connection;

@@ -3,7 +3,6 @@ package io.orderingengine.internal.command.catalog;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
-import io.orderingengine.check.RowEdit;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.ChangeExternalId;
 import io.orderingengine.internal.command.DecisionContext;
@@ -30,10 +29,27 @@ public record ChangeOptionExternalId(long id, @Nullable String externalId)
 
   @Override
   public void write(ProductOptionRow row, DecisionContext context) {
-    var after = new RowEdit<>(row);
-    after.set(ProductOptionRow::externalId).to(externalId);
-    after.set(ProductOptionRow::modifiedAt).to(context.now());
-    context.update(table(), row, after.build());
+    context.update(
+        table(),
+        row,
+        new ProductOptionRow(
+            row.id(),
+            row.productId(),
+            row.optionValue(),
+            row.price(),
+            row.stock(),
+            row.onSale(),
+            externalId,
+            row.createdAt(),
+            context.now(),
+            row.itemName(),
+            row.perCustomer(),
+            /* onLimitedSale= */ false,
+            /* onSharedSale= */ false,
+            row.limitOptionId(),
+            row.countedAt(),
+            row.shortage(),
+            row.countVersion()));
     context.emit(EventType.PRODUCT_RENAMED, row.productId(), 0, 0);
   }
 

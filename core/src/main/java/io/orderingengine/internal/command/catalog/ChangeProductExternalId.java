@@ -3,7 +3,6 @@ package io.orderingengine.internal.command.catalog;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductNotFound;
-import io.orderingengine.check.RowEdit;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.ChangeExternalId;
 import io.orderingengine.internal.command.DecisionContext;
@@ -30,10 +29,11 @@ public record ChangeProductExternalId(long id, @Nullable String externalId)
 
   @Override
   public void write(ProductRow row, DecisionContext context) {
-    var after = new RowEdit<>(row);
-    after.set(ProductRow::externalId).to(externalId);
-    after.set(ProductRow::modifiedAt).to(context.now());
-    context.update(table(), row, after.build());
+    context.update(
+        table(),
+        row,
+        new ProductRow(
+            row.id(), row.brand(), row.name(), externalId, row.createdAt(), context.now()));
     context.emit(EventType.PRODUCT_RENAMED, id, 0, 0);
   }
 

@@ -1,13 +1,18 @@
 package io.orderingengine.internal.command.catalog;
 
+import io.orderingengine.catalog.NotForSale;
+import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.Table;
+import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +50,20 @@ public record StockEditor(long optionId, DecisionContext context) {
    */
   static long onHand(StockRows rows) {
     return rows.option().stock() - shortage(rows.option()) + rows.reserved();
+  }
+
+  /** Returns why an item cannot be sold from this option, which may be missing, or null. */
+  public static @Nullable Rejection checkAvailable(
+      CheckoutItem item, @Nullable ProductOptionRow option) {
+    if (option == null) {
+      return new ProductOptionNotFound(item.optionId());
+    }
+    if (!option.onSale()) {
+      return new NotForSale(item.optionId());
+    }
+    return option.stock() < item.quantity()
+        ? new OutOfStock(item.optionId(), item.quantity(), option.stock())
+        : null;
   }
 
   static long shortage(ProductOptionRow row) {

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.command.coupon;
 
-import io.orderingengine.check.RowEdit;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.EventSubtype;
@@ -57,11 +56,11 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
         oldEnd != null
             && Duration.between(row.createdAt(), oldEnd)
                 .equals(Duration.of(row.validityMicros(), ChronoUnit.MICROS));
-    var copy = new RowEdit<>(row);
-    copy.set(CouponRow::issueUntil).to(isIssuedToTheEnd ? end : issueUntil);
-    copy.set(CouponRow::modifiedAt).to(now.isAfter(row.modifiedAt()) ? now : row.modifiedAt());
-    copy.set(CouponRow::usableUntil).to(end);
-    copy.set(CouponRow::earlierEnd).to(beforeAllEnds(row, end));
+    var copy = new CouponRowBuilder(row);
+    copy.issueUntil = isIssuedToTheEnd ? end : issueUntil;
+    copy.modifiedAt = now.isAfter(row.modifiedAt()) ? now : row.modifiedAt();
+    copy.usableUntil = end;
+    copy.earlierEnd = beforeAllEnds(row, end);
     return copy.build().validFor(isValidToTheEnd ? null : row.validity());
   }
 

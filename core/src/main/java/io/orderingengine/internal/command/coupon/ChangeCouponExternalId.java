@@ -1,6 +1,5 @@
 package io.orderingengine.internal.command.coupon;
 
-import io.orderingengine.check.RowEdit;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
@@ -31,9 +30,9 @@ public record ChangeCouponExternalId(long id, @Nullable String externalId)
 
   @Override
   public void write(CouponRow row, DecisionContext context) {
-    var after = new RowEdit<>(row);
-    after.set(CouponRow::externalId).to(externalId);
-    after.set(CouponRow::modifiedAt).to(context.now());
+    var after = new CouponRowBuilder(row);
+    after.externalId = externalId;
+    after.modifiedAt = context.now();
     context.update(table(), row, after.build());
     context.emit(EventType.COUPON_EXTENDED, EventSubtype.COUPON_RENAMED, id);
   }

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.command.coupon;
 
-import io.orderingengine.check.RowEdit;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotOpen;
 import io.orderingengine.coupon.CouponSoldOut;
@@ -93,9 +92,16 @@ public record CouponIssuer(
     context.update(Table.COUPONS, coupon, coupon.plus(-1, context.now()));
     if (earlier != null && claim != null) {
       context.update(Table.ISSUED_COUPONS, earlier, issued);
-      var renewed = new RowEdit<>(claim.renewed(unpaidOrder));
-      renewed.set(CouponClaimRow::createdAt).to(context.now());
-      context.update(Table.COUPON_CLAIMS, claim, renewed.build());
+      context.update(
+          Table.COUPON_CLAIMS,
+          claim,
+          new CouponClaimRow(
+              claim.id(),
+              claim.issuedCouponId(),
+              claim.couponId(),
+              unpaidOrder,
+              null,
+              context.now()));
     } else {
       context.insert(Table.ISSUED_COUPONS, issued);
       if (unpaidOrder != null) {

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.command.ledger;
 
-import io.orderingengine.check.RowEdit;
 import io.orderingengine.internal.command.ledger.ProviderRefund.Progress;
 import io.orderingengine.internal.command.ledger.ProviderRefund.State;
 import io.orderingengine.order.RepaymentReason;
@@ -114,7 +113,7 @@ public final class LedgerEntryEncoding {
   private static ProviderRefund refund(RepaymentRow row, String paymentId) {
     boolean isUntyped = row.kind() == null && row.movement() != null;
     return new ProviderRefund(
-        LedgerEntryId.of(row),
+        idOf(row),
         paymentId,
         row.amount(),
         RepaymentReason.valueOf(row.reason()),
@@ -151,6 +150,10 @@ public final class LedgerEntryEncoding {
     return newRow(entry.entryId(), orderId, reason, entry.paymentId(), entry.amount());
   }
 
+  static LedgerEntryId idOf(RepaymentRow row) {
+    return new LedgerEntryId(row.id(), row.idempotencyKey(), row.createdAt());
+  }
+
   private static RepaymentRow newRow(
       LedgerEntryId id, long orderId, RepaymentReason reason, String paymentId, long amount) {
     return RepaymentRow.pending(
@@ -159,7 +162,7 @@ public final class LedgerEntryEncoding {
 
   /** Returns a copy of an entry's row, with the entry's current state. */
   static RepaymentRow encode(LedgerEntry entry, RepaymentRow before) {
-    var row = new RowEdit<>(before);
+    var row = new RepaymentRowBuilder(before);
     if (entry instanceof ProviderRefund refund) {
       encodeAttempts(refund, row);
       if (!refund.is(State.RECLASSIFIED)) {
@@ -167,36 +170,36 @@ public final class LedgerEntryEncoding {
       }
     } else if (entry instanceof Reversal reversal) {
       boolean isOffset = reversal.undoneAt() == null && before.failedAt() != null;
-      row.set(RepaymentRow::kind).to(isOffset ? OFFSET_REVERSAL : REVERSAL);
-      row.set(RepaymentRow::movement).to(reversal.eventId());
-      row.set(RepaymentRow::doneAt).to(reversal.recordedAt());
+      row.kind = isOffset ? OFFSET_REVERSAL : REVERSAL;
+      row.movement = reversal.eventId();
+      row.doneAt = reversal.recordedAt();
     } else if (entry instanceof Reinstatement reinstated && !NET_REVERSAL.equals(before.kind())) {
       Instant at = reinstated.recordedAt();
-      row.set(RepaymentRow::kind).to(REINSTATEMENT);
-      row.set(RepaymentRow::movement).to(reinstated.eventId());
-      row.set(RepaymentRow::doneAt).to(Objects.requireNonNullElse(before.doneAt(), at));
-      row.set(RepaymentRow::failedAt).to(at);
+      row.kind = REINSTATEMENT;
+      row.movement = reinstated.eventId();
+      row.doneAt = Objects.requireNonNullElse(before.doneAt(), at);
+      row.failedAt = at;
     }
     return row.build();
   }
 
-  private static void encodeProgress(ProviderRefund refund, RowEdit<RepaymentRow> row) {
+  private static void encodeProgress(ProviderRefund refund, RepaymentRowBuilder row) {
     boolean isTyped = refund.isReported() && !refund.match().isUntyped();
-    row.set(RepaymentRow::kind).to(refund.is(State.REPLACED) ? REPLACED : isTyped ? REFUND : null);
-    row.set(RepaymentRow::movement).to(refund.providerId());
-    row.set(RepaymentRow::doneAt).to(refund.progress().closedAt());
-    row.set(RepaymentRow::failedAt).to(refund.progress().voidedAt());
+    row.kind = refund.is(State.REPLACED) ? REPLACED : isTyped ? REFUND : null;
+    row.movement = refund.providerId();
+    row.doneAt = refund.progress().closedAt();
+    row.failedAt = refund.progress().voidedAt();
   }
 
-  private static void encodeAttempts(ProviderRefund refund, RowEdit<RepaymentRow> row) {
+  private static void encodeAttempts(ProviderRefund refund, RepaymentRowBuilder row) {
     RefundRetryState attempts = refund.attempts();
     long matched = refund.match().amount();
-    row.set(RepaymentRow::attempts).to(attempts.count() == 0 ? null : attempts.count());
-    row.set(RepaymentRow::attemptedAt).to(attempts.unresolvedSince());
-    row.set(RepaymentRow::claimedUntil).to(attempts.leasedUntil());
-    row.set(RepaymentRow::retryAt).to(attempts.retryAt());
-    row.set(RepaymentRow::lastError).to(attempts.lastError());
-    row.set(RepaymentRow::matchedAmount).to(matched == 0 ? null : matched);
+    row.attempts = attempts.count() == 0 ? null : attempts.count();
+    row.attemptedAt = attempts.unresolvedSince();
+    row.claimedUntil = attempts.leasedUntil();
+    row.retryAt = attempts.retryAt();
+    row.lastError = attempts.lastError();
+    row.matchedAmount = matched == 0 ? null : matched;
   }
 
   static boolean countsAsReversal(RepaymentRow row) {
@@ -206,18 +209,19 @@ public final class LedgerEntryEncoding {
 
   /** Returns a copy of a reversal row whose amount is no longer subtracted from the payment. */
   static RepaymentRow offset(RepaymentRow reversal, Instant now) {
-    var row = new RowEdit<>(reversal);
-    row.set(RepaymentRow::kind).to(REVERSAL.equals(reversal.kind()) ? OFFSET_REVERSAL : REPLACED);
-    row.set(RepaymentRow::failedAt).to(now);
+    var row = new RepaymentRowBuilder(reversal);
+    row.kind = REVERSAL.equals(reversal.kind()) ? OFFSET_REVERSAL : REPLACED;
+    row.failedAt = now;
     return row.build();
   }
 
   static RepaymentRow netReversal(
       LedgerEntryId id, long orderId, ProviderPayment payment, Instant now) {
     RepaymentReason reason = RepaymentReason.RETURNED_ELSEWHERE;
-    var row = new RowEdit<>(newRow(id, orderId, reason, payment.id(), payment.netReversal()));
-    row.set(RepaymentRow::kind).to(NET_REVERSAL);
-    row.set(RepaymentRow::doneAt).to(now);
+    var row =
+        new RepaymentRowBuilder(newRow(id, orderId, reason, payment.id(), payment.netReversal()));
+    row.kind = NET_REVERSAL;
+    row.doneAt = now;
     return row.build();
   }
 }

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.command.ledger;
 
-import io.orderingengine.spi.RepaymentRow;
 import java.time.Instant;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +14,6 @@ public record LedgerEntryId(long value, @Nullable String key, Instant createdAt)
     implements Comparable<LedgerEntryId> {
   private static final Comparator<LedgerEntryId> OLDEST_FIRST =
       Comparator.comparing(LedgerEntryId::createdAt).thenComparingLong(LedgerEntryId::value);
-
-  static LedgerEntryId of(RepaymentRow row) {
-    return new LedgerEntryId(row.id(), row.idempotencyKey(), row.createdAt());
-  }
 
   LedgerEntryId withoutKey() {
     return new LedgerEntryId(value, null, createdAt);

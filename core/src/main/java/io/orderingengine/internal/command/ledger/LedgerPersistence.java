@@ -1,6 +1,5 @@
 package io.orderingengine.internal.command.ledger;
 
-import io.orderingengine.check.RowEdit;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderRows;
@@ -57,14 +56,16 @@ public final class LedgerPersistence {
       storedPayments.putIfAbsent(id, row);
       ledger.open(id, row.received(), row.isRefused());
     }
-    source.entries().stream().sorted(Comparator.comparing(LedgerEntryId::of)).forEach(this::load);
+    source.entries().stream()
+        .sorted(Comparator.comparing(LedgerEntryEncoding::idOf))
+        .forEach(this::load);
   }
 
   private void load(RepaymentRow row) {
     storedEntries.put(row.id(), row);
     rows.put(row.id(), row);
     ledger.entries().addAll(LedgerEntryEncoding.decode(row, source.paymentId(row.reference())));
-    newest = LedgerEntryId.of(row);
+    newest = LedgerEntryEncoding.idOf(row);
   }
 
   public PaymentLedger ledger() {
@@ -184,8 +185,8 @@ public final class LedgerPersistence {
   }
 
   private static RepaymentRow modifiedAt(RepaymentRow row, Instant time) {
-    var copy = new RowEdit<>(row);
-    copy.set(RepaymentRow::modifiedAt).to(time);
+    var copy = new RepaymentRowBuilder(row);
+    copy.modifiedAt = time;
     return copy.build();
   }
 

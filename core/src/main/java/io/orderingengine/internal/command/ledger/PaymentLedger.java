@@ -28,7 +28,8 @@ public final class PaymentLedger {
   private final Instant now;
   private @Nullable ProviderRefund predecessor;
 
-  PaymentLedger(Supplier<LedgerEntryId> newIds, Instant now) {
+  /** Creates an empty ledger. */
+  public PaymentLedger(Supplier<LedgerEntryId> newIds, Instant now) {
     this.newIds = newIds;
     this.now = now;
   }

@@ -1,6 +1,6 @@
 package io.orderingengine.internal.command.ledger;
 
-import io.orderingengine.check.ExponentialBackoff;
+import io.orderingengine.support.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

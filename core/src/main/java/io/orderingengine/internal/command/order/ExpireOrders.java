@@ -3,6 +3,12 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.order.mapper.BalanceWriter;
+import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.RefundTrackingMode;
+import io.orderingengine.internal.order.model.GracePeriod;
+import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import java.util.ArrayList;
@@ -14,7 +20,7 @@ import java.util.List;
  * @param grace how long open payments may delay an order's expiry
  */
 public record ExpireOrders(
-    List<PrefetchedOrder> orders, RefundTrackingMode tracking, PaymentGracePeriod grace)
+    List<PrefetchedOrder> orders, RefundTrackingMode tracking, GracePeriod grace)
     implements Command<ExpireOrders.Result> {
   /**
    * The result of expiring a batch of orders.
@@ -52,17 +58,18 @@ public record ExpireOrders(
     int expired = 0;
     List<Long> broken = new ArrayList<>();
     for (PrefetchedOrder prefetched : orders) {
-      var update = new OrderUpdate(prefetched, tracking, OrderChangeOptions.NONE, context);
-      OrderAggregate order = update.order();
+      var update = new OrderUpdate(prefetched, tracking, OrderChangeOptions.NONE, 0, context);
+      SalesOrder order = update.order();
       if (!order.isOverdue()) {
         continue;
       }
-      if (!update.openPayments().areGivenUp(grace)) {
-        update.openPayments().beginUnasked(grace);
+      if (!order.openPayments().areGivenUp(grace)) {
+        order.openPayments().waitWithoutCheck(grace);
+        update.writer().writeOpenPayments();
       } else if (isBroken(order.facts(), context)) {
-        broken.add(order.facts().id());
+        broken.add(order.facts().id().value());
       } else {
-        order.lifecycle().expire();
+        order.expire();
         update.saveOrThrow();
         expired++;
       }
@@ -72,12 +79,10 @@ public record ExpireOrders(
 
   private static boolean isBroken(OrderFacts order, DecisionContext context) {
     long points = order.money().takenFromBalance();
-    return order.units().items().stream()
-            .anyMatch(item -> context.find(Table.PRODUCT_OPTIONS, item.productDetailId()) == null)
+    return order.goods().lines().stream()
+            .anyMatch(line -> context.find(Table.PRODUCT_OPTIONS, line.optionId()) == null)
         || (order.pricing().issuedCouponId() != null
             && context.find(Table.ISSUED_COUPONS, order.pricing().issuedCouponId()) == null)
-        || (points > 0
-            && !OrderBalanceWriter.fits(
-                context.get(Table.BALANCES, order.rows().order().userId()), points));
+        || (points > 0 && !BalanceWriter.fits(context.get(Table.BALANCES, order.userId()), points));
   }
 }

@@ -1,6 +1,6 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.check.Require;
+import io.orderingengine.support.Require;
 import org.jspecify.annotations.Nullable;
 
 /**

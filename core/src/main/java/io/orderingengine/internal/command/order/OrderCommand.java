@@ -4,6 +4,8 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.OrderRow;
@@ -14,7 +16,6 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
  * A command that applies an {@link OrderOperation} to a prefetched order.
@@ -64,18 +65,13 @@ public record OrderCommand<T>(
               new OrderCommand<>(
                   prefetched.readAgain(queries), operation, scope, tracking, options));
     }
-    Optional<OrderOperation<T>> next = operation.successor().apply(context);
-    if (next.isPresent()) {
-      return Decision.continueWith(
-          new OrderCommand<>(prefetched, next.get(), scope, tracking, options));
-    }
     OrderRow row = context.get(Table.ORDERS, prefetched.rows().order().id());
     if (options.version() != null && options.version() != row.version()) {
       return Decision.reject(
           new OrderChanged(OrderId.of(row.id()), options.version(), row.version()));
     }
     try {
-      return operation.body().apply(new OrderUpdate(prefetched, tracking, options, context));
+      return operation.body().apply(new OrderUpdate(prefetched, tracking, options, scope, context));
     } catch (ArithmeticException beyond64Bits) {
       return Decision.reject(new AmountOutOfRange("money of the order", Money.of(Long.MAX_VALUE)));
     }

@@ -4,52 +4,56 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.ledger.FailedAttemptRecorder;
-import io.orderingengine.internal.command.ledger.RefundScheduler;
+import io.orderingengine.internal.command.catalog.PurchaseLimits;
+import io.orderingengine.internal.history.OrderHistories;
+import io.orderingengine.internal.order.mapper.OrderResults;
+import io.orderingengine.internal.order.mapper.RefundTrackingMode;
+import io.orderingengine.internal.order.model.ItemReturns;
+import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.order.model.PaidBy;
+import io.orderingengine.internal.order.model.SalesOrder;
+import io.orderingengine.internal.order.model.Shipments;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
-import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation on an existing order, with everything that {@link OrderCommand} needs to run it.
- * Immutable.
+ * An operation on an existing order: the rows that it needs, its key, and one call of the model.
+ * {@link OrderCommand} runs it. Immutable.
  *
  * @param kind the {@linkplain OrderCommand#kind command kind}, which is stored with idempotency
  *     keys
  * @param needsLedger whether to read the ledger even if the order has no provider payments
  * @param rows adds the keys of the rows that the operation needs besides the order's own rows
  * @param idempotency the support for idempotency keys, or null if the operation takes no key
- * @param successor returns an operation with more keys, if the rows show that this one lacks some
  */
 public record OrderOperation<T>(
     String kind,
     boolean needsLedger,
     BiConsumer<OrderRows, RowKeys.Builder> rows,
     Function<OrderUpdate, Decision<T>> body,
-    @Nullable Idempotency<T> idempotency,
-    Function<Rows, Optional<OrderOperation<T>>> successor) {
+    @Nullable Idempotency<T> idempotency) {
+
   static final String CANCEL = "cancel";
 
   /** The kinds of command whose refunds can become store credit. */
@@ -71,19 +75,232 @@ public record OrderOperation<T>(
     @Nullable T read(long resultId, RefundTrackingMode tracking, StoreQueries queries);
   }
 
-  /** A call to the aggregate that returns a rejection, or null on success. */
+  /** A call of the model that returns a rejection, or null on success. */
   @FunctionalInterface
-  private interface Change {
-    @Nullable Rejection apply(OrderAggregate order);
+  private interface Verb {
+    @Nullable Rejection apply(SalesOrder order, OrderUpdate update);
   }
 
-  private OrderOperation(
+  public static OrderOperation<Order> pay() {
+    return of("pay", OrderKeys::addBalanceKey, (order, update) -> order.pay())
+        .keyed(fingerprint -> {}, OrderResults::readOrder);
+  }
+
+  public static OrderOperation<Order> payFromBalance(Money part) {
+    return of("pay", OrderKeys::addBalanceKey, (order, update) -> order.payFromBalance(part));
+  }
+
+  public static OrderOperation<Order> cancel() {
+    return of(
+            CANCEL,
+            OrderKeys::addCancellationKeys,
+            (order, update) -> order.cancel(update.disposal()))
+        .keyed(fingerprint -> {}, OrderResults::readOrder);
+  }
+
+  public static OrderOperation<Order> cancelUnpaid() {
+    return of(
+        CANCEL,
+        OrderKeys::addCancellationKeys,
+        (order, update) -> order.cancelUnpaid(update.disposal()));
+  }
+
+  public static OrderOperation<Order> returnUnpaid() {
+    return endInvoice(paidBy -> (order, update) -> order.returnUnpaid(update.disposal(), paidBy));
+  }
+
+  public static OrderOperation<Order> returnAllUnpaid() {
+    return endInvoice(
+        paidBy -> (order, update) -> order.returnAllUnpaid(update.disposal(), paidBy));
+  }
+
+  /** Only the history tells what has paid an invoice. That never changes, so it needs no guard. */
+  private static OrderOperation<Order> endInvoice(Function<PaidBy, Verb> verb) {
+    return deciding(
+        CANCEL,
+        OrderKeys::addCancellationKeys,
+        update -> {
+          OrderFacts order = update.order().facts();
+          return order.status() == OrderStatus.PAID && order.refunds().deducted() > 0
+              ? update.continueWith(
+                  queries ->
+                      of(
+                          CANCEL,
+                          OrderKeys::addCancellationKeys,
+                          verb.apply(OrderHistories.paidBy(order.id(), queries))))
+              : update.decide(verb.apply(PaidBy.CUSTOMER).apply(update.order(), update));
+        });
+  }
+
+  public static OrderOperation<Order> applyCoupon(IssuedCouponId coupon) {
+    return of(
+        "apply coupon",
+        (order, keys) ->
+            OrderKeys.addRepricingKeys(order, keys.row(Table.ISSUED_COUPONS, coupon.value())),
+        (order, update) -> order.applyCoupon(coupon, update.coupons()));
+  }
+
+  public static OrderOperation<Order> removeCoupon() {
+    return of(
+        "remove coupon",
+        OrderKeys::addRepricingKeys,
+        (order, update) -> order.removeCoupon(update.coupons()));
+  }
+
+  public static OrderOperation<Order> returnCoupon() {
+    return of("return-coupon", OrderKeys::addCouponKey, (order, update) -> order.returnCoupon());
+  }
+
+  public static OrderOperation<Order> changeDeadline(Instant deadline) {
+    return of(
+        "change deadline", OrderKeys::addNone, (order, update) -> order.changeDeadline(deadline));
+  }
+
+  public static OrderOperation<Order> acceptUnpaid() {
+    return of("accept unpaid", OrderKeys::addNone, (order, update) -> order.acceptUnpaid());
+  }
+
+  public static OrderOperation<Order> ship() {
+    return of("ship", OrderKeys::addNone, (order, update) -> order.ship());
+  }
+
+  public static OrderOperation<Shipment> ship(NewShipment shipment) {
+    return deciding(
+            "ship items",
+            OrderKeys::addNone,
+            update -> update.decideShipment(update.order().ship(shipment)))
+        .keyed(
+            fingerprint -> {
+              fingerprint.text(shipment.reference());
+              Shipments.byOption(shipment)
+                  .forEach((option, units) -> fingerprint.number(option).number(units));
+            },
+            (id, tracking, queries) -> OrderResults.readShipment(id, queries));
+  }
+
+  public static OrderOperation<Order> voidShipment(long shipmentId) {
+    return of(
+            "void shipment",
+            (order, keys) -> OrderKeys.addStockKeys(order.items(), keys),
+            (order, update) -> order.voidShipment(shipmentId))
+        .withLedger();
+  }
+
+  public static OrderOperation<Order> changeShipmentReference(long id, @Nullable String reference) {
+    return of(
+        "change shipment reference",
+        OrderKeys::addNone,
+        (order, update) -> order.changeShipmentReference(id, reference));
+  }
+
+  public static OrderOperation<Refund> refundItems(List<ReturnedItem> items) {
+    var returns = new ItemReturns(items);
+    return deciding(
+            "refund",
+            (order, keys) ->
+                OrderKeys.addRefundKeys(order, OrderKeys.addStockKeys(order, items, keys)),
+            update -> update.decideRefund(update.order().refundItems(returns)))
+        .keyed(fingerprint -> describe(items, returns, fingerprint), OrderResults::readRefund);
+  }
+
+  private static void describe(
+      List<ReturnedItem> items, ItemReturns returns, Fingerprint fingerprint) {
+    Comparator<ItemReturns.Group> sequence =
+        Comparator.comparingLong(ItemReturns.Group::optionId)
+            .thenComparing(
+                ItemReturns.Group::origin, Comparator.nullsLast(Comparator.naturalOrder()));
+    for (ItemReturns.Group group : returns.groups().stream().sorted(sequence).toList()) {
+      fingerprint.number(group.optionId()).number(group.units()).number(group.toStock());
+      if (group.origin() != null) {
+        fingerprint.text(group.origin().name());
+      }
+    }
+    long kept =
+        items.stream()
+            .mapToLong(item -> item.kept().amount())
+            .reduce(0, (sum, more) -> sum + Math.min(more, Long.MAX_VALUE - sum));
+    if (kept > 0) {
+      fingerprint.text("kept").number(kept);
+    }
+  }
+
+  public static OrderOperation<Refund> refund(Money amount) {
+    return deciding(
+            "refund money",
+            OrderKeys::addRefundKeys,
+            update -> update.decideRefund(update.order().refund(amount)))
+        .keyed(fingerprint -> fingerprint.number(amount.amount()), OrderResults::readRefund);
+  }
+
+  /** Returns the operation that waives an amount, or all that is due if it is null. */
+  public static OrderOperation<Refund> waive(@Nullable Money amount) {
+    return deciding(
+            "waive",
+            OrderKeys::addRefundKeys,
+            update -> update.decideRefund(update.order().waive(amount)))
+        .keyed(
+            fingerprint -> fingerprint.number(amount == null ? 0 : amount.amount()),
+            OrderResults::readRefund);
+  }
+
+  public static OrderOperation<Order> exchange(ReturnedItem returned, ProductOptionId replacement) {
+    return exchange(returned, replacement, null);
+  }
+
+  /** Only the replacement's row tells which purchase limit applies, so that takes a second read. */
+  private static OrderOperation<Order> exchange(
+      ReturnedItem returned, ProductOptionId replacement, @Nullable Long limitCounter) {
+    List<ReturnedItem> items = List.of(returned);
+    return OrderOperation.<Order>deciding(
+            "exchange",
+            (order, keys) ->
+                PurchaseLimits.addKeys(
+                    UserId.of(order.order().userId()),
+                    limitCounter,
+                    OrderKeys.addStockKeys(
+                        order, items, keys.row(Table.PRODUCT_OPTIONS, replacement.value()))),
+            update -> {
+              ProductOptionRow option =
+                  update.context().find(Table.PRODUCT_OPTIONS, replacement.value());
+              Long counter = option == null ? null : option.limitCounterId();
+              return counter == null || counter.equals(limitCounter)
+                  ? update.decide(
+                      update.order().exchange(returned, replacement, update.context()::nextId))
+                  : update.continueWith(queries -> exchange(returned, replacement, counter));
+            })
+        .keyed(
+            fingerprint ->
+                describe(items, new ItemReturns(items), fingerprint.number(replacement.value())),
+            OrderResults::readOrder);
+  }
+
+  public static OrderOperation<Order> writeOff() {
+    return of("write off", OrderKeys::addNone, (order, update) -> order.writeOff()).withLedger();
+  }
+
+  private static OrderOperation<Order> of(
+      String kind, BiConsumer<OrderRows, RowKeys.Builder> rows, Verb verb) {
+    return deciding(kind, rows, update -> update.decide(verb.apply(update.order(), update)));
+  }
+
+  static <T> OrderOperation<T> deciding(
       String kind,
-      boolean needsLedger,
       BiConsumer<OrderRows, RowKeys.Builder> rows,
-      Function<OrderUpdate, Decision<T>> body,
-      @Nullable Idempotency<T> idempotency) {
-    this(kind, needsLedger, rows, body, idempotency, read -> Optional.empty());
+      Function<OrderUpdate, Decision<T>> body) {
+    return new OrderOperation<>(kind, false, rows, body, null);
+  }
+
+  OrderOperation<T> withLedger() {
+    return new OrderOperation<>(kind, true, rows, body, idempotency);
+  }
+
+  private OrderOperation<T> keyed(Consumer<Fingerprint> arguments, Reader<T> reader) {
+    return new OrderOperation<>(
+        kind, needsLedger, rows, body, new Idempotency<>(arguments, reader));
+  }
+
+  Idempotency<T> requireIdempotency() {
+    return Objects.requireNonNull(idempotency, () -> kind + " takes no idempotency key");
   }
 
   /** Returns whether the operation reads the order's coupon, and so may give it up. */
@@ -94,279 +311,5 @@ public record OrderOperation<T>(
     RowKeys.Builder keys = RowKeys.builder();
     rows.accept(order, keys);
     return keys.build().tables().contains(Table.ISSUED_COUPONS);
-  }
-
-  Idempotency<T> requireIdempotency() {
-    return Objects.requireNonNull(idempotency, () -> kind + " takes no idempotency key");
-  }
-
-  private OrderOperation<T> acceptingKey(Consumer<Fingerprint> arguments, Reader<T> reader) {
-    return new OrderOperation<>(
-        kind, needsLedger, rows, body, new Idempotency<>(arguments, reader));
-  }
-
-  public static OrderOperation<Order> pay() {
-    return of("pay", OrderKeys::addBalanceKey, order -> order.payment().pay())
-        .acceptingKey(fingerprint -> {}, OrderResults::readOrder);
-  }
-
-  public static OrderOperation<Order> payFromBalance(Money part) {
-    return of("pay", OrderKeys::addBalanceKey, order -> order.payment().payFromBalance(part));
-  }
-
-  public static OrderOperation<Order> cancel() {
-    return of(CANCEL, OrderKeys::addCancellationKeys, order -> order.lifecycle().cancel())
-        .acceptingKey(fingerprint -> {}, OrderResults::readOrder);
-  }
-
-  public static OrderOperation<Order> cancelUnpaid() {
-    return of(CANCEL, OrderKeys::addCancellationKeys, order -> order.lifecycle().cancelUnpaid());
-  }
-
-  /**
-   * Returns the operation that cancels an invoice.
-   *
-   * @param areAllBack whether the caller states that every parcel has come back
-   * @param wasPaidByReturn whether the order is known to have become paid through a return
-   */
-  public static OrderOperation<Order> returnUnpaid(boolean areAllBack, boolean wasPaidByReturn) {
-    return of(
-        CANCEL,
-        OrderKeys::addCancellationKeys,
-        order -> order.lifecycle().returnUnpaid(areAllBack, wasPaidByReturn));
-  }
-
-  public static OrderOperation<Order> applyCoupon(IssuedCouponId coupon) {
-    return of(
-        "apply coupon",
-        (order, keys) ->
-            OrderKeys.addRepricingKeys(order, keys.row(Table.ISSUED_COUPONS, coupon.value())),
-        order -> order.coupon().applyCoupon(coupon));
-  }
-
-  public static OrderOperation<Order> removeCoupon() {
-    return of("remove coupon", OrderKeys::addRepricingKeys, order -> order.coupon().removeCoupon());
-  }
-
-  public static OrderOperation<Order> changeDeadline(Instant deadline) {
-    return of(
-        "change deadline",
-        (order, keys) -> {},
-        order -> order.lifecycle().changeDeadline(deadline));
-  }
-
-  public static OrderOperation<Order> openPayment(String paymentId) {
-    return withoutKey(
-        "open payment",
-        true,
-        (order, keys) ->
-            keys.row(Table.OPEN_PAYMENTS.key(paymentId)).row(Table.OUTSIDE_PAYMENTS.key(paymentId)),
-        update -> update.decide(update.openPayments().open(paymentId)));
-  }
-
-  public static OrderOperation<Order> changeOpenPayments(
-      String kind, Consumer<OpenPaymentTracker> change) {
-    return withoutKey(
-        kind,
-        false,
-        (order, keys) -> {},
-        update -> {
-          change.accept(update.openPayments());
-          return update.decide(null);
-        });
-  }
-
-  public static <T> OrderOperation<T> onOpenPayments(
-      String kind, Function<OpenPaymentTracker, T> step) {
-    return withoutKey(
-        kind,
-        false,
-        (order, keys) -> {},
-        update -> update.accept(step.apply(update.openPayments())));
-  }
-
-  private static <T> OrderOperation<T> withoutKey(
-      String kind,
-      boolean needsLedger,
-      BiConsumer<OrderRows, RowKeys.Builder> rows,
-      Function<OrderUpdate, Decision<T>> body) {
-    return new OrderOperation<>(kind, needsLedger, rows, body, null);
-  }
-
-  public static OrderOperation<Order> acceptUnpaid() {
-    return of("accept unpaid", (order, keys) -> {}, order -> order.lifecycle().acceptUnpaid());
-  }
-
-  public static OrderOperation<Order> ship() {
-    return of("ship", (order, keys) -> {}, order -> order.shipping().ship());
-  }
-
-  public static OrderOperation<Shipment> ship(NewShipment shipment) {
-    return new OrderOperation<>(
-        "ship items",
-        false,
-        (order, keys) -> {},
-        update -> update.decideShipment(update.order().shipping().ship(shipment)),
-        new Idempotency<>(
-            fingerprint -> {
-              fingerprint.text(shipment.reference());
-              OrderShipments.byOption(shipment)
-                  .forEach((option, units) -> fingerprint.number(option).number(units));
-            },
-            (id, tracking, queries) -> OrderResults.readShipment(id, queries)));
-  }
-
-  public static OrderOperation<Order> voidShipment(long shipmentId) {
-    return withoutKey(
-        "void shipment",
-        true,
-        (order, keys) -> ItemReturns.addKeys(order.items(), keys),
-        update ->
-            update.decide(update.order().shipping().voidShipment(shipmentId, update.writeOffs())));
-  }
-
-  public static OrderOperation<Order> changeShipmentReference(long id, @Nullable String reference) {
-    return of(
-        "change shipment reference",
-        (order, keys) -> {},
-        order -> order.shipping().changeShipmentReference(id, reference));
-  }
-
-  public static OrderOperation<Order> writeOff() {
-    return onLedger(
-        "write off",
-        null,
-        update -> update.decide(update.order().payment().writeOff(update.writeOffs())));
-  }
-
-  public static OrderOperation<Order> returnCoupon() {
-    return of("return-coupon", OrderKeys::addCouponKey, order -> order.coupon().returnCoupon());
-  }
-
-  public static OrderOperation<Refund> refundItems(List<ReturnedItem> items) {
-    var units = new ItemReturns(items);
-    BiConsumer<OrderRows, RowKeys.Builder> rows = units::addKeys;
-    return new OrderOperation<>(
-        "refund",
-        false,
-        rows.andThen(OrderKeys::addRefundKeys),
-        update -> update.decideRefund(update.order().refunds().refundItems(units)),
-        new Idempotency<>(units::describe, OrderResults::readRefund));
-  }
-
-  public static OrderOperation<Refund> refund(Money amount) {
-    return new OrderOperation<>(
-        "refund money",
-        false,
-        OrderKeys::addRefundKeys,
-        update -> update.decideRefund(update.order().refunds().refund(amount)),
-        new Idempotency<>(
-            fingerprint -> fingerprint.number(amount.amount()), OrderResults::readRefund));
-  }
-
-  /** Returns the operation that waives an amount, or all that is due if it is null. */
-  public static OrderOperation<Refund> waive(@Nullable Money amount) {
-    return new OrderOperation<>(
-        "waive",
-        false,
-        OrderKeys::addRefundKeys,
-        update -> update.decideRefund(update.order().refunds().waive(amount)),
-        new Idempotency<>(
-            fingerprint -> fingerprint.number(amount == null ? 0 : amount.amount()),
-            OrderResults::readRefund));
-  }
-
-  public static OrderOperation<Order> exchange(ReturnedItem returned, ProductOptionId replacement) {
-    return exchange(returned, replacement, null);
-  }
-
-  private static OrderOperation<Order> exchange(
-      ReturnedItem returned, ProductOptionId replacement, @Nullable Long limitCounter) {
-    var units = new ItemReturns(List.of(returned));
-    return new OrderOperation<>(
-        "exchange",
-        false,
-        (order, keys) -> {
-          units.addKeys(order, keys.row(Table.PRODUCT_OPTIONS, replacement.value()));
-          PurchaseLimits.addKeys(UserId.of(order.order().userId()), limitCounter, keys);
-        },
-        update -> update.decide(update.order().exchange().replace(returned, replacement)),
-        new Idempotency<>(
-            fingerprint -> units.describe(fingerprint.number(replacement.value())),
-            OrderResults::readOrder),
-        rows ->
-            Optional.ofNullable(rows.find(Table.PRODUCT_OPTIONS, replacement.value()))
-                .map(ProductOptionRow::limitCounterId)
-                .filter(counter -> !counter.equals(limitCounter))
-                .map(counter -> exchange(returned, replacement, counter)));
-  }
-
-  /**
-   * Returns the operation that records a payment event. A shop's first payment event turns on
-   * refund tracking.
-   */
-  public static OrderOperation<Order> record(PaymentEvent event) {
-    return onLedger(
-        "record payment event",
-        event.paymentId(),
-        update -> {
-          update.startTracking();
-          Decision<Order> decision = update.decide(update.order().record(event));
-          boolean isKnown = decision instanceof Decision.Accept && decision.changes().isEmpty();
-          return isKnown ? new Decision.Replay<>(decision) : decision;
-        });
-  }
-
-  /**
-   * Returns the operation that records the refund id that a refund handler returned. If the id
-   * already belongs to another refund, the operation's result is false, and the pending refund is
-   * escalated to an operator.
-   */
-  public static OrderOperation<Boolean> completeRefund(
-      RefundScheduler.Attempt attempt, PaymentEvent refunded, String error) {
-    return onLedger(
-        "record payment event",
-        refunded.paymentId(),
-        update -> {
-          var results = new FailedAttemptRecorder(update.order().ledger());
-          if (results.belongsToAnotherRefund(attempt, refunded.id())) {
-            results.misidentified(attempt, error);
-            return update.accept(false);
-          }
-          Rejection rejection = update.order().record(refunded);
-          return rejection == null ? update.accept(true) : Decision.reject(rejection);
-        });
-  }
-
-  public static OrderOperation<Order> retryRefund(long refundId) {
-    return onLedger(
-        "retry refund", null, update -> update.decide(update.order().retryRefund(refundId)));
-  }
-
-  public static OrderOperation<Order> recordManualRefund(long refundId) {
-    return onLedger(
-        "manual refund",
-        null,
-        update -> update.decide(update.order().refundAttempts().payManually(refundId)));
-  }
-
-  /**
-   * Returns an operation that always loads the ledger and takes no idempotency key.
-   *
-   * @param paymentId the id of a payment that the ledger may not contain yet, or null
-   */
-  public static <T> OrderOperation<T> onLedger(
-      String kind, @Nullable String paymentId, Function<OrderUpdate, Decision<T>> body) {
-    return withoutKey(
-        kind,
-        true,
-        (order, keys) ->
-            Stream.ofNullable(paymentId).map(Table.OUTSIDE_PAYMENTS::key).forEach(keys::row),
-        body);
-  }
-
-  private static OrderOperation<Order> of(
-      String kind, BiConsumer<OrderRows, RowKeys.Builder> rows, Change change) {
-    return withoutKey(kind, false, rows, update -> update.decide(change.apply(update.order())));
   }
 }

@@ -3,73 +3,88 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ledger.LedgerPersistence;
-import io.orderingengine.internal.command.ledger.ProviderPayment;
-import io.orderingengine.internal.command.ledger.ProviderRefund;
+import io.orderingengine.internal.command.ledger.RefundScheduler;
+import io.orderingengine.internal.order.mapper.OrderConverter;
+import io.orderingengine.internal.order.mapper.OrderCoupons;
+import io.orderingengine.internal.order.mapper.OrderWriter;
+import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.RefundTrackingMode;
+import io.orderingengine.internal.order.mapper.StoredOrder;
+import io.orderingengine.internal.order.model.CustomerCoupon;
+import io.orderingengine.internal.order.model.Disposal;
+import io.orderingengine.internal.order.model.GrantedRefund;
+import io.orderingengine.internal.order.model.RefundRoute;
+import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.Shipment;
-import io.orderingengine.spi.Changes;
-import io.orderingengine.spi.OrderRows;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.SettingRow;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
-import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unit of work for one change to an existing order. Loads the aggregate, and converts the
- * result of an operation to a {@link Decision}. Call exactly one of the methods that return a
- * decision. Not thread-safe.
+ * The unit of work for one change of an existing order: it offers the model, and turns the result
+ * of a verb into a {@link Decision}. Call exactly one of the methods that return a decision. Not
+ * thread-safe.
  */
 public final class OrderUpdate {
-  private final DecisionContext context;
-  private final RefundTrackingMode tracking;
-  private final LedgerPersistence ledgerRows;
-  private final OrderAggregate order;
-  private final OpenPaymentTracker openPayments;
-  private final OrderWriter writer;
   private final PrefetchedOrder prefetched;
-  private List<ProviderRefund> newCredits = List.of();
+  private final RefundTrackingMode tracking;
+  private final OrderChangeOptions options;
+  private final long scope;
+  private final DecisionContext context;
+  private final OrderWriter writer;
+  private final SalesOrder order;
   private boolean isShopTracked;
 
   OrderUpdate(
       PrefetchedOrder prefetched,
       RefundTrackingMode tracking,
       OrderChangeOptions options,
+      long scope,
       DecisionContext context) {
-    this.context = context;
-    this.tracking = tracking;
+    this.scope = scope;
     this.prefetched = prefetched;
-    OrderRows rows = prefetched.current(context);
-    ledgerRows = prefetched.loadLedger(rows, context);
-    order = new OrderAggregate(rows, ledgerRows.ledger(), prefetched, options, context);
-    openPayments =
-        new OpenPaymentTracker(
-            order,
-            prefetched.openPayments().stream()
-                .map(row -> context.get(Table.OPEN_PAYMENTS, row.id()))
-                .toList(),
-            context);
-    writer = new OrderWriter(context, order, options.reason());
+    this.tracking = tracking;
+    this.options = options;
+    this.context = context;
+    writer = new OrderWriter(prefetched, options.reason(), context);
+    order = writer.order();
     isShopTracked =
         prefetched.hasLedger() && context.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null;
   }
 
-  public OrderAggregate order() {
+  public SalesOrder order() {
     return order;
   }
 
-  OpenPaymentTracker openPayments() {
-    return openPayments;
+  public OrderWriter writer() {
+    return writer;
   }
 
-  WriteOffs writeOffs() {
-    return prefetched.writeOffs();
+  DecisionContext context() {
+    return context;
   }
 
-  public LedgerPersistence ledgerRows() {
-    return ledgerRows;
+  CustomerCoupon.Lookup coupons() {
+    return new OrderCoupons(context);
+  }
+
+  Disposal disposal() {
+    return options.restocks() ? Disposal.RESTOCK : Disposal.DISCARD;
+  }
+
+  public RefundScheduler refundAttempts() {
+    return new RefundScheduler(order.facts().id(), order.ledger());
   }
 
   public boolean isTracked() {
@@ -94,53 +109,86 @@ public final class OrderUpdate {
     }
   }
 
-  /**
-   * Rejects the command if {@code rejection} is not null. Otherwise saves and returns the order.
-   */
+  /** Records a payment event. The command's keys must include the payment id. */
+  public @Nullable Rejection record(PaymentEvent event) {
+    OrderId owner = otherOwner(event.paymentId());
+    return owner == null
+        ? order.record(event)
+        : new PaymentOfAnotherOrder(event.paymentId(), owner);
+  }
+
+  /** Returns the id of a different order that the payment belongs to, or null. */
+  public @Nullable OrderId otherOwner(String paymentId) {
+    OutsidePaymentRow row = context.find(Table.OUTSIDE_PAYMENTS.key(paymentId));
+    return row == null
+            || row.orderId() == order.facts().id().value()
+            || order.ledger().hasPayment(paymentId)
+        ? null
+        : OrderId.of(row.orderId());
+  }
+
+  /** Returns the rejection if there is one. Otherwise, saves and returns the order. */
   public Decision<Order> decide(@Nullable Rejection rejection) {
-    return rejection != null
-        ? Decision.reject(rejection)
-        : save(rows -> context.accept(result(rows), rows.order().id()));
+    return rejection == null ? save(null, () -> accepted(result())) : Decision.reject(rejection);
+  }
+
+  private Order result() {
+    boolean isCredited =
+        order.effects().storeCredit() > 0 || prefetched.credits().includeCancellation();
+    return OrderConverter.order(
+        new StoredOrder(writer.rows(), order.facts()), hidesToReturn() || isCredited);
   }
 
   /**
-   * Rejects the command if {@code rejection} is not null. Otherwise saves the order and returns the
-   * new refund.
+   * Returns the rejection if there is one. Otherwise, saves the order and returns the new refund.
    */
   Decision<Refund> decideRefund(@Nullable Rejection rejection) {
     if (rejection != null) {
       return Decision.reject(rejection);
     }
     long id = context.nextId();
-    // The order's own total may subtract a refund that version 5 left pending after a chargeback.
-    long shortfall = order.factsBefore().money().shortfallWith(order.ledger().held());
+    long received = order.ledger().held();
     return save(
         id,
-        rows ->
-            context.accept(
-                OrderConverter.refund(
-                    writer.insertRefund(id, shortfall),
-                    rows.payment(),
-                    ProviderPayment.sum(newCredits.stream()),
-                    hidesToReturn()),
-                id));
+        () -> {
+          RefundRow row =
+              writer.writeRefund(
+                  id, GrantedRefund.between(order.factsBefore(), order.facts(), received));
+          return context.accept(
+              OrderConverter.refund(
+                  row, writer.rows().payment(), order.effects().storeCredit(), hidesToReturn()),
+              id);
+        });
   }
 
   /**
-   * Rejects the command if {@code rejection} is not null. Otherwise saves the order and returns the
-   * new shipment.
+   * Returns the rejection if there is one. Otherwise, saves the order and returns the new shipment.
    */
   Decision<Shipment> decideShipment(@Nullable Rejection rejection) {
     if (rejection != null) {
       return Decision.reject(rejection);
     }
-    Shipment shipment = OrderConverter.shipments(order.changedShipment()).get(0);
-    return save(rows -> context.accept(shipment, shipment.id()));
+    return save(
+        null,
+        () -> {
+          Shipment shipment = OrderConverter.shipments(writer.shipment()).get(0);
+          return context.accept(shipment, shipment.id());
+        });
   }
 
   /** Saves the order and accepts the command with the given result. */
   public <T> Decision<T> accept(T result) {
-    return save(rows -> context.accept(result, rows.order().id()));
+    return save(null, () -> accepted(result));
+  }
+
+  private <T> Decision<T> accepted(T result) {
+    return context.accept(result, order.facts().id().value());
+  }
+
+  /** Decides again with another operation, which may need more rows or a query. */
+  <T> Decision<T> continueWith(Function<StoreQueries, OrderOperation<T>> next) {
+    return new Decision.NeedsRows<>(
+        queries -> new OrderCommand<>(prefetched, next.apply(queries), scope, tracking, options));
   }
 
   /**
@@ -148,45 +196,31 @@ public final class OrderUpdate {
    * version only if the order or its payment events have changed.
    */
   public Decision<Order> rejectAndSave(Rejection rejection) {
-    context.guard(Table.ORDERS, order.facts().rows().order());
+    context.guard(Table.ORDERS, writer.rows().order());
     LedgerPersistence.Change change = settle();
-    return writer.save(
-        change == LedgerPersistence.Change.BOOKKEEPING ? LedgerPersistence.Change.NONE : change,
-        rows -> context.rejectAndWrite(rejection));
+    Rejection refusal =
+        writer.write(
+            change == LedgerPersistence.Change.BOOKKEEPING ? LedgerPersistence.Change.NONE : change,
+            null);
+    return refusal == null ? context.rejectAndWrite(rejection) : Decision.reject(refusal);
   }
 
-  /**
-   * Saves the order as part of a batch command. The caller must have checked that the balance
-   * change is possible.
-   */
+  /** Saves the order in a batch. The caller must have checked that no effect is refused. */
   void saveOrThrow() {
-    if (save(rows -> new Decision.Accept<>(rows, 0, Changes.none()))
-        instanceof Decision.Reject<?> reject) {
-      throw new IllegalStateException(reject.reason().message());
+    Rejection refusal = writer.write(settle(), null);
+    if (refusal != null) {
+      throw new IllegalStateException(refusal.message());
     }
   }
 
-  private <T> Decision<T> save(Function<OrderRows, Decision<T>> onSaved) {
-    return save(null, onSaved);
-  }
-
-  private <T> Decision<T> save(@Nullable Long refundId, Function<OrderRows, Decision<T>> onSaved) {
-    LedgerPersistence.Change change = settle();
-    Rejection rejection = writer.saveCredits(newCredits, refundId);
-    return rejection == null ? writer.save(change, onSaved) : Decision.reject(rejection);
-  }
-
-  private Order result(OrderRows saved) {
-    boolean isCredited = !newCredits.isEmpty() || prefetched.credits().includeCancellation();
-    return OrderConverter.order(
-        new OrderFacts(saved, order.facts().units().exchanges(), order.ledger()),
-        hidesToReturn() || isCredited);
+  private <T> Decision<T> save(@Nullable Long refundId, Supplier<Decision<T>> result) {
+    Rejection refusal = writer.write(settle(), refundId);
+    return refusal == null ? result.get() : Decision.reject(refusal);
   }
 
   private LedgerPersistence.Change settle() {
-    ledgerRows.encode(); // first, so that payment events sort before the refunds they cause
-    newCredits = new OrderSettlement(order, isTracked()).settle();
-    openPayments.onOrderChanged(order.factsBefore());
-    return ledgerRows.save();
+    writer.ledger().encode(); // first, so that payment events sort before the refunds they cause
+    order.settle(new RefundRoute(isTracked(), options.asCredit()));
+    return writer.ledger().save();
   }
 }

@@ -1,82 +1,151 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.order.AlreadyAccepted;
-import io.orderingengine.order.NotPayable;
-import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.WrongPaymentAmount;
-import io.orderingengine.payment.WriteOffRefused;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.ledger.FailedAttemptRecorder;
+import io.orderingengine.internal.command.ledger.RefundScheduler;
+import io.orderingengine.internal.order.model.GracePeriod;
+import io.orderingengine.internal.order.model.OpenPayments;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.WriteOffRow;
-import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The operations that pay an order from the balance, or write off its amount due. */
-record PaymentOperations(OrderAggregate aggregate, OrderFacts order, DecisionContext context) {
-  /** Pays the whole order from the balance. After a chargeback, pays the amount due instead. */
-  @Nullable Rejection pay() {
-    if (order.isDueAgain()) {
-      return settleFromBalance(Money.of(order.amountDue()));
+/** The {@link OrderOperation}s on an order's provider payments. */
+public final class PaymentOperations {
+  private PaymentOperations() {}
+
+  public static OrderOperation<Order> open(String paymentId) {
+    return OrderOperation.<Order>deciding(
+            "open payment",
+            (order, keys) ->
+                keys.row(Table.OPEN_PAYMENTS.key(paymentId))
+                    .row(Table.OUTSIDE_PAYMENTS.key(paymentId)),
+            update -> update.decide(open(paymentId, update)))
+        .withLedger();
+  }
+
+  private static @Nullable Rejection open(String paymentId, OrderUpdate update) {
+    OpenPaymentRow known = update.context().find(Table.OPEN_PAYMENTS.key(paymentId));
+    OrderId owner = known == null ? update.otherOwner(paymentId) : OrderId.of(known.orderId());
+    if (owner != null && !owner.equals(update.order().facts().id())) {
+      return new PaymentOfAnotherOrder(paymentId, owner);
     }
-    return isPayable()
-        ? chooseBalancePart(order.money().payable())
-        : new NotPayable(aggregate.id(), order.status());
+    if (known == null) {
+      update.order().openPayments().open(paymentId);
+    }
+    return null;
+  }
+
+  public static OrderOperation<Order> close(String paymentId) {
+    return change("close payment", update -> update.order().openPayments().close(paymentId));
+  }
+
+  public static OrderOperation<Optional<OpenPayments.Check>> beginCheck(
+      String paymentId, GracePeriod grace) {
+    return OrderOperation.deciding(
+        "claim open payment",
+        OrderKeys::addNone,
+        update -> update.accept(update.order().openPayments().claim(paymentId, grace)));
+  }
+
+  public static OrderOperation<Order> failCheck(OpenPayments.Check check, GracePeriod grace) {
+    return change(
+        "open payment failed",
+        update ->
+            update
+                .order()
+                .openPayments()
+                .backOff(check, grace, update.writer().rows().order().modifiedAt()));
+  }
+
+  public static OrderOperation<Order> keepOpen(
+      OpenPayments.Check check, Duration time, GracePeriod grace) {
+    return change(
+        "keep open payment", update -> update.order().openPayments().keepFor(check, time, grace));
+  }
+
+  private static OrderOperation<Order> change(String kind, Consumer<OrderUpdate> change) {
+    return OrderOperation.deciding(
+        kind,
+        OrderKeys::addNone,
+        update -> {
+          change.accept(update);
+          return update.decide(null);
+        });
+  }
+
+  /** Returns the operation that records an event. A shop's first event turns on refund tracking. */
+  public static OrderOperation<Order> record(PaymentEvent event) {
+    return onLedger(
+        "record payment event",
+        event.paymentId(),
+        update -> {
+          update.startTracking();
+          Decision<Order> decision = update.decide(update.record(event));
+          boolean isKnown = decision instanceof Decision.Accept && decision.changes().isEmpty();
+          return isKnown ? new Decision.Replay<>(decision) : decision;
+        });
   }
 
   /**
-   * Pays part of the order from the balance. {@code part} replaces any amount already paid from the
-   * balance.
+   * Returns the operation that records the refund id that a refund handler returned. If the id
+   * already belongs to another refund, the operation's result is false, and the pending refund is
+   * escalated to an operator.
    */
-  @Nullable Rejection payFromBalance(Money part) {
-    if (order.isDueAgain()) {
-      return settleFromBalance(part);
-    }
-    if (isPayable()) {
-      return chooseBalancePart(
-          Math.min(part.amount(), order.money().payable() - Math.max(0, order.money().held())));
-    }
-    boolean isRepeat =
-        order.status() == OrderStatus.PAID && part.amount() >= order.money().balancePart();
-    return isRepeat ? null : new NotPayable(aggregate.id(), order.status());
+  public static OrderOperation<Boolean> completeRefund(
+      RefundScheduler.Attempt attempt, PaymentEvent refunded, String error) {
+    return onLedger(
+        "record payment event",
+        refunded.paymentId(),
+        update -> {
+          var results = new FailedAttemptRecorder(update.order().ledger());
+          if (results.belongsToAnotherRefund(attempt, refunded.id())) {
+            results.misidentified(attempt, error);
+            return update.accept(false);
+          }
+          Rejection rejection = update.record(refunded);
+          return rejection == null ? update.accept(true) : Decision.reject(rejection);
+        });
   }
 
-  private boolean isPayable() {
-    return order.status() == OrderStatus.PLACED && !aggregate.isOverdue();
+  public static OrderOperation<Order> retryRefund(long refundId) {
+    return onLedger(
+        "retry refund",
+        null,
+        update -> {
+          update.writer().noteReasonAs("refund retry");
+          return update.decide(update.refundAttempts().retry(refundId));
+        });
   }
 
-  private @Nullable Rejection settleFromBalance(Money offered) {
-    long due = order.amountDue();
-    if (offered.amount() < due) {
-      return new WrongPaymentAmount(aggregate.id(), Money.of(due), offered);
-    }
-    order.money().settleFromBalance(due);
-    return null;
+  public static OrderOperation<Order> recordManualRefund(long refundId) {
+    return onLedger(
+        "manual refund",
+        null,
+        update -> update.decide(update.refundAttempts().payManually(refundId)));
   }
 
-  private @Nullable Rejection chooseBalancePart(long part) {
-    if (order.lifecycle().acceptedAt() != null && part < order.money().balancePart()) {
-      return new AlreadyAccepted(aggregate.id(), Money.of(order.money().balancePart()));
-    }
-    order.money().payFromBalance(part);
-    return null;
-  }
-
-  @Nullable Rejection writeOff(WriteOffs earlier) {
-    if (earlier.cover(order)) {
-      return null;
-    }
-    boolean isInvoice =
-        order.isShippedUnpaid()
-            || (order.lifecycle().isAcceptedUnpaid() && order.units().unitsToShip() > 0);
-    long due = isInvoice || aggregate.ledger().chargedBack() > 0 ? order.amountDue() : 0;
-    if (due == 0 || order.units().unitsToShip() > 0) {
-      return new WriteOffRefused(aggregate.id(), due == 0 ? 0 : order.units().unitsToShip());
-    }
-    context.insert(
-        Table.WRITE_OFFS,
-        new WriteOffRow(context.nextId(), order.id(), due, order.reversals(), context.now()));
-    aggregate.changed(OrderChangeType.WRITTEN_OFF);
-    return null;
+  /**
+   * Returns an operation that always loads the ledger and takes no idempotency key.
+   *
+   * @param paymentId the id of a payment that the ledger may not contain yet, or null
+   */
+  public static <T> OrderOperation<T> onLedger(
+      String kind, @Nullable String paymentId, Function<OrderUpdate, Decision<T>> body) {
+    return OrderOperation.deciding(
+            kind,
+            (order, keys) ->
+                Stream.ofNullable(paymentId).map(Table.OUTSIDE_PAYMENTS::key).forEach(keys::row),
+            body)
+        .withLedger();
   }
 }

@@ -1,4 +1,7 @@
-/** The checkout command, and the aggregate that applies all later changes to an order. */
+/**
+ * The commands on existing orders. Each names its rows and its idempotency key's arguments, and
+ * calls one verb of the model; see {@code OrderOperation}.
+ */
 @NullMarked
 package io.orderingengine.internal.command.order;
 

@@ -3,7 +3,6 @@ package io.orderingengine.spring.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.check.RowEdit;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
@@ -133,9 +132,38 @@ final class ExportTotalsTest {
     /** The import stores an order at version 1, even if the order is paid or shipped. */
     private void markAsImported(OrderId id) {
       OrderRow row = Objects.requireNonNull(store.queries().find(Table.ORDERS, id.value()));
-      var copy = new RowEdit<>(row);
-      copy.set(OrderRow::version).to(1L);
-      store.commit(Changes.builder().update(Table.ORDERS, row, copy.build()).build());
+      var imported =
+          new OrderRow(
+              row.id(),
+              row.userId(),
+              row.issuedCouponId(),
+              row.orderDate(),
+              row.status(),
+              row.totalAmount(),
+              row.discountAmount(),
+              row.paymentAmount(),
+              row.externalId(),
+              row.expiresAt(),
+              /* version= */ 1,
+              row.createdAt(),
+              row.modifiedAt(),
+              row.shippedAt(),
+              row.feeAmount(),
+              row.balanceAmount(),
+              row.otherRefunds(),
+              /* moneyVersion= */ null,
+              row.outsideAmount(),
+              row.isShared(),
+              row.acceptedAt(),
+              row.keptAmount(),
+              row.chosenBalanceAmount(),
+              row.deductedAmount(),
+              row.settledAmount(),
+              row.couponId(),
+              row.isExpired(),
+              row.ownDiscount(),
+              row.openPayments());
+      store.commit(Changes.builder().update(Table.ORDERS, row, imported).build());
       log.add("imported");
     }
 

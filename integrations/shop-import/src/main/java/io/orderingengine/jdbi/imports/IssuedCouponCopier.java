@@ -1,9 +1,9 @@
 package io.orderingengine.jdbi.imports;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;

@@ -1,7 +1,6 @@
 package io.orderingengine.jdbi.imports;
 
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.check.Require;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.jdbi.imports.StatusVocabulary.Source;
@@ -9,6 +8,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.Locale;

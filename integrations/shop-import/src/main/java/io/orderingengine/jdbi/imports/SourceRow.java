@@ -1,9 +1,9 @@
 package io.orderingengine.jdbi.imports;
 
-import io.orderingengine.check.Require;
 import io.orderingengine.jdbi.imports.ImportProblem.Cause;
 import io.orderingengine.jdbi.imports.SourceColumnReader.UnreadableValue;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.Require;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,8 +1,0 @@
-/**
- * Argument checks and small utilities for all packages and for the other modules of this project.
- * Not part of the public API.
- */
-@NullMarked
-package io.orderingengine.check;
-
-import org.jspecify.annotations.NullMarked;

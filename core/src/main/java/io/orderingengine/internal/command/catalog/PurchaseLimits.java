@@ -1,0 +1,145 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.CustomerLimitReached;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.spi.CustomerLimitRow;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Enforces per-customer purchase limits. Each customer has a counter of remaining units per limited
+ * option. Orders decrement the counter, which never falls below zero, and returns increment it.
+ * Options with a shared limit use one counter. If a limit changes, the customer's next order
+ * adjusts the counter.
+ */
+public final class PurchaseLimits {
+  private PurchaseLimits() {}
+
+  /**
+   * Adds the key of the user's row for an option's counter, which is null if the option has no
+   * limit.
+   */
+  public static void addKeys(UserId user, @Nullable Long counter, RowKeys.Builder keys) {
+    if (counter != null) {
+      keys.row(key(user, counter));
+    }
+  }
+
+  private static UniqueKey<CustomerLimitRow> key(UserId user, long counter) {
+    return Table.CUSTOMER_LIMITS.key(user.value(), counter);
+  }
+
+  /**
+   * The units that an order subtracts from one purchase limit counter.
+   *
+   * @param option the option that has the limit. If several options share the counter, this is the
+   *     one with the lowest limit
+   */
+  private record RequestedUnits(ProductOptionRow option, long units) {
+    long limit() {
+      return Objects.requireNonNull(option.perCustomer());
+    }
+
+    RequestedUnits and(RequestedUnits other) {
+      return new RequestedUnits(
+          other.limit() < limit() ? other.option : option, units + other.units);
+    }
+
+    /**
+     * Returns how many units the customer may still buy. {@code row} is null before the first
+     * purchase.
+     */
+    long left(@Nullable CustomerLimitRow row) {
+      return row == null ? limit() : Math.max(0, row.leftUnder(limit()));
+    }
+
+    /** Creates the counter row for the customer's first purchase. */
+    CustomerLimitRow first(long id, UserId user, long counter, Instant now) {
+      return new CustomerLimitRow(id, user.value(), counter, limit(), limit() - units, now, now);
+    }
+  }
+
+  private static Map<Long, RequestedUnits> requestedUnits(
+      Checkout order, ProductOptionRow[] options) {
+    Map<Long, RequestedUnits> requested = Map.of();
+    for (int i = 0; i < options.length; i++) {
+      Long counter = options[i].limitCounterId();
+      if (counter != null) {
+        requested = requested.isEmpty() ? new LinkedHashMap<>() : requested;
+        requested.merge(
+            counter,
+            new RequestedUnits(options[i], order.items().get(i).quantity()),
+            RequestedUnits::and);
+      }
+    }
+    return requested;
+  }
+
+  /** Returns a rejection if the order exceeds a purchase limit, or null otherwise. */
+  public static @Nullable Rejection check(
+      Checkout order, ProductOptionRow[] options, DecisionContext context) {
+    for (Map.Entry<Long, RequestedUnits> each : requestedUnits(order, options).entrySet()) {
+      RequestedUnits requested = each.getValue();
+      long left = requested.left(context.findUpdated(key(order.userId(), each.getKey())));
+      if (requested.units > left) {
+        var option = ProductOptionId.of(requested.option.id());
+        return new CustomerLimitReached(option, requested.units, left);
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Subtracts the ordered units from the customer's purchase limit counters. Returns the ids of the
+   * customer's counter rows, keyed by counter id.
+   */
+  public static Map<Long, Long> consume(
+      Checkout order, ProductOptionRow[] options, DecisionContext context) {
+    Instant now = context.now();
+    Map<Long, RequestedUnits> all = requestedUnits(order, options);
+    Map<Long, Long> taken = all.isEmpty() ? Map.of() : new HashMap<>();
+    all.forEach(
+        (counter, requested) -> {
+          CustomerLimitRow row = context.findUpdated(key(order.userId(), counter));
+          long id = row == null ? context.nextId() : row.id();
+          if (row == null) {
+            context.insert(
+                Table.CUSTOMER_LIMITS, requested.first(id, order.userId(), counter, now));
+          } else {
+            CustomerLimitRow after = row.taken(requested.units, requested.limit(), now);
+            context.update(Table.CUSTOMER_LIMITS, row, after);
+          }
+          taken.put(counter, id);
+        });
+    return taken;
+  }
+
+  /** Adds the row keys of the purchase limit counters that these order items have decremented. */
+  public static void addKeys(List<OrderItemRow> items, RowKeys.Builder keys) {
+    List<Long> ids =
+        items.stream().map(OrderItemRow::customerLimitId).filter(Objects::nonNull).toList();
+    keys.rows(Table.CUSTOMER_LIMITS, RowIds.of(ids, Long::longValue));
+  }
+
+  public static void restore(OrderItemRow item, long units, DecisionContext context) {
+    if (item.customerLimitId() != null) {
+      CustomerLimitRow limit = context.get(Table.CUSTOMER_LIMITS, item.customerLimitId());
+      context.update(Table.CUSTOMER_LIMITS, limit, limit.plus(units, context.now()));
+    }
+  }
+}

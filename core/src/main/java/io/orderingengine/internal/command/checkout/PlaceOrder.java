@@ -1,0 +1,172 @@
+package io.orderingengine.internal.command.checkout;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.internal.command.AssignedIds;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.order.mapper.OrderConverter;
+import io.orderingengine.internal.order.mapper.RefundTrackingMode;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CheckoutItem;
+import io.orderingengine.order.Order;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Places an order, and either pays it immediately or leaves the payment pending. Both variants have
+ * the same {@link #kind}, so that one idempotency key cannot create both a paid and an unpaid
+ * order.
+ *
+ * @param unpaidFor how long the order may stay unpaid, or null to pay it now
+ * @param isShared whether refunds are split proportionally between the balance and the provider
+ * @param reason the caller's explanation, which is stored with the order, or null
+ * @param laterKeys the keys of the customer's purchase limit counters and coupon claim; empty until
+ *     the options are read
+ */
+public record PlaceOrder(
+    Checkout checkout,
+    @Nullable Duration unpaidFor,
+    boolean isShared,
+    RefundTrackingMode tracking,
+    @Nullable String reason,
+    RowKeys laterKeys)
+    implements IdempotentCommand<Order> {
+  /** The command kind, which is stored with idempotency keys. */
+  public static final String KIND = "order";
+
+  static final RowKeys NO_KEYS = RowKeys.builder().build();
+
+  private static final Comparator<CheckoutItem> BY_OPTION =
+      Comparator.comparingLong(item -> item.optionId().value());
+
+  /** Creates the initial command, without later keys. */
+  public PlaceOrder(
+      Checkout checkout,
+      @Nullable Duration unpaidFor,
+      boolean isShared,
+      RefundTrackingMode tracking,
+      @Nullable String reason) {
+    this(checkout, unpaidFor, isShared, tracking, reason, NO_KEYS);
+  }
+
+  @Override
+  public String kind() {
+    return KIND;
+  }
+
+  @Override
+  public long scope() {
+    return checkout.userId().value();
+  }
+
+  @Override
+  public void describe(Fingerprint fingerprint) {
+    IssuedCouponId coupon = checkout.issuedCouponId();
+    Money expected = checkout.expectedTotal();
+    fingerprint.flag(paysNow()).number(coupon == null ? null : coupon.value());
+    fingerprint.number(expected == null ? null : expected.amount()).text(checkout.externalId());
+    CheckoutItem[] items = checkout.items().toArray(CheckoutItem[]::new);
+    Arrays.sort(items, BY_OPTION);
+    for (CheckoutItem item : items) {
+      fingerprint.number(item.optionId().value()).number(item.quantity());
+    }
+    if (checkout.payWithin() != null) {
+      fingerprint.text(checkout.payWithin().toString());
+    }
+    if (checkout.discount().isPositive()) {
+      fingerprint.text("discount").number(checkout.discount().amount());
+    }
+    describe("charge", items, checkout::charge, fingerprint);
+    describe("item discount", items, checkout::discount, fingerprint);
+    if (checkout.fee().isPositive()) {
+      fingerprint.text("fee").number(checkout.fee().amount());
+    }
+    if (paysPart()) {
+      fingerprint.text("from balance").number(checkout.fromBalance().amount());
+    }
+    if (checkout.expectedPayment() != null) {
+      fingerprint.text("expected payment").number(checkout.expectedPayment().amount());
+    }
+    if (checkout.claimedCouponId() != null) {
+      fingerprint.text("claimed coupon").number(checkout.claimedCouponId().value());
+    }
+  }
+
+  private static void describe(
+      String what,
+      CheckoutItem[] items,
+      Function<ProductOptionId, Money> of,
+      Fingerprint fingerprint) {
+    for (CheckoutItem item : items) {
+      Money amount = of.apply(item.optionId());
+      if (amount.isPositive()) {
+        fingerprint.text(what).number(item.optionId().value()).number(amount.amount());
+      }
+    }
+  }
+
+  boolean paysNow() {
+    return unpaidFor == null;
+  }
+
+  /** Returns whether part of the order is paid from the balance now and the rest later. */
+  private boolean paysPart() {
+    return !paysNow() && checkout.fromBalance().isPositive();
+  }
+
+  boolean debits() {
+    return paysNow() || paysPart();
+  }
+
+  @Override
+  public RowKeys keys() {
+    RowKeys.Builder keys = RowKeys.builder();
+    keys.row(debits() ? Table.BALANCES : Table.USERS, checkout.userId().value());
+    CheckoutCoupon.addKeys(checkout, keys);
+    keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(checkout.items(), item -> item.optionId().value()));
+    RowKeys own = assignedIds().addKeys(keys).build();
+    return laterKeys.size() == 0 ? own : RowKeys.union(List.of(own, laterKeys));
+  }
+
+  AssignedIds assignedIds() {
+    return new AssignedIds(Table.ORDERS, 0, checkout.externalId());
+  }
+
+  @Override
+  public Decision<Order> decide(DecisionContext context) {
+    // Validate only after the idempotency key was looked up. A checkout that an older version
+    // accepted must stay replayable, even if it is invalid under the current rules.
+    checkout.validate();
+    var draft = new OrderDraft(this, context);
+    Rejection unavailable = draft.checkAvailability();
+    if (unavailable != null) {
+      return Decision.reject(unavailable);
+    }
+    RowKeys needed = draft.laterKeys();
+    if (!needed.uniqueKeys().equals(laterKeys.uniqueKeys())) {
+      return Decision.continueWith(
+          new PlaceOrder(checkout, unpaidFor, isShared, tracking, reason, needed));
+    }
+    Rejection rejection = draft.checkTerms();
+    return rejection == null ? draft.accept() : Decision.reject(rejection);
+  }
+
+  @Override
+  public Order read(StoreQueries queries, long resultId, Instant now) {
+    return OrderConverter.order(requireVisible(queries.order(resultId)), tracking, queries);
+  }
+}

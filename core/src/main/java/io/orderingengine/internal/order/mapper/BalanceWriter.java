@@ -1,0 +1,86 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.order.model.Effects;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.StoreCreditRow;
+import io.orderingengine.spi.Table;
+import io.orderingengine.support.CanIgnoreReturnValue;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.AmountOutOfRange;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Writes an order's effects on a user's balance, with their history entries. */
+public record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) {
+
+  /** Returns whether an amount can be added to a balance without an overflow. */
+  public static boolean fits(BalanceRow balance, long more) {
+    return more <= Long.MAX_VALUE - balance.balance();
+  }
+
+  /**
+   * Writes an effect, or returns why it is refused.
+   *
+   * @param refundId the refund that caused the effect, or null
+   */
+  @Nullable Rejection write(
+      Effects.OnBalance effect, @Nullable Long issuedCouponId, @Nullable Long refundId) {
+    if (effect instanceof Effects.Debit debit) {
+      if (balance.balance() < debit.amount()) {
+        return new InsufficientBalance(
+            UserId.of(balance.userId()), Money.of(debit.amount()), Money.of(balance.balance()));
+      }
+      debit(debit.amount(), issuedCouponId);
+      return null;
+    }
+    long amount =
+        effect instanceof Effects.StoreCredit credit
+            ? credit.amount()
+            : ((Effects.Credit) effect).amount();
+    if (!fits(balance, amount)) {
+      return new AmountOutOfRange("balance", Money.of(amount));
+    }
+    if (effect instanceof Effects.StoreCredit credit) {
+      // Processes of schema version 8 get the right sums from a top-up; see StoreCreditRow.
+      long entry = move(amount, BalanceEntryType.TOP_UP, null, null);
+      context.insert(
+          Table.STORE_CREDITS,
+          new StoreCreditRow(
+              context.nextId(),
+              orderId,
+              entry,
+              credit.ledgerEntryId(),
+              refundId,
+              amount,
+              context.now()));
+    } else {
+      move(amount, BalanceEntryType.REFUND, null, orderId);
+    }
+    return null;
+  }
+
+  /** Takes an amount that the balance is known to have. */
+  public void debit(long amount, @Nullable Long issuedCouponId) {
+    move(-amount, BalanceEntryType.USE, issuedCouponId, orderId);
+  }
+
+  /** Changes the balance, and returns the id of the history entry. */
+  @CanIgnoreReturnValue
+  private long move(
+      long amount, BalanceEntryType type, @Nullable Long issuedCouponId, @Nullable Long order) {
+    Instant now = context.now();
+    long id = context.nextId();
+    context.update(Table.BALANCES, balance, balance.plus(amount, now));
+    context.insert(
+        Table.BALANCE_HISTORIES,
+        new BalanceHistoryRow(
+            id, balance.id(), issuedCouponId, amount, type, now, order, /* reason= */ null));
+    return id;
+  }
+}

@@ -1,0 +1,49 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spi.OrderRow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Marks an order that looks like open work by its other columns, but needs none. Examples are an
+ * order that was refunded before shipping, and a chargeback that was written off. A store can leave
+ * marked orders out of its indexes, so that open work costs the same at any age of the shop.
+ *
+ * <p>The mark is {@code open_payments = 0} instead of null. Engines on schema version 7 treat both
+ * values alike and write null with every change, so they cannot leave an outdated mark. A missing
+ * mark only costs time.
+ */
+public final class ClosedMarkEncoding {
+  private static final Long MARK = 0L;
+
+  private ClosedMarkEncoding() {}
+
+  public static boolean isMarked(OrderRow order) {
+    return MARK.equals(order.openPayments());
+  }
+
+  /** Returns whether an order without open payments has nothing to ship or to collect. */
+  public static boolean isClosed(OrderFacts order, boolean isWrittenOff) {
+    return order.status() != OrderStatus.PLACED
+        && shipsNothing(order)
+        && (isWrittenOff || order.amountDue() == 0);
+  }
+
+  private static boolean shipsNothing(OrderFacts order) {
+    return order.status() == OrderStatus.CANCELLED
+        || order.goods().shippedAt() != null
+        || order.goods().remainingUnits() == 0;
+  }
+
+  /** Returns {@code open_payments}: their number, the mark, or null. */
+  static @Nullable Long encode(
+      long openPayments, OrderFacts order, @Nullable Long outsideAmount, boolean isWrittenOff) {
+    boolean looksOpen =
+        outsideAmount != null
+            || (order.status() == OrderStatus.PAID && order.goods().shippedAt() == null);
+    return openPayments == 0 && looksOpen && isClosed(order, isWrittenOff)
+        ? MARK
+        : NullableAmounts.nullIfZero(openPayments);
+  }
+}

@@ -1,0 +1,140 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.event.EventSubtype;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.order.model.ChangeType;
+import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.order.OrderReason;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.ShipmentItemRow;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives what applications learn of a change: its events, its history row and the category of its
+ * reason.
+ *
+ * @param shipment the rows of the shipment that the change has added or changed
+ */
+record OrderJournal(
+    ChangeType change, OrderFacts before, OrderFacts after, List<ShipmentItemRow> shipment) {
+
+  record Event(EventType type, @Nullable EventSubtype subtype, long amount) {
+    Event(EventType type, long amount) {
+      this(type, null, amount);
+    }
+  }
+
+  /** Returns the events. A change that completes a payment or a shipment has several. */
+  List<Event> events() {
+    List<Event> events = new ArrayList<>();
+    Event own = ownEvent();
+    if (own != null) {
+      events.add(own);
+    }
+    if (change.isRefund() && before.goods().shippedAt() == null && isShipped()) {
+      events.add(withPrice(EventType.ORDER_SHIPPED));
+    }
+    if (isCancelledByRefund()) {
+      events.add(withPrice(EventType.ORDER_CANCELLED));
+    }
+    if (hasBecomePaid()) {
+      events.add(new Event(EventType.ORDER_PAID, after.money().payable()));
+    }
+    return events;
+  }
+
+  /** A postponed deadline has no event, because applications that never change one expect none. */
+  private @Nullable Event ownEvent() {
+    return switch (change) {
+      case MONEY -> hasBecomePaid() ? null : moneyChanged(null);
+      case COUPON_CHANGED -> moneyChanged(EventSubtype.COUPON_CHANGED);
+      case DEADLINE_CHANGED -> moneyChanged(EventSubtype.DEADLINE_CHANGED);
+      case POSTPONED, WRITTEN_OFF, REFERENCE_CHANGED -> null;
+      case ACCEPTED -> withPrice(EventType.ORDER_ACCEPTED);
+      case SHIPPED_REST, SHIPPED_PARCEL ->
+          isShipped()
+              ? withPrice(EventType.ORDER_SHIPPED)
+              : withShipment(EventType.ORDER_PARTLY_SHIPPED);
+      case SHIPMENT_VOIDED -> withShipment(EventType.ORDER_SHIPMENT_VOIDED);
+      case REFUNDED ->
+          new Event(EventType.ORDER_REFUNDED, after.money().refunded() - before.money().refunded());
+      case COUPON_RETURNED -> new Event(EventType.ORDER_REFUNDED, EventSubtype.COUPON_RETURNED, 0);
+      case EXCHANGED ->
+          new Event(
+              EventType.ORDER_EXCHANGED,
+              after.goods().exchangedUnits() - before.goods().exchangedUnits());
+      case CANCELLED -> withPrice(EventType.ORDER_CANCELLED);
+      case EXPIRED -> withPrice(EventType.ORDER_EXPIRED);
+    };
+  }
+
+  private Event moneyChanged(@Nullable EventSubtype subtype) {
+    return new Event(EventType.ORDER_MONEY_CHANGED, subtype, after.amountDue());
+  }
+
+  private Event withPrice(EventType type) {
+    return new Event(type, after.pricing().price());
+  }
+
+  private Event withShipment(EventType type) {
+    return new Event(type, shipment.get(0).shipmentId());
+  }
+
+  private boolean isShipped() {
+    return after.goods().shippedAt() != null;
+  }
+
+  private boolean hasBecomePaid() {
+    return after.status() == OrderStatus.PAID && before.status() == OrderStatus.PLACED;
+  }
+
+  private boolean isCancelledByRefund() {
+    return change.isRefund() && after.isUndone();
+  }
+
+  /**
+   * Returns the kind of the history row, or null if the order's other rows already show the change
+   * and when it happened.
+   */
+  OrderChangeRow.@Nullable Kind historyKind(OrderRows stored, Instant now) {
+    boolean isLatest = now.isAfter(stored.order().modifiedAt());
+    return switch (change) {
+      case COUPON_CHANGED -> OrderChangeRow.Kind.COUPON_CHANGED;
+      case COUPON_RETURNED -> OrderChangeRow.Kind.COUPON_RETURNED;
+      case ACCEPTED -> isLatest ? null : OrderChangeRow.Kind.ACCEPTED;
+      case SHIPPED_REST -> isLatest || !shipment.isEmpty() ? null : OrderChangeRow.Kind.SHIPPED;
+      case CANCELLED, EXPIRED ->
+          isLatest && after.paymentStatus() != stored.payment().status()
+              ? null
+              : OrderChangeRow.Kind.CANCELLED;
+      case REFUNDED -> isCancelledByRefund() ? OrderChangeRow.Kind.CANCELLED : null;
+      default -> null;
+    };
+  }
+
+  /** Returns the history's description of a change that no other row records, or null. */
+  @Nullable String note() {
+    return change == ChangeType.DEADLINE_CHANGED
+        ? "deadline " + after.lifecycle().deadline()
+        : null;
+  }
+
+  OrderReason.Change reasonKind() {
+    return switch (change) {
+      case MONEY, DEADLINE_CHANGED, POSTPONED, WRITTEN_OFF -> OrderReason.Change.PAYMENT;
+      case COUPON_CHANGED -> OrderReason.Change.COUPON_CHANGED;
+      case COUPON_RETURNED -> OrderReason.Change.COUPON_RETURNED;
+      case ACCEPTED -> OrderReason.Change.ACCEPTED;
+      case SHIPPED_REST, SHIPPED_PARCEL, REFERENCE_CHANGED -> OrderReason.Change.SHIPPED;
+      case SHIPMENT_VOIDED -> OrderReason.Change.SHIPMENT_VOIDED;
+      case REFUNDED -> OrderReason.Change.REFUNDED;
+      case EXCHANGED -> OrderReason.Change.EXCHANGED;
+      case CANCELLED, EXPIRED -> OrderReason.Change.CANCELLED;
+    };
+  }
+}

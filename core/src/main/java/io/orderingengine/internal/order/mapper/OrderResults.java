@@ -1,0 +1,49 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.order.Order;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.ShipmentItemRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the results of earlier commands, for replays. A result that is not visible in the current
+ * snapshot is null.
+ */
+public final class OrderResults {
+  private OrderResults() {}
+
+  public static @Nullable Order readOrder(
+      long id, RefundTrackingMode tracking, StoreQueries queries) {
+    OrderRows stored = queries.order(id);
+    return stored == null ? null : OrderConverter.order(stored, tracking, queries);
+  }
+
+  public static @Nullable Refund readRefund(
+      long id, RefundTrackingMode tracking, StoreQueries queries) {
+    RefundRow row = queries.find(Table.REFUNDS, id);
+    OrderRows order = row == null ? null : queries.order(row.orderId());
+    return row == null || order == null
+        ? null
+        : OrderConverter.refund(
+            row,
+            order.payment(),
+            StoreCredits.read(List.of(order), queries).ofRefund(id),
+            !row.createdAt().isBefore(tracking.hiddenSince(queries)));
+  }
+
+  public static @Nullable Shipment readShipment(long id, StoreQueries queries) {
+    ShipmentItemRow first = queries.find(Table.SHIPMENT_ITEMS, id);
+    return first == null
+        ? null
+        : OrderConverter.shipments(queries.shipmentItems(first.orderId())).stream()
+            .filter(shipment -> shipment.id() == id)
+            .findAny()
+            .orElse(null);
+  }
+}

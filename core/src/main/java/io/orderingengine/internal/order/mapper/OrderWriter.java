@@ -1,0 +1,297 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.ledger.LedgerPersistence;
+import io.orderingengine.internal.order.model.ChangeType;
+import io.orderingengine.internal.order.model.Effects;
+import io.orderingengine.internal.order.model.GrantedRefund;
+import io.orderingengine.internal.order.model.OpenPayment;
+import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.order.model.SalesOrder;
+import io.orderingengine.internal.order.model.Shipments;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderReasonRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.PaymentRow;
+import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.ShipmentItemRow;
+import io.orderingengine.spi.Table;
+import io.orderingengine.support.CanIgnoreReturnValue;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the model of one order from a command's rows, and writes its change as guarded changes.
+ * Every change of the order or its ledger increments the order's version. Single-use; not
+ * thread-safe.
+ */
+public final class OrderWriter {
+  private final PrefetchedOrder prefetched;
+  private final DecisionContext context;
+  private final OrderRows stored;
+  private final long orderId;
+  private final LedgerPersistence ledger;
+  private final List<ShipmentItemRow> shipmentRows;
+  private final List<OpenPaymentRow> openRows;
+  private final SalesOrder order;
+
+  /** The caller's explanation of the change, or null. */
+  private final @Nullable String reason;
+
+  private @Nullable String note;
+  private OrderRows saved;
+  private List<ShipmentItemRow> shipment = List.of();
+
+  /**
+   * Loads the order. Its prefetched rows must be {@linkplain PrefetchedOrder#isCurrent current}.
+   */
+  public OrderWriter(PrefetchedOrder prefetched, @Nullable String reason, DecisionContext context) {
+    this.prefetched = prefetched;
+    this.reason = reason;
+    this.context = context;
+    stored = prefetched.current(context);
+    saved = stored;
+    orderId = stored.order().id();
+    ledger = prefetched.loadLedger(stored, context);
+    shipmentRows = stored.shipmentItems(id -> prefetched.shipmentItems());
+    openRows =
+        prefetched.openPayments().stream()
+            .map(row -> context.get(Table.OPEN_PAYMENTS, row.id()))
+            .toList();
+    order =
+        new SalesOrder(
+            OrderDecoder.decode(stored, prefetched.exchanges()).with(ledger.ledger()),
+            new Shipments(shipmentRows.stream().map(ShippingEncoding::line).toList()),
+            prefetched.writeOffs().decode(orderId),
+            openRows.stream().map(GracePeriodEncoding::decode).toList(),
+            ledger.ledger());
+  }
+
+  public SalesOrder order() {
+    return order;
+  }
+
+  public LedgerPersistence ledger() {
+    return ledger;
+  }
+
+  /** Returns the order's rows, including any change that has been written. */
+  public OrderRows rows() {
+    return saved;
+  }
+
+  /** Returns the rows of the shipment that the change has added. */
+  public List<ShipmentItemRow> shipment() {
+    return shipment;
+  }
+
+  /** Gives the caller's reason an entry in the history, if the change has no entry of its own. */
+  public void noteReasonAs(String text) {
+    note = reason == null ? null : text;
+  }
+
+  /**
+   * Writes a settled order and its effects, or returns why an effect is refused.
+   *
+   * @param ledgerChange what saving the ledger has written
+   * @param refundId the id of the refund that the change has granted, or null
+   */
+  public @Nullable Rejection write(LedgerPersistence.Change ledgerChange, @Nullable Long refundId) {
+    long openPayments = writeOpenPayments();
+    boolean isVisible =
+        order.change() != ChangeType.MONEY
+            || ledgerChange == LedgerPersistence.Change.EVENTS
+            || hasMoneyChanged();
+    if (!isVisible && ledgerChange == LedgerPersistence.Change.NONE) {
+      // The number changes without a new version, but still conflicts with a concurrent expiry.
+      if (openPayments != NullableAmounts.zeroIfNull(stored.order().openPayments())) {
+        context.update(
+            Table.ORDERS,
+            stored.order(),
+            OrderRowEncoder.withOpenPayments(stored.order(), openPayments));
+      }
+      return null;
+    }
+    var stock = new StockWriter(stored, reason, context);
+    Rejection rejection = firstRefusal(order.effects().onStock(), stock::write);
+    if (rejection != null) {
+      return rejection;
+    }
+    order
+        .effects()
+        .onCoupon()
+        .forEach(effect -> new OrderCoupons(context).write(effect, orderId, prefetched.claim()));
+    prefetched.writeOffs().write(orderId, order.writeOffs(), context);
+    var goods = new GoodsWriter(stored, order, context);
+    List<OrderItemRow> items = goods.write(shipmentRows, stock.customerLimitId());
+    shipment = goods.shipment();
+    var journal = new OrderJournal(order.change(), order.factsBefore(), order.facts(), shipment);
+    saved = new OrderRows(writeOrder(journal, openPayments, isVisible), items, writePayment());
+    writeHistory(journal);
+    rejection = firstRefusal(order.effects().onBalance(), effect -> writeBalance(effect, refundId));
+    if (reason != null) {
+      context.insert(
+          Table.ORDER_REASONS,
+          new OrderReasonRow(
+              context.nextId(),
+              orderId,
+              saved.order().version(),
+              journal.reasonKind(),
+              reason,
+              context.now()));
+    }
+    return rejection;
+  }
+
+  private boolean hasMoneyChanged() {
+    return order.facts().status() != order.factsBefore().status()
+        || !order.facts().funding().equals(order.factsBefore().funding());
+  }
+
+  private static <E> @Nullable Rejection firstRefusal(
+      List<E> effects, Function<E, @Nullable Rejection> write) {
+    for (E effect : effects) {
+      Rejection rejection = write.apply(effect);
+      if (rejection != null) {
+        return rejection;
+      }
+    }
+    return null;
+  }
+
+  /** Writes the open payments, and returns the number that the order's row must store. */
+  @CanIgnoreReturnValue
+  public long writeOpenPayments() {
+    List<OpenPayment> all = order.openPayments().all();
+    Map<String, OpenPayment> open = new LinkedHashMap<>();
+    all.forEach(payment -> open.put(payment.id(), payment));
+    for (OpenPaymentRow row : openRows) {
+      OpenPayment payment = open.remove(row.reference());
+      if (payment == null) {
+        context.update(
+            Table.OPEN_PAYMENTS,
+            row,
+            new OpenPaymentRow(
+                row.id(),
+                orderId,
+                row.reference(),
+                null,
+                row.createdAt(),
+                later(row.modifiedAt())));
+      } else if (!payment.equals(GracePeriodEncoding.decode(row))) {
+        context.update(
+            Table.OPEN_PAYMENTS, row, GracePeriodEncoding.encode(row.id(), orderId, payment));
+      }
+    }
+    open.values()
+        .forEach(
+            added ->
+                context.insert(
+                    Table.OPEN_PAYMENTS,
+                    GracePeriodEncoding.encode(context.nextId(), orderId, added)));
+    return NullableAmounts.zeroIfNull(stored.order().openPayments()) + all.size() - openRows.size();
+  }
+
+  /**
+   * Writes the order's row and its events, each of which has its own version. An internal change of
+   * the ledger keeps {@code modifiedAt}, because applications read it as the cancellation time.
+   */
+  private OrderRow writeOrder(OrderJournal journal, long openPayments, boolean isVisible) {
+    OrderRow row = stored.order();
+    OrderFacts facts = order.facts();
+    Long outside = FundingEncoding.outsideAmount(facts, order.ledger());
+    var books =
+        new OrderRowEncoder.Bookkeeping(
+            outside,
+            ClosedMarkEncoding.encode(openPayments, facts, outside, isWrittenOff()),
+            couponId(),
+            isVisible ? later(row.modifiedAt()) : row.modifiedAt());
+    OrderRow next = OrderRowEncoder.order(row, facts, books, row.version() + 1);
+    List<OrderJournal.Event> events = isVisible ? journal.events() : List.of();
+    for (int i = 0; i < events.size(); i++) {
+      OrderJournal.Event event = events.get(i);
+      next = i == 0 ? next : OrderRowEncoder.order(row, facts, books, next.version() + 1);
+      context.emit(event.type(), event.subtype(), next, event.amount());
+    }
+    context.update(Table.ORDERS, row, next);
+    return next;
+  }
+
+  private @Nullable Long couponId() {
+    if (order.change() != ChangeType.COUPON_CHANGED) {
+      return stored.order().couponId();
+    }
+    Long issued = order.facts().pricing().issuedCouponId();
+    return issued == null ? 0 : context.get(Table.ISSUED_COUPONS, issued).couponId();
+  }
+
+  /**
+   * Returns whether this change writes the amount due off, or leaves an earlier write-off valid.
+   */
+  private boolean isWrittenOff() {
+    OrderFacts before = order.factsBefore();
+    OrderFacts after = order.facts();
+    return order.change() == ChangeType.WRITTEN_OFF
+        || (ClosedMarkEncoding.isMarked(stored.order())
+            && after.chargebacks().count() == before.chargebacks().count()
+            && after.amountDue() <= before.amountDue());
+  }
+
+  private PaymentRow writePayment() {
+    PaymentRow row = stored.payment();
+    OrderFacts after = order.facts();
+    // The totals find the day on which a refused invoice's sale is taken back by this row's time.
+    boolean takesBackSale =
+        order.factsBefore().status() == OrderStatus.PAID
+            && after.status() == OrderStatus.CANCELLED
+            && after.goods().hasShippedUnits();
+    if (!takesBackSale && OrderRowEncoder.payment(row, after, row.modifiedAt()).equals(row)) {
+      return row;
+    }
+    PaymentRow next = OrderRowEncoder.payment(row, after, later(row.modifiedAt()));
+    context.update(Table.PAYMENTS, row, next);
+    return next;
+  }
+
+  private void writeHistory(OrderJournal journal) {
+    OrderChangeRow.Kind kind = journal.historyKind(stored, context.now());
+    if (kind != null) {
+      long priceChange = order.facts().pricing().price() - order.factsBefore().pricing().price();
+      context.insert(
+          Table.ORDER_CHANGES,
+          new OrderChangeRow(context.nextId(), orderId, kind, priceChange, null, context.now()));
+    }
+    String text = note == null ? journal.note() : note;
+    if (text != null) {
+      context.insert(
+          Table.ORDER_CHANGES, NoteEncoding.encode(context.nextId(), orderId, text, context.now()));
+    }
+  }
+
+  private @Nullable Rejection writeBalance(Effects.OnBalance effect, @Nullable Long refundId) {
+    BalanceRow balance = context.get(Table.BALANCES, stored.order().userId());
+    return new BalanceWriter(balance, orderId, context)
+        .write(effect, order.facts().pricing().issuedCouponId(), refundId);
+  }
+
+  /** Inserts the row of the refund that the change has granted. */
+  public RefundRow writeRefund(long id, GrantedRefund refund) {
+    RefundRow row = OrderRowEncoder.refund(id, orderId, refund, context.now());
+    context.insert(Table.REFUNDS, row);
+    return row;
+  }
+
+  private Instant later(Instant modifiedAt) {
+    return modifiedAt.isAfter(context.now()) ? modifiedAt : context.now();
+  }
+}

@@ -1,0 +1,34 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.internal.order.model.Refunds;
+import io.orderingengine.order.Exchange;
+import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.spi.OrderRows;
+import java.util.List;
+
+/**
+ * Stores in the payment's status whether an order whose whole price was deducted was waived or
+ * refunded. The order has no column for that.
+ */
+public final class PaymentStatusEncoding {
+  private PaymentStatusEncoding() {}
+
+  /** Returns {@link Refunds#isWaiver}. It matters only once nothing is left to pay. */
+  static boolean isWaiver(OrderRows rows) {
+    PaymentStatus stored = rows.payment().status();
+    return stored == PaymentStatus.PENDING
+        ? rows.order().shippedAt() == null
+        : stored != PaymentStatus.REFUNDED;
+  }
+
+  /**
+   * Returns the status that an order's payment must have. A process of schema version 8 stores the
+   * status of an exchanged order as if the units were returned, which is also accepted.
+   */
+  public static PaymentStatus expected(OrderRows rows, List<Exchange> exchanges) {
+    PaymentStatus ofVersion8 = OrderDecoder.decode(rows, List.of()).paymentStatus();
+    return rows.payment().status() == ofVersion8
+        ? ofVersion8
+        : OrderDecoder.decode(rows, exchanges).paymentStatus();
+  }
+}

@@ -1,0 +1,30 @@
+package io.orderingengine.internal.order.model;
+
+/** The kind of change that a verb has made to an order. */
+public enum ChangeType {
+  /** At most the order's amounts have changed. */
+  MONEY,
+  COUPON_CHANGED,
+  COUPON_RETURNED,
+  DEADLINE_CHANGED,
+
+  /** Maintenance has extended the deadline for an open payment. */
+  POSTPONED,
+  ACCEPTED,
+  WRITTEN_OFF,
+
+  /** All remaining units were shipped, without a list or a reference. */
+  SHIPPED_REST,
+  SHIPPED_PARCEL,
+  SHIPMENT_VOIDED,
+  REFERENCE_CHANGED,
+  REFUNDED,
+  EXCHANGED,
+  CANCELLED,
+  EXPIRED;
+
+  /** Returns whether the customer gets money or a coupon back, while the order may go on. */
+  public boolean isRefund() {
+    return this == REFUNDED || this == COUPON_RETURNED;
+  }
+}

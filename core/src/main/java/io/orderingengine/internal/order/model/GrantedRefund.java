@@ -1,0 +1,36 @@
+package io.orderingengine.internal.order.model;
+
+import io.orderingengine.order.OrderStatus;
+
+/**
+ * The parts of one refund.
+ *
+ * @param toBalance what the balance gets back of an order that a provider payment has paid
+ * @param deducted what lowered the amount due of an unpaid order
+ * @param released what the balance gets back of the money that it paid after a chargeback
+ * @param alreadyReturned what a chargeback or a refund outside the engine had returned already
+ * @param units the number of units that were taken back
+ */
+public record GrantedRefund(
+    long amount, long toBalance, long deducted, long released, long alreadyReturned, long units) {
+
+  /**
+   * Returns the refund between two states of an order.
+   *
+   * @param received the ledger's net amount before the refund. The order's own amount may subtract
+   *     a refund that version 5 left pending after a chargeback
+   */
+  public static GrantedRefund between(OrderFacts before, OrderFacts after, long received) {
+    OrderMoney was = before.money();
+    OrderMoney is = after.money();
+    return new GrantedRefund(
+        is.refunded() - was.refunded(),
+        after.lifecycle().paymentId() == null ? 0 : is.balanceRefunds() - was.balanceRefunds(),
+        is.deducted() - was.deducted(),
+        before.funding().settled() - after.funding().settled(),
+        before.status() == OrderStatus.PAID
+            ? Math.max(0, was.shortfallWith(received) - is.shortfall())
+            : 0,
+        before.goods().remainingUnits() - after.goods().remainingUnits());
+  }
+}

@@ -1,0 +1,81 @@
+package io.orderingengine.internal.order.model;
+
+import static io.orderingengine.order.OrderStatus.CANCELLED;
+import static io.orderingengine.order.OrderStatus.PAID;
+import static io.orderingengine.order.OrderStatus.PLACED;
+
+import io.orderingengine.order.OrderStatus;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An order's status, and the times of its transitions. The status only moves forward: from placed
+ * to paid, and from either to cancelled.
+ *
+ * @param deadline when the order had to be paid, or null if it was paid at checkout
+ * @param acceptedAt when the order was accepted unpaid, or null
+ * @param paymentId the id of the provider payment that paid the order, or null
+ */
+public record Lifecycle(
+    OrderStatus status,
+    boolean isExpired,
+    @Nullable Instant deadline,
+    @Nullable Instant acceptedAt,
+    @Nullable Instant paidAt,
+    @Nullable String paymentId) {
+
+  Lifecycle accepted(Instant now) {
+    return new Lifecycle(status, isExpired, deadline, now, paidAt, paymentId);
+  }
+
+  Lifecycle dueAt(Instant next) {
+    return new Lifecycle(status, isExpired, next, acceptedAt, paidAt, paymentId);
+  }
+
+  /** Returns the lifecycle after this provider payment, or after the balance if that is null. */
+  Lifecycle paid(@Nullable String byPayment, Instant now) {
+    assert status == PLACED : "only a placed order becomes paid";
+    return new Lifecycle(PAID, isExpired, deadline, acceptedAt, now, byPayment);
+  }
+
+  Lifecycle cancelled() {
+    assert status != CANCELLED : "an order is cancelled once";
+    return new Lifecycle(CANCELLED, isExpired, deadline, acceptedAt, paidAt, paymentId);
+  }
+
+  Lifecycle expired() {
+    assert awaitsPayment() : "only an order with a deadline expires";
+    return new Lifecycle(CANCELLED, true, deadline, acceptedAt, paidAt, paymentId);
+  }
+
+  public boolean wasPaid() {
+    return status == PAID || paidAt != null;
+  }
+
+  public boolean wasPaidAtCheckout() {
+    return status != PLACED && deadline == null;
+  }
+
+  public boolean isPaidFromBalance() {
+    return paymentId == null && wasPaid();
+  }
+
+  /** Returns the payment deadline, or null if there is none or the order was accepted unpaid. */
+  public @Nullable Instant expiresAt() {
+    return acceptedAt == null ? deadline : null;
+  }
+
+  /** Returns whether the order is paid, or was accepted unpaid. */
+  boolean isConfirmed() {
+    return status == PAID || isAcceptedUnpaid();
+  }
+
+  boolean isAcceptedUnpaid() {
+    return status == PLACED && acceptedAt != null;
+  }
+
+  /** Returns whether the order is unpaid and has a payment deadline. */
+  boolean awaitsPayment() {
+    return status == PLACED && expiresAt() != null;
+  }
+}

@@ -1,0 +1,37 @@
+package io.orderingengine.internal.order.model;
+
+/** The units of one option in an order, and their price. */
+public record Line(long id, long optionId, Price price, Units units) {
+
+  /**
+   * What a line costs. A replacement costs nothing.
+   *
+   * @param ownDiscount the application's discount on this line alone
+   * @param discountShare the line's share of all discounts, including its own
+   * @param charge an additional charge on the whole line, such as tax
+   */
+  public record Price(long perUnit, long ownDiscount, long discountShare, long charge) {
+    static final Price FREE = new Price(0, 0, 0, 0);
+  }
+
+  Line with(Units next) {
+    return new Line(id, optionId, price, next);
+  }
+
+  Line sharing(long discount) {
+    return new Line(
+        id, optionId, new Price(price.perUnit, price.ownDiscount, discount, price.charge), units);
+  }
+
+  /**
+   * Returns what the customer paid for the first units. Shares are rounded down as if these units
+   * were refunded together, so any sequence of refunds adds up to exactly the amount paid.
+   */
+  public long priceOf(long first) {
+    return price.perUnit * first - share(price.discountShare, first) + share(price.charge, first);
+  }
+
+  private long share(long amount, long first) {
+    return amount / units.ordered() * first + amount % units.ordered() * first / units.ordered();
+  }
+}

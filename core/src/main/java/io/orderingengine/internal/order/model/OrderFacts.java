@@ -1,0 +1,183 @@
+package io.orderingengine.internal.order.model;
+
+import static io.orderingengine.order.OrderStatus.PAID;
+import static io.orderingengine.order.OrderStatus.PLACED;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.PaymentStatus;
+
+/** An order at one moment, and everything that follows from it. Immutable. */
+public record OrderFacts(
+    OrderId id,
+    long userId,
+    Lifecycle lifecycle,
+    Goods goods,
+    Pricing pricing,
+    Refunds refunds,
+    Funding funding,
+    Chargebacks chargebacks) {
+
+  OrderFacts with(Lifecycle next) {
+    return new OrderFacts(id, userId, next, goods, pricing, refunds, funding, chargebacks);
+  }
+
+  OrderFacts with(Goods next) {
+    return new OrderFacts(id, userId, lifecycle, next, pricing, refunds, funding, chargebacks);
+  }
+
+  OrderFacts with(Pricing next) {
+    return new OrderFacts(id, userId, lifecycle, goods, next, refunds, funding, chargebacks);
+  }
+
+  OrderFacts with(Refunds next) {
+    return new OrderFacts(id, userId, lifecycle, goods, pricing, next, funding, chargebacks);
+  }
+
+  OrderFacts with(Funding next) {
+    return new OrderFacts(id, userId, lifecycle, goods, pricing, refunds, next, chargebacks);
+  }
+
+  /** Returns these facts with the chargebacks of the order's ledger. */
+  public OrderFacts with(PaymentLedger ledger) {
+    return new OrderFacts(
+        id, userId, lifecycle, goods, pricing, refunds, funding, Chargebacks.of(this, ledger));
+  }
+
+  public OrderStatus status() {
+    return lifecycle.status();
+  }
+
+  public OrderMoney money() {
+    return new OrderMoney(status(), pricing.price(), goods.refundedValue(), refunds, funding);
+  }
+
+  /** Returns the {@linkplain OrderMoney shortfall}, but on a paid order at most its chargebacks. */
+  public long amountDue() {
+    return Math.max(
+        0, Math.min(money().shortfall(), chargebacks.maxDueAgain() - funding.settled()));
+  }
+
+  boolean isDueAgain() {
+    return status() == PAID && amountDue() > 0;
+  }
+
+  /** Returns the part of an unpaid order's amount due that is its price, and not a chargeback. */
+  long unpaidPrice() {
+    return status() == PLACED ? Math.min(amountDue(), money().providerPart()) : 0;
+  }
+
+  /** Returns whether the order is unpaid, and has shipped or may ship. */
+  boolean isOpenInvoice() {
+    return (status() == PLACED && goods.shippedAt() != null)
+        || (lifecycle.isAcceptedUnpaid() && unitsToShip() > 0);
+  }
+
+  public long unitsToShip() {
+    return status() == OrderStatus.CANCELLED ? 0 : goods.unitsToShip();
+  }
+
+  /**
+   * A refund of money alone leaves an order shippable, because the shop may give the goods away.
+   */
+  boolean isShippable() {
+    return lifecycle.isConfirmed() && goods.shippedAt() == null && goods.remainingUnits() > 0;
+  }
+
+  boolean isExchangeable(ProductOptionId option) {
+    return lifecycle.isConfirmed()
+        && !isDueAgain()
+        && !isRefundedInFull()
+        && goods.lines().size() + goods.linesOf(option.value()).size() <= Checkout.MAX_ITEMS;
+  }
+
+  /**
+   * Returns whether units are still reserved although all money was refunded, or although refunds
+   * outside the engine have emptied the provider payments.
+   */
+  public boolean isRefundedButUnshipped() {
+    return status() == PAID
+        && unitsToShip() > 0
+        && !isDueAgain()
+        && (isRefundedInFull() || (funding.held() <= 0 && money().shortfall() > 0));
+  }
+
+  /**
+   * Returns whether refunds have removed all units and the whole price of an order that was never
+   * paid, and that no provider payment covers in part.
+   */
+  public boolean isUndone() {
+    OrderMoney money = money();
+    return !lifecycle.wasPaid()
+        && goods.remainingUnits() == 0
+        && money.refunded() == money.price()
+        && money.providerPart() == 0;
+  }
+
+  /** Returns whether the shop waived what was left of the price before the order was paid. */
+  private boolean isWaived() {
+    return refunds.isWaiver() && refunds.ofMoney() > 0 && refunds.deducted() == pricing.price();
+  }
+
+  /** Returns whether all units or all money were refunded, in the engine or outside it. */
+  private boolean isRefundedInFull() {
+    OrderMoney money = money();
+    boolean holdsNothing = status() == PAID && money.held() <= -money.takenFromBalance();
+    return goods.remainingUnits() == 0
+        || (money.price() > 0
+            && !isWaived()
+            && (money.refunded() == money.price() || holdsNothing));
+  }
+
+  public OrderState state() {
+    return isDueAgain() ? OrderState.PAYMENT_REVERSED : stateIfNothingIsDue();
+  }
+
+  /** Returns the order's state, ignoring chargebacks. */
+  public OrderState stateIfNothingIsDue() {
+    return switch (status()) {
+      case PLACED -> unpaidState();
+      case PAID -> paidState();
+      case CANCELLED -> lifecycle.isExpired() ? OrderState.EXPIRED : OrderState.CANCELLED;
+    };
+  }
+
+  private OrderState unpaidState() {
+    if (goods.shippedAt() != null) {
+      return OrderState.SHIPPED_UNPAID;
+    }
+    return lifecycle.expiresAt() == null && !isRefundedInFull()
+        ? OrderState.AWAITING_SHIPMENT
+        : OrderState.AWAITING_PAYMENT;
+  }
+
+  private OrderState paidState() {
+    if (isRefundedInFull()) {
+      return OrderState.REFUNDED;
+    }
+    return goods.shippedAt() == null ? OrderState.AWAITING_SHIPMENT : OrderState.SHIPPED;
+  }
+
+  public PaymentStatus paymentStatus() {
+    return switch (status()) {
+      case PLACED -> PaymentStatus.PENDING;
+      case PAID -> paidStatus();
+      case CANCELLED ->
+          lifecycle.paidAt() == null ? PaymentStatus.CANCELLED : PaymentStatus.REFUNDED;
+    };
+  }
+
+  private PaymentStatus paidStatus() {
+    boolean hasMoneyRefunds = refunds.ofMoney() > 0 && !isWaived();
+    if (!hasMoneyRefunds && !goods.hasRefundedUnits()) {
+      return PaymentStatus.PAID;
+    }
+    return (hasMoneyRefunds || goods.remainingUnits() == 0) && money().refunded() == pricing.price()
+        ? PaymentStatus.REFUNDED
+        : PaymentStatus.PARTLY_REFUNDED;
+  }
+}

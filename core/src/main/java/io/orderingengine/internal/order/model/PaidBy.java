@@ -1,0 +1,10 @@
+package io.orderingengine.internal.order.model;
+
+/** What has left nothing due on a paid order. */
+public enum PaidBy {
+  /** A payment or a waiver. This value also stands for an order that is not paid. */
+  CUSTOMER,
+
+  /** Units of an invoice came back, and their value was deducted from the amount due. */
+  RETURNS
+}

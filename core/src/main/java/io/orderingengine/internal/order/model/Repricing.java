@@ -1,0 +1,64 @@
+package io.orderingengine.internal.order.model;
+
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.order.CouponNotChangeable;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Calculates an order's discounts again, with another coupon. Single-use; not thread-safe. */
+final class Repricing {
+  private final OrderFacts order;
+  private final CustomerCoupon.Lookup coupons;
+  private final Discounts discounts;
+  private @Nullable IssuedCouponId coupon;
+
+  Repricing(OrderFacts order, CustomerCoupon.Lookup coupons) {
+    this.order = order;
+    this.coupons = coupons;
+    List<Line> lines = order.goods().lines();
+    discounts = new Discounts(lines.size());
+    for (int i = 0; i < lines.size(); i++) {
+      Line line = lines.get(i);
+      discounts.addItem(
+          i, line.price().perUnit() * line.units().ordered(), line.price().ownDiscount());
+    }
+    discounts.discountOrder(Objects.requireNonNullElse(order.pricing().ownDiscount(), 0L));
+  }
+
+  /** Applies a coupon, or none if it is null. Returns why that is impossible, or null. */
+  @Nullable Rejection tryCoupon(@Nullable IssuedCouponId id, Instant now) {
+    if (order.funding().held() > 0 || order.refunds().deducted() > 0) {
+      return new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.PARTLY_PAID);
+    }
+    if (hasUnknownDiscounts()) {
+      return new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.UNKNOWN_DISCOUNTS);
+    }
+    coupon = id;
+    return id == null
+        ? null
+        : discounts.applyCoupon(id, coupons.find(id.value()), order.userId(), now);
+  }
+
+  private boolean hasUnknownDiscounts() {
+    Pricing pricing = order.pricing();
+    Long id = pricing.issuedCouponId();
+    CustomerCoupon current = id == null ? null : coupons.find(id);
+    return (pricing.ownDiscount() == null && pricing.discount() > 0)
+        || (current != null && !current.hasDiscount());
+  }
+
+  /** Returns the order at its new price. The balance pays no more than that. */
+  OrderFacts result() {
+    Pricing pricing = order.pricing().with(discounts, coupon);
+    return order
+        .with(pricing)
+        .with(order.goods().sharing(discounts.shares()))
+        .with(
+            order
+                .funding()
+                .withBalancePart(Math.min(order.funding().balancePart(), pricing.price())));
+  }
+}

@@ -1,0 +1,491 @@
+package io.orderingengine.internal.order.model;
+
+import static io.orderingengine.order.OrderStatus.CANCELLED;
+import static io.orderingengine.order.OrderStatus.PAID;
+import static io.orderingengine.order.OrderStatus.PLACED;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
+import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.order.AlreadyAccepted;
+import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.NotAwaitingPayment;
+import io.orderingengine.order.NotCancellable;
+import io.orderingengine.order.NotExchangeable;
+import io.orderingengine.order.NotPayable;
+import io.orderingengine.order.NotRefundable;
+import io.orderingengine.order.NotReturned;
+import io.orderingengine.order.NotShippable;
+import io.orderingengine.order.NotWaivable;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.SeveralShipments;
+import io.orderingengine.order.ShipmentNotFound;
+import io.orderingengine.order.ShipmentNotVoidable;
+import io.orderingengine.order.TooManyShipped;
+import io.orderingengine.order.TooMuchRefunded;
+import io.orderingengine.order.WrongPaymentAmount;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.WriteOffRefused;
+import io.orderingengine.support.CanIgnoreReturnValue;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An existing order during one change. Each verb either returns a rejection and changes nothing, or
+ * changes the order, names its {@link Effects} and returns null. {@link #settle} ends the change.
+ * Not thread-safe.
+ */
+public final class SalesOrder {
+  private final OrderId id;
+  private final OrderFacts before;
+  private final PaymentLedger ledger;
+  private final Instant now;
+  private final OpenPayments openPayments;
+  private final Effects effects = new Effects();
+
+  private OrderFacts order;
+  private Shipments shipments;
+  private WriteOffs writeOffs;
+  private ChangeType change = ChangeType.MONEY;
+
+  /** The id of the payment whose event is being recorded, or null. */
+  private @Nullable String reportedPayment;
+
+  /** Begins a change at the time of the ledger. */
+  public SalesOrder(
+      OrderFacts order,
+      Shipments shipments,
+      WriteOffs writeOffs,
+      List<OpenPayment> openPayments,
+      PaymentLedger ledger) {
+    this.order = order;
+    this.shipments = shipments;
+    this.writeOffs = writeOffs;
+    this.ledger = ledger;
+    id = order.id();
+    before = order;
+    now = ledger.now();
+    this.openPayments = new OpenPayments(this, openPayments);
+  }
+
+  /** Pays the whole order from the balance. After a chargeback, pays the amount due instead. */
+  public @Nullable Rejection pay() {
+    if (order.isDueAgain()) {
+      return coverChargeback(Money.of(order.amountDue()));
+    }
+    return isPayable() ? chooseBalancePart(order.money().payable()) : notPayable();
+  }
+
+  /** Pays a part of the order from the balance, instead of any part that was paid earlier. */
+  public @Nullable Rejection payFromBalance(Money part) {
+    if (order.isDueAgain()) {
+      return coverChargeback(part);
+    }
+    OrderMoney money = order.money();
+    if (isPayable()) {
+      return chooseBalancePart(
+          Math.min(part.amount(), money.payable() - Math.max(0, money.held())));
+    }
+    boolean isRepeat = order.status() == PAID && part.amount() >= money.balancePart();
+    return isRepeat ? null : notPayable();
+  }
+
+  private boolean isPayable() {
+    return order.status() == PLACED && !isOverdue();
+  }
+
+  private Rejection notPayable() {
+    return new NotPayable(id, order.status());
+  }
+
+  private @Nullable Rejection coverChargeback(Money offered) {
+    long due = order.amountDue();
+    return offered.amount() < due
+        ? new WrongPaymentAmount(id, Money.of(due), offered)
+        : become(order.with(order.funding().settling(due)), change);
+  }
+
+  private @Nullable Rejection chooseBalancePart(long part) {
+    long paid = order.funding().balancePart();
+    return order.lifecycle().acceptedAt() != null && part < paid
+        ? new AlreadyAccepted(id, Money.of(paid))
+        : become(order.with(order.funding().withBalancePart(part)), change);
+  }
+
+  /** Records a provider's event. The payment must not belong to another order. */
+  public @Nullable Rejection record(PaymentEvent event) {
+    return eventsOf(event.paymentId()).record(event);
+  }
+
+  /**
+   * Returns the recorder of a payment's events. That payment is the first to pay or be refunded.
+   */
+  public PaymentEventRecorder eventsOf(String paymentId) {
+    reportedPayment = paymentId;
+    return new PaymentEventRecorder(ledger);
+  }
+
+  /** Stops pursuing the amount due of an invoice or a chargeback, once nothing is left to ship. */
+  public @Nullable Rejection writeOff() {
+    if (writeOffs.cover(order)) {
+      return null;
+    }
+    long due = order.isOpenInvoice() || ledger.chargedBack() > 0 ? order.amountDue() : 0;
+    if (due == 0 || order.unitsToShip() > 0) {
+      return new WriteOffRefused(id, due == 0 ? 0 : order.unitsToShip());
+    }
+    writeOffs = writeOffs.plus(due, order.chargebacks().count());
+    return become(order, ChangeType.WRITTEN_OFF);
+  }
+
+  /** Gives an order that awaits payment a coupon, instead of any that it has. */
+  public @Nullable Rejection applyCoupon(IssuedCouponId coupon, CustomerCoupon.Lookup coupons) {
+    boolean isRepeat = order.status() != CANCELLED && order.pricing().uses(coupon);
+    return isRepeat ? null : replaceCoupon(coupon, coupons);
+  }
+
+  /** Removes the coupon of an order that awaits payment. */
+  public @Nullable Rejection removeCoupon(CustomerCoupon.Lookup coupons) {
+    boolean isRepeat =
+        order.lifecycle().awaitsPayment() && order.pricing().issuedCouponId() == null;
+    return isRepeat ? null : replaceCoupon(null, coupons);
+  }
+
+  private @Nullable Rejection replaceCoupon(
+      @Nullable IssuedCouponId coupon, CustomerCoupon.Lookup coupons) {
+    if (!order.lifecycle().awaitsPayment()) {
+      return new NotAwaitingPayment(id, order.state());
+    }
+    var repricing = new Repricing(order, coupons);
+    Rejection rejection = isOverdue() ? notPayable() : repricing.tryCoupon(coupon, now);
+    if (rejection != null) {
+      return rejection;
+    }
+    releaseCoupon();
+    if (coupon != null) {
+      effects.add(new Effects.UseCoupon(coupon.value()));
+    }
+    return become(repricing.result(), ChangeType.COUPON_CHANGED);
+  }
+
+  /**
+   * Makes the coupon of a shipped order usable again, after all units were returned. The order
+   * gives the coupon up, so that a repeated call cannot free it after the customer has reused it.
+   */
+  public @Nullable Rejection returnCoupon() {
+    Goods goods = order.goods();
+    if (goods.shippedAt() == null || goods.remainingUnits() > 0) {
+      return new NotReturned(id, goods.shippedAt(), goods.remainingUnits());
+    }
+    Long coupon = order.pricing().issuedCouponId();
+    if (coupon == null || order.status() == CANCELLED) {
+      return null;
+    }
+    effects.add(new Effects.RestoreCoupon(coupon));
+    return become(order.with(order.pricing().withoutIssuedCoupon()), ChangeType.COUPON_RETURNED);
+  }
+
+  /**
+   * A paid order with shipments is cancelled only if its parcels were refused, so it was no sale.
+   */
+  private void releaseCoupon() {
+    Long coupon = order.pricing().issuedCouponId();
+    if (coupon != null) {
+      boolean wasSale = order.lifecycle().wasPaid() && !order.goods().hasShippedUnits();
+      effects.add(wasSale ? new Effects.RestoreCoupon(coupon) : new Effects.ReleaseCoupon(coupon));
+    }
+  }
+
+  /** Moves the payment deadline. */
+  public @Nullable Rejection changeDeadline(Instant deadline) {
+    if (!order.lifecycle().awaitsPayment()) {
+      return new NotAwaitingPayment(id, order.state());
+    }
+    return deadline.equals(order.lifecycle().deadline())
+        ? null
+        : become(order.with(order.lifecycle().dueAt(deadline)), ChangeType.DEADLINE_CHANGED);
+  }
+
+  /** Extends the payment deadline while an open payment may still succeed. */
+  void postpone(Instant deadline) {
+    if (deadline.isAfter(order.lifecycle().deadline())) {
+      become(order.with(order.lifecycle().dueAt(deadline)), ChangeType.POSTPONED);
+    }
+  }
+
+  /** Lets the order ship before it is paid, and ends its deadline. */
+  public @Nullable Rejection acceptUnpaid() {
+    if (order.status() == CANCELLED) {
+      return notPayable();
+    }
+    return order.status() == PLACED && order.lifecycle().acceptedAt() == null
+        ? become(order.with(order.lifecycle().accepted(now)), ChangeType.ACCEPTED)
+        : null;
+  }
+
+  /** Ships all remaining units. */
+  public @Nullable Rejection ship() {
+    if (order.goods().shippedAt() != null) {
+      return null;
+    }
+    return order.isShippable() && !order.isDueAgain()
+        ? send(order.goods().toShipByOption(), null, ChangeType.SHIPPED_REST)
+        : new NotShippable(id, order.status());
+  }
+
+  /** Ships the listed units. A chargeback stops only a parcel that has not left. */
+  public @Nullable Rejection ship(NewShipment shipment) {
+    if (!order.isShippable() || (order.isDueAgain() && !Boolean.TRUE.equals(shipment.hasLeft()))) {
+      return new NotShippable(id, order.status());
+    }
+    Map<Long, Long> left = order.goods().toShipByOption();
+    Map<Long, Long> wanted = shipment.items().isEmpty() ? left : Shipments.byOption(shipment);
+    for (Map.Entry<Long, Long> units : wanted.entrySet()) {
+      long remaining = left.getOrDefault(units.getKey(), 0L);
+      if (units.getValue() > remaining) {
+        return new TooManyShipped(
+            id, ProductOptionId.of(units.getKey()), units.getValue(), remaining);
+      }
+    }
+    return send(wanted, shipment.reference(), ChangeType.SHIPPED_PARCEL);
+  }
+
+  private @Nullable Rejection send(
+      Map<Long, Long> units, @Nullable String reference, ChangeType type) {
+    List<ShipmentLine> parcel = Shipments.pack(order.goods(), units, reference, now);
+    shipments = shipments.plus(parcel);
+    return become(order.with(order.goods().shipping(parcel).completedIfAllShipped(now)), type);
+  }
+
+  /** Takes back a shipment that never left. Its units await shipment, and write-offs end. */
+  public @Nullable Rejection voidShipment(long shipmentId) {
+    if (!shipments.contains(shipmentId)) {
+      return new ShipmentNotFound(id, shipmentId);
+    }
+    List<ShipmentLine> parcel = shipments.unvoided(shipmentId);
+    if (parcel.isEmpty()) {
+      return null;
+    }
+    if (order.status() == CANCELLED || order.goods().hasReturnsFrom(parcel)) {
+      return new ShipmentNotVoidable(id, shipmentId, order.status());
+    }
+    parcel.forEach(
+        line ->
+            effects.add(new Effects.ReserveAgain(line.optionId(), line.units(), line.shippedAt())));
+    shipments = shipments.voiding(shipmentId, now);
+    writeOffs = WriteOffs.NONE;
+    return become(order.with(order.goods().unshipping(parcel)), ChangeType.SHIPMENT_VOIDED);
+  }
+
+  /** Replaces a shipment's reference, such as its tracking number. */
+  public @Nullable Rejection changeShipmentReference(long shipmentId, @Nullable String reference) {
+    if (!shipments.contains(shipmentId)) {
+      return new ShipmentNotFound(id, shipmentId);
+    }
+    Shipments earlier = shipments;
+    shipments = shipments.withReference(shipmentId, reference);
+    return shipments.equals(earlier) ? null : become(order, ChangeType.REFERENCE_CHANGED);
+  }
+
+  /** Takes units back, and refunds their value less what the shop withholds. */
+  public @Nullable Rejection refundItems(ItemReturns returns) {
+    Rejection rejection = order.lifecycle().isConfirmed() ? returns.check(order) : notRefundable();
+    if (rejection != null) {
+      return rejection;
+    }
+    Goods goods = returns.takeBack(order.goods(), effects).completedIfAllShipped(now);
+    long value = order.with(goods).money().refunded() - order.money().refunded();
+    long withheld = Math.min(returns.withheld(order.goods(), goods), value);
+    return grantRefund(
+        order.with(goods).with(order.refunds().withholding(withheld)), goods.shippedAt() == null);
+  }
+
+  /** Refunds an amount without taking units back. */
+  public @Nullable Rejection refund(Money amount) {
+    if (!order.lifecycle().isConfirmed()) {
+      return notRefundable();
+    }
+    long left = order.pricing().price() - order.money().refunded();
+    return amount.amount() > left
+        ? new TooMuchRefunded(id, amount, Money.of(left))
+        : grantRefund(
+            order.with(order.refunds().plus(amount.amount())), order.goods().shippedAt() == null);
+  }
+
+  /** Lowers the amount due of an unpaid order: by {@code amount}, or to zero if that is null. */
+  public @Nullable Rejection waive(@Nullable Money amount) {
+    long waivable = order.unpaidPrice();
+    long waived = amount == null ? waivable : amount.amount();
+    return waivable == 0 || waived > waivable
+        ? new NotWaivable(id, Money.of(waivable))
+        : grantRefund(order.with(order.refunds().plus(waived)), /* isWaiver= */ true);
+  }
+
+  private Rejection notRefundable() {
+    return new NotRefundable(id, order.status());
+  }
+
+  /**
+   * Lowers the amount due of an unpaid order first. An order that then has no units and no money
+   * left was never a sale, so it is cancelled instead of becoming paid.
+   */
+  private @Nullable Rejection grantRefund(OrderFacts refunded, boolean isWaiver) {
+    if (order.status() != PLACED) {
+      return become(refunded, ChangeType.REFUNDED);
+    }
+    long amount = refunded.money().refunded() - order.money().refunded();
+    OrderFacts next =
+        refunded.with(
+            refunded.refunds().deducting(Math.min(amount, order.unpaidPrice()), isWaiver));
+    if (next.isUndone()) {
+      releaseCoupon();
+      next = next.with(next.lifecycle().cancelled());
+    }
+    return become(next, ChangeType.REFUNDED);
+  }
+
+  /**
+   * Replaces units with as many units of another option, which inherit their value.
+   *
+   * @param ids supplies the ids of the new lines and exchanges
+   */
+  public @Nullable Rejection exchange(
+      ReturnedItem returned, ProductOptionId replacement, LongSupplier ids) {
+    var returns = new ItemReturns(List.of(returned));
+    Rejection rejection =
+        order.isExchangeable(returned.optionId())
+            ? returns.check(order)
+            : new NotExchangeable(id, order.state());
+    if (rejection != null) {
+      return rejection;
+    }
+    Goods goods = returns.takeBack(order.goods(), effects);
+    effects.add(new Effects.Sell(replacement.value(), returned.quantity()));
+    goods =
+        goods.replacing(order.goods(), returned.optionId().value(), replacement.value(), ids, now);
+    return become(order.with(goods), ChangeType.EXCHANGED);
+  }
+
+  /** Cancels an order of which nothing has shipped. */
+  public @Nullable Rejection cancel(Disposal units) {
+    if (order.status() == CANCELLED) {
+      return notCancellable();
+    }
+    Instant shippedAt = shipments.firstShippedAt().orElse(order.goods().shippedAt());
+    return shippedAt == null ? close(units) : new AlreadyShipped(id, shippedAt);
+  }
+
+  /** Cancels an order only if it is unpaid, and nothing has shipped. */
+  public @Nullable Rejection cancelUnpaid(Disposal units) {
+    return order.status() == PLACED ? cancel(units) : new NotCancellable(id, order.status());
+  }
+
+  /**
+   * Cancels an invoice whose parcel has come back. With several parcels, some may still be with the
+   * customer, so all units must have been taken back first.
+   */
+  public @Nullable Rejection returnUnpaid(Disposal units, PaidBy paidBy) {
+    if (order.goods().remainingUnits() > order.unitsToShip()) {
+      if (order.status() != PLACED) {
+        return notCancellable();
+      }
+      if (shipments.count() > 1) {
+        return new SeveralShipments(id, shipments.count());
+      }
+    }
+    return returnAllUnpaid(units, paidBy);
+  }
+
+  /** Cancels an invoice all of whose parcels have come back, even if returns have made it paid. */
+  public @Nullable Rejection returnAllUnpaid(Disposal units, PaidBy paidBy) {
+    boolean isRefused =
+        order.status() == PAID && paidBy == PaidBy.RETURNS && order.goods().hasShippedUnits();
+    return order.status() == PLACED || isRefused ? close(units) : notCancellable();
+  }
+
+  /** Accepts a call that follows the refund of the last unit, if that has cancelled the order. */
+  private @Nullable Rejection notCancellable() {
+    return order.isUndone() ? null : new NotCancellable(id, order.status());
+  }
+
+  private @Nullable Rejection close(Disposal units) {
+    release(units);
+    return become(order.with(order.lifecycle().cancelled()), ChangeType.CANCELLED);
+  }
+
+  /** Cancels an {@linkplain #isOverdue overdue} order. */
+  public void expire() {
+    release(Disposal.RESTOCK);
+    become(order.with(order.lifecycle().expired()), ChangeType.EXPIRED);
+  }
+
+  private void release(Disposal units) {
+    units.release(order.goods(), effects);
+    releaseCoupon();
+  }
+
+  /**
+   * Ends the change: marks the order as paid if its payments cover it, refunds what the providers
+   * hold in excess, and debits or credits the balance.
+   */
+  public void settle(RefundRoute route) {
+    become(
+        new Settlement(before, change, ledger, reportedPayment, route).apply(order, effects),
+        change);
+    openPayments.follow(before);
+  }
+
+  @CanIgnoreReturnValue
+  private @Nullable Rejection become(OrderFacts next, ChangeType type) {
+    assert Invariants.brokenBy(order, next).isEmpty()
+        : id + ": " + Invariants.brokenBy(order, next);
+    order = next;
+    change = type;
+    return null;
+  }
+
+  public boolean isOverdue() {
+    Instant expiresAt = order.lifecycle().expiresAt();
+    return order.status() == PLACED && expiresAt != null && !now.isBefore(expiresAt);
+  }
+
+  public OrderFacts facts() {
+    return order;
+  }
+
+  public OrderFacts factsBefore() {
+    return before;
+  }
+
+  public ChangeType change() {
+    return change;
+  }
+
+  public Effects effects() {
+    return effects;
+  }
+
+  public Shipments shipments() {
+    return shipments;
+  }
+
+  public WriteOffs writeOffs() {
+    return writeOffs;
+  }
+
+  public OpenPayments openPayments() {
+    return openPayments;
+  }
+
+  public PaymentLedger ledger() {
+    return ledger;
+  }
+}

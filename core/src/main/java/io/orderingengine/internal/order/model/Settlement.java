@@ -1,0 +1,80 @@
+package io.orderingengine.internal.order.model;
+
+import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.internal.command.ledger.PendingRefundReconciler;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.RepaymentReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reconciles an order with its provider payments and the balance after a change.
+ *
+ * @param reportedPayment the id of the payment whose event was recorded, or null
+ */
+record Settlement(
+    OrderFacts before,
+    ChangeType change,
+    PaymentLedger ledger,
+    @Nullable String reportedPayment,
+    RefundRoute route) {
+
+  OrderFacts apply(OrderFacts changed, Effects effects) {
+    OrderFacts order = paidIfCovered(changed).with(ledger);
+    long received = ledger.held();
+    order = order.with(order.money().keepingEntitled(received, order.chargebacks().maxDueAgain()));
+    refundExcess(order, received - order.funding().held(), effects);
+    moveBalance(order, effects);
+    return order;
+  }
+
+  private OrderFacts paidIfCovered(OrderFacts order) {
+    long part = order.money().providerPart();
+    return order.status() == OrderStatus.PLACED && (part == 0 || ledger.heldOnReceipt() >= part)
+        ? order.with(order.lifecycle().paid(part == 0 ? null : payingPayment(), ledger.now()))
+        : order;
+  }
+
+  private String payingPayment() {
+    return reportedPayment == null || ledger.payment(reportedPayment).isRefused()
+        ? ledger.largestPayment().id()
+        : reportedPayment;
+  }
+
+  private void refundExcess(OrderFacts order, long excess, Effects effects) {
+    // Refunds of partial payments are always tracked. The application would not send these refunds
+    // itself, because no API result reports them.
+    boolean isPartial = order.lifecycle().paymentId() == null && before.funding().held() > 0;
+    var refunds = new PendingRefundReconciler(ledger, route.isTracked() || isPartial);
+    RepaymentReason reason = reason(order);
+    if (route.asCredit() && (change == ChangeType.REFUNDED || change == ChangeType.CANCELLED)) {
+      long granted = before.money().entitled() - order.money().entitled();
+      refunds
+          .settleAsCredit(excess, granted, reason)
+          .forEach(entry -> effects.add(new Effects.StoreCredit(entry.id(), entry.amount())));
+    }
+    refunds.settle(
+        excess - effects.storeCredit(), ledger.hasReceivedMore() ? reportedPayment : null, reason);
+  }
+
+  private RepaymentReason reason(OrderFacts order) {
+    if (change.isRefund()) {
+      return RepaymentReason.REFUND;
+    }
+    return order.status() == OrderStatus.CANCELLED && !ledger.hasReceivedMore()
+        ? RepaymentReason.CANCELLATION
+        : RepaymentReason.UNUSABLE_PAYMENT;
+  }
+
+  /** The history of a balance that has paid an order lists even a return that is worth nothing. */
+  private void moveBalance(OrderFacts order, Effects effects) {
+    long taken = order.money().takenFromBalance() - before.money().takenFromBalance();
+    boolean isReturn =
+        order.status() != before.status()
+            || order.goods().remainingUnits() != before.goods().remainingUnits();
+    if (taken > 0) {
+      effects.add(new Effects.Debit(taken));
+    } else if (taken < 0 || (isReturn && before.lifecycle().isPaidFromBalance())) {
+      effects.add(new Effects.Credit(-taken));
+    }
+  }
+}
