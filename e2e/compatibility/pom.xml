@@ -151,6 +151,7 @@
             <ignoreMissingClasses>true</ignoreMissingClasses>
             <!-- The packages that are not exported -->
             <excludes>
+              <exclude>io.orderingengine.check</exclude>
               <exclude>io.orderingengine.support</exclude>
               <exclude>io.orderingengine.internal</exclude>
               <exclude>io.orderingengine.jdbi.database</exclude>
