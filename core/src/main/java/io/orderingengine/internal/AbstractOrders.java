@@ -1,13 +1,19 @@
 package io.orderingengine.internal;
 
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.internal.command.order.CouponOperations;
+import io.orderingengine.internal.command.order.MetadataOperation;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.OrderHistories;
+import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
+import io.orderingengine.internal.order.mapper.MetadataRows;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.query.OrderSearch;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
@@ -16,13 +22,21 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.Table;
+import io.orderingengine.support.MetadataText;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The methods that {@link EngineOrders} and {@link EngineUserOrders} share. Thread-safe. */
 abstract class AbstractOrders {
@@ -48,7 +62,66 @@ abstract class AbstractOrders {
   }
 
   public final Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
-    return calls.run(orderId, OrderOperation.applyCoupon(Require.present("coupon", coupon)));
+    return calls.run(orderId, CouponOperations.apply(held(coupon)));
+  }
+
+  public final Outcome<Order> claimCoupon(OrderId orderId, CouponId coupon) {
+    return calls.run(orderId, CouponOperations.apply(claimed(coupon)));
+  }
+
+  public final Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key) {
+    return calls.run(orderId, CouponOperations.pay(held(coupon)), key);
+  }
+
+  public final Outcome<Order> payWithCoupon(OrderId orderId, CouponId coupon, String key) {
+    return calls.run(orderId, CouponOperations.pay(claimed(coupon)), key);
+  }
+
+  private static ChosenCoupon.Choice held(IssuedCouponId coupon) {
+    return new ChosenCoupon.Choice(Require.present("coupon", coupon), null);
+  }
+
+  private ChosenCoupon.Choice claimed(CouponId coupon) {
+    Require.present("coupon", coupon);
+    gateway.requireTable(Table.COUPON_CLAIMS);
+    return new ChosenCoupon.Choice(null, coupon);
+  }
+
+  public final Map<String, String> metadata(OrderId orderId) {
+    return metadata(List.of(Require.present("orderId", orderId))).getOrDefault(orderId, Map.of());
+  }
+
+  public final Map<OrderId, Map<String, String>> metadata(Collection<OrderId> orderIds) {
+    Require.within(
+        0, PageRequest.MAX_SIZE, "orderIds", Require.present("orderIds", orderIds).size());
+    RowIds ids = RowIds.of(orderIds, id -> Require.present("orderIds", id).value());
+    Map<Long, MetadataRows> found =
+        gateway.read(queries -> MetadataRows.read(calls.visible(ids, queries), queries));
+    Map<OrderId, Map<String, String>> all = new LinkedHashMap<>();
+    for (OrderId id : orderIds) {
+      MetadataRows rows = found.get(id.value());
+      all.put(id, rows == null ? Map.of() : rows.decode().entries());
+    }
+    return Collections.unmodifiableMap(all);
+  }
+
+  public final Outcome<Order> changeMetadata(
+      OrderId orderId, Map<String, ? extends @Nullable String> changes) {
+    Map<String, @Nullable String> copy = new HashMap<>();
+    int values = 0;
+    for (var change : Require.present("changes", changes).entrySet()) {
+      MetadataText.requireKey(change.getKey());
+      String value = change.getValue();
+      if (value != null) {
+        MetadataText.requireValue(change.getKey(), value);
+        if (++values > Checkout.MAX_METADATA_KEYS) {
+          throw MetadataText.tooMany(change.getKey(), Checkout.MAX_METADATA_KEYS);
+        }
+      }
+      copy.put(change.getKey(), value);
+    }
+    gateway.requireTable(Table.ORDER_METADATA);
+    return calls.run(orderId, MetadataOperation.of(copy));
   }
 
   public final Outcome<Order> removeCoupon(OrderId orderId) {

@@ -17,6 +17,7 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
+import io.orderingengine.order.Quote;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
@@ -100,16 +101,39 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     return gateway.run(placeCommand(checkout), Require.key(key));
   }
 
+  @Override
+  public Quote quote(Checkout checkout) {
+    return gateway.dryRun(command(checkout, null).quote()).orElseThrow();
+  }
+
+  @Override
+  public Quote quotePlace(Checkout checkout) {
+    return gateway.dryRun(command(checkout, unpaidFor).quote()).orElseThrow();
+  }
+
   private PlaceOrder placeCommand(Checkout checkout) {
     Duration own = Require.present("checkout", checkout).payWithin();
     return placeCommand(checkout, own == null ? unpaidFor : own);
   }
 
   private PlaceOrder placeCommand(Checkout checkout, @Nullable Duration unpaidFor) {
-    Require.positive("items", Require.present("checkout", checkout).items().size());
+    if (calls.options().isDryRun()) {
+      throw new IllegalStateException(
+          "a new order has no dry run: call "
+              + (unpaidFor == null ? "quote" : "quotePlace")
+              + ", which charges nothing");
+    }
     calls.options().requireUnconditional("a checkout");
+    return command(checkout, unpaidFor);
+  }
+
+  private PlaceOrder command(Checkout checkout, @Nullable Duration unpaidFor) {
+    Require.positive("items", Require.present("checkout", checkout).items().size());
     if (checkout.claimedCouponId() != null) {
       gateway.requireTable(Table.COUPON_CLAIMS);
+    }
+    if (!checkout.metadata().isEmpty()) {
+      gateway.requireTable(Table.ORDER_METADATA);
     }
     return new PlaceOrder(
         checkout, unpaidFor, sharesRefunds, calls.tracking(), calls.options().reason());

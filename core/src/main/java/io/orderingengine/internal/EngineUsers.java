@@ -4,6 +4,7 @@ import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.job.UserErasure;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
 import io.orderingengine.user.NewUser;
@@ -52,7 +53,7 @@ public final class EngineUsers implements Users {
 
   @Override
   public Outcome<User> erase(UserId id) {
-    return gateway.run(ChangeUser.erase(Require.present("id", id)));
+    return new UserErasure(gateway).erase(Require.present("id", id));
   }
 
   @Override

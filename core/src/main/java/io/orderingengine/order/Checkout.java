@@ -8,18 +8,23 @@ import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.support.CopyOnWriteFields;
+import io.orderingengine.support.MetadataText;
 import io.orderingengine.support.Require;
+import io.orderingengine.user.UserErased;
 import io.orderingengine.user.UserId;
+import io.orderingengine.user.Users;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +40,9 @@ public final class Checkout {
 
   /** The maximum quantity of one product option in an order, 10<sup>9</sup>. */
   public static final long MAX_QUANTITY = 1_000_000_000;
+
+  /** The maximum number of keys in an order's metadata. */
+  public static final int MAX_METADATA_KEYS = 50;
 
   private final Fields fields;
 
@@ -56,6 +64,7 @@ public final class Checkout {
     Money fee = Money.ZERO;
     @Nullable Money fromBalance;
     @Nullable Money expectedPayment;
+    Map<String, String> metadata = Map.of();
 
     /**
      * The options that received a charge through {@code addCharge} rather than the deprecated
@@ -119,7 +128,8 @@ public final class Checkout {
    * already holds the coupon, this call is the same as {@link #coupon}.
    *
    * <p>The order may be rejected with {@link CouponNotFound}, {@link CouponNotOpen} or {@link
-   * CouponSoldOut}, before the other checks of a coupon.
+   * CouponSoldOut}, before the other checks of a coupon. Those name a coupon that the user never
+   * held by the value of {@code id}.
    */
   public Checkout claimCoupon(CouponId id) {
     return withCoupon(null, Require.present("couponId", id));
@@ -323,6 +333,28 @@ public final class Checkout {
   }
 
   /**
+   * Sets one key of the order's metadata: the application's own texts, such as a delivery address.
+   * They are stored in the order's commit, and count as personal data, which {@link Users#erase}
+   * clears. Read them with {@link Orders#metadata(OrderId)}.
+   *
+   * <p>An order has at most {@link #MAX_METADATA_KEYS} keys. A cart with metadata may be rejected
+   * with {@link UserErased}.
+   *
+   * @param key 1 to 40 characters, not blank; keys are compared exactly
+   * @param value at most 500 characters, which may be empty, and must not include U+0000
+   */
+  public Checkout metadata(String key, String value) {
+    MetadataText.requireKey(key);
+    MetadataText.requireValue(key, value);
+    Map<String, String> all = new TreeMap<>(fields.metadata);
+    all.put(key, value);
+    if (all.size() > MAX_METADATA_KEYS) {
+      throw MetadataText.tooMany(key, MAX_METADATA_KEYS);
+    }
+    return new Checkout(fields.with(next -> next.metadata = Collections.unmodifiableMap(all)));
+  }
+
+  /**
    * Sets how long this order may stay unpaid, such as a day for a bank transfer. Overrides the
    * engine's default, and applies only to {@link Orders#place}.
    *
@@ -391,6 +423,11 @@ public final class Checkout {
     return fields.externalId;
   }
 
+  /** Returns the metadata, sorted by key. */
+  public Map<String, String> metadata() {
+    return fields.metadata;
+  }
+
   /** Returns how long the order may stay unpaid, or null if the engine's default applies. */
   public @Nullable Duration payWithin() {
     return fields.payWithin;
@@ -426,7 +463,7 @@ public final class Checkout {
 
   @Override
   public String toString() {
-    return "Checkout[userId=%s, items=%s, issuedCouponId=%s%s, discount=%s, expectedTotal=%s, externalId=%s, payWithin=%s, discounts=%s, charges=%s, fee=%s, fromBalance=%s, expectedPayment=%s]"
+    return "Checkout[userId=%s, items=%s, issuedCouponId=%s%s, discount=%s, expectedTotal=%s, externalId=%s, payWithin=%s, discounts=%s, charges=%s, fee=%s, fromBalance=%s, expectedPayment=%s%s]"
         .formatted(
             userId(),
             items(),
@@ -440,7 +477,8 @@ public final class Checkout {
             fields.charges,
             fee(),
             fromBalance(),
-            expectedPayment());
+            expectedPayment(),
+            metadata().isEmpty() ? "" : ", metadataKeys=" + metadata().size());
   }
 
   @Override
@@ -468,6 +506,7 @@ public final class Checkout {
         fields.fee,
         fields.fromBalance,
         fields.expectedPayment,
+        fields.metadata,
         fields.addedCharges,
         fields.droppedCharge);
   }

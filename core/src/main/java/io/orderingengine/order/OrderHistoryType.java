@@ -91,5 +91,11 @@ public enum OrderHistoryType {
    * Units were {@linkplain Orders#exchange exchanged}. The amount is their value, and the reference
    * is the {@link Exchange#id}. No money moves.
    */
-  EXCHANGED
+  EXCHANGED,
+
+  /**
+   * The order's {@linkplain Orders#changeMetadata metadata changed}. The reference lists the keys,
+   * shortened to about 250 characters, but never the values.
+   */
+  METADATA_CHANGED
 }

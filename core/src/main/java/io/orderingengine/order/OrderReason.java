@@ -38,6 +38,8 @@ public record OrderReason(long version, Change change, String text, Instant crea
     /** A shipment was voided. */
     SHIPMENT_VOIDED,
     /** Units were exchanged. */
-    EXCHANGED
+    EXCHANGED,
+    /** The metadata was changed. */
+    METADATA_CHANGED
   }
 }

@@ -9,10 +9,15 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.coupon.BelowMinimumOrder;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponExpired;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.CouponNotFound;
+import io.orderingengine.coupon.CouponNotOpen;
+import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponNotFound;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.support.CanIgnoreReturnValue;
+import io.orderingengine.user.UserErased;
 import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.AmountOutOfRange;
@@ -142,14 +147,10 @@ public interface Orders {
    * amount is refunded, and the order becomes paid if nothing is due. Repeating the call changes
    * nothing.
    *
-   * <p>Check the state before you take a payment, because {@code pay} rejects a paid order:
-   *
-   * <pre>{@code
-   * Order order = orders.applyCoupon(id, coupon).orElseThrow();
-   * if (order.state() == OrderState.AWAITING_PAYMENT) {
-   *   order = orders.pay(id).orElseThrow();
-   * }
-   * }</pre>
+   * <p>To pay from the balance in the same step, call {@link #payWithCoupon(OrderId,
+   * IssuedCouponId, String) payWithCoupon}. A coupon that this order had {@linkplain #claimCoupon
+   * claimed} goes back to everybody instead of the user, so its issued coupon cannot be applied
+   * again. To switch back to it, claim it again.
    *
    * <p>If a card payment started before this call, the provider may still charge the old amount.
    * That is an ordinary overpayment or underpayment.
@@ -164,6 +165,103 @@ public interface Orders {
    */
   default Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
     throw new UnsupportedOperationException("these orders cannot change their coupon");
+  }
+
+  /**
+   * Applies a coupon that the user need not hold yet, such as a typed code, to an order that awaits
+   * payment. The order claims it {@linkplain Checkout#claimCoupon as a cart does}: if the order
+   * expires, is cancelled unpaid or drops the coupon, everybody can claim it again, including this
+   * order. Otherwise, the call works like {@link #applyCoupon}.
+   *
+   * <p>Rejections: {@link OrderNotFound}, {@link NotAwaitingPayment}, {@link NotPayable}, {@link
+   * CouponNotFound}, {@link CouponNotOpen}, {@link CouponSoldOut}, and then those of {@link
+   * #applyCoupon}.
+   */
+  default Outcome<Order> claimCoupon(OrderId orderId, CouponId coupon) {
+    throw new UnsupportedOperationException("these orders cannot claim a coupon");
+  }
+
+  /**
+   * {@linkplain #applyCoupon Applies a coupon} and pays the rest of the order from the balance, or
+   * changes nothing. The call also succeeds if the coupon leaves nothing to pay. Of several calls
+   * with different keys, one succeeds, and the others get {@link NotPayable} with the status {@code
+   * PAID}.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link KeyReused}, {@link
+   * OrderNotFound}; {@link NotPayable}, if the order is paid, cancelled or overdue; those of {@link
+   * #applyCoupon}; {@link InsufficientBalance}.
+   */
+  default Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key) {
+    throw new UnsupportedOperationException("these orders cannot pay with a coupon");
+  }
+
+  /**
+   * {@linkplain #claimCoupon Claims a coupon} and pays like {@link #payWithCoupon(OrderId,
+   * IssuedCouponId, String)}. A rejected call leaves the coupon to everybody.
+   *
+   * <p>Further rejections, after {@link NotPayable}: {@link CouponNotFound}, {@link CouponNotOpen},
+   * {@link CouponSoldOut}.
+   */
+  default Outcome<Order> payWithCoupon(OrderId orderId, CouponId coupon, String key) {
+    throw new UnsupportedOperationException("these orders cannot pay with a coupon");
+  }
+
+  /**
+   * Returns what {@link #checkout(Checkout)} would charge now, and everything that would reject the
+   * cart. The checkout's own code calculates the quote, but reserves and stores nothing. It takes
+   * one round trip to the database, or two for an item with a purchase limit.
+   *
+   * <p>Prices and stock can change afterwards. To charge exactly what the customer has seen, pass
+   * the amount on:
+   *
+   * <pre>{@code
+   * Quote quote = orders.quote(cart);
+   * orders.checkout(cart.expectPayment(quote.paymentAmount()), key);
+   * }</pre>
+   */
+  default Quote quote(Checkout checkout) {
+    throw new UnsupportedOperationException("these orders cannot quote a cart");
+  }
+
+  /**
+   * Returns a {@linkplain #quote quote} for {@link #place(Checkout)}. The balance pays only the
+   * cart's {@link Checkout#fromBalance(Money) fromBalance}, and the rest is due.
+   */
+  default Quote quotePlace(Checkout checkout) {
+    throw new UnsupportedOperationException("these orders cannot quote a cart");
+  }
+
+  /**
+   * Returns an order's {@linkplain Checkout#metadata(String, String) metadata}, sorted by key. It
+   * is empty if the order has none, or does not exist.
+   */
+  default Map<String, String> metadata(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no metadata");
+  }
+
+  /**
+   * Returns the {@linkplain #metadata(OrderId) metadata} of several orders, such as those of a
+   * page, with one query. The result has an entry for every id, in the same sequence.
+   *
+   * @param orderIds at most {@link PageRequest#MAX_SIZE}
+   */
+  default Map<OrderId, Map<String, String>> metadata(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these orders have no metadata");
+  }
+
+  /**
+   * Sets keys of an order's {@linkplain Checkout#metadata(String, String) metadata}, in any state
+   * of the order. A key whose value is null is removed, and other keys keep their values. A change
+   * increments the order's version, and the history lists its keys, but no event is published.
+   * Repeating the call changes nothing.
+   *
+   * <p>To correct an address only if the order has not shipped meanwhile, use {@link #ifVersion}.
+   *
+   * <p>Rejections: {@link OrderNotFound}, {@link UserErased}, {@link TooManyMetadataKeys}.
+   */
+  default Outcome<Order> changeMetadata(
+      OrderId orderId, Map<String, ? extends @Nullable String> changes) {
+    throw new UnsupportedOperationException("these orders have no metadata");
   }
 
   /**
@@ -643,7 +741,8 @@ public interface Orders {
    * Returns a view whose commands return the outcome that they would have now, but store nothing.
    * Use it to offer only the actions that are possible, and to show their amounts beforehand.
    * Idempotency keys are ignored, and new ids in a result mean nothing. Placing an order or making
-   * an asynchronous call through the view throws an {@link IllegalStateException}.
+   * an asynchronous call through the view throws an {@link IllegalStateException}; for a cart, call
+   * {@link #quote}.
    *
    * <pre>{@code
    * boolean canReturn = engine.orders().dryRun().returnUnpaid(id).isAccepted();

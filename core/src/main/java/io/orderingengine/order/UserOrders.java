@@ -1,13 +1,17 @@
 package io.orderingengine.order;
 
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A view of {@link Orders} that is restricted to one user. A command on another user's order is
@@ -35,6 +39,45 @@ public interface UserOrders {
   /** Applies or replaces the coupon of an unpaid order; see {@link Orders#applyCoupon}. */
   default Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
     throw new UnsupportedOperationException("these orders cannot change their coupon");
+  }
+
+  /** Claims a coupon for an unpaid order; see {@link Orders#claimCoupon}. */
+  default Outcome<Order> claimCoupon(OrderId orderId, CouponId coupon) {
+    throw new UnsupportedOperationException("these orders cannot claim a coupon");
+  }
+
+  /**
+   * Applies a coupon and pays; see {@link Orders#payWithCoupon(OrderId, IssuedCouponId, String)}.
+   */
+  default Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key) {
+    throw new UnsupportedOperationException("these orders cannot pay with a coupon");
+  }
+
+  /** Claims a coupon and pays; see {@link Orders#payWithCoupon(OrderId, CouponId, String)}. */
+  default Outcome<Order> payWithCoupon(OrderId orderId, CouponId coupon, String key) {
+    throw new UnsupportedOperationException("these orders cannot pay with a coupon");
+  }
+
+  /**
+   * Returns an order's {@linkplain Orders#metadata(OrderId) metadata}; empty unless the order is
+   * the user's.
+   */
+  default Map<String, String> metadata(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no metadata");
+  }
+
+  /**
+   * Returns the {@linkplain Orders#metadata(Collection) metadata of several orders}; that of
+   * another user's order is empty.
+   */
+  default Map<OrderId, Map<String, String>> metadata(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these orders have no metadata");
+  }
+
+  /** Changes an order's metadata; see {@link Orders#changeMetadata}. */
+  default Outcome<Order> changeMetadata(
+      OrderId orderId, Map<String, ? extends @Nullable String> changes) {
+    throw new UnsupportedOperationException("these orders have no metadata");
   }
 
   /** Removes the coupon of an unpaid order; see {@link Orders#removeCoupon}. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * put it after the previous step; the row's id then does.
  *
  * @param amount the change of the payment amount or of a payment's total, or 0
- * @param reference the id of the provider payment whose total rose, a note, or null
+ * @param reference the id of the provider payment whose total rose, a note, metadata keys, or null
  */
 public record OrderChangeRow(
     long id, long orderId, Kind kind, long amount, @Nullable String reference, Instant createdAt)
@@ -30,6 +30,8 @@ public record OrderChangeRow(
     /** The order was shipped without {@link ShipmentItemRow}s. */
     SHIPPED,
     /** The order was cancelled or expired. */
-    CANCELLED
+    CANCELLED,
+    /** The metadata changed. The reference lists the keys. */
+    METADATA_CHANGED
   }
 }

@@ -122,9 +122,13 @@ public final class Table<R> {
   public static final Table<CouponClaimRow> COUPON_CLAIMS =
       new Table<>(28, "coupon_claim", CouponClaimRow.class);
 
+  /** The application's own keys and values of orders. */
+  public static final Table<OrderMetadataRow> ORDER_METADATA =
+      new Table<>(29, "order_metadata", OrderMetadataRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(29, "command_key", CommandKeyRow.class);
+      new Table<>(30, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -157,7 +161,8 @@ public final class Table<R> {
           WRITE_OFF_ENDS,
           STORE_CREDITS,
           ITEM_EXCHANGES,
-          COUPON_CLAIMS);
+          COUPON_CLAIMS,
+          ORDER_METADATA);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

@@ -25,7 +25,7 @@ public final class Truncate {
    * Truncates a string longer than {@code max} and appends an ellipsis. Never splits a surrogate
    * pair.
    */
-  static String toLength(String text, int max) {
+  public static String toLength(String text, int max) {
     if (text.length() <= max) {
       return text;
     }

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -298,14 +299,24 @@ public final class CommandGateway {
    * Throws if the store was written for an earlier version, and lacks a table that a call needs.
    */
   public void requireTable(Table<? extends Row> table) {
-    if (knownTables.contains(table)) {
-      return;
-    }
-    if (!read(queries -> OptionalTables.exists(table, queries))) {
+    if (!hasTable(table)) {
       throw new UnsupportedOperationException(
           "this call needs the table " + table + ": add it to your store");
     }
-    knownTables.add(table);
+  }
+
+  /** Returns false if the store was written for an earlier version, and lacks the table. */
+  public boolean hasTable(Table<? extends Row> table) {
+    if (!knownTables.contains(table) && read(queries -> OptionalTables.exists(table, queries))) {
+      knownTables.add(table);
+    }
+    return knownTables.contains(table);
+  }
+
+  /** Lets a command decide on one read of its rows, without locks, and discards its changes. */
+  public <T> Outcome<T> dryRun(Command<T> command) {
+    OrderingStore store = Objects.requireNonNullElse(context.store().joined(), context.store());
+    return read(queries -> DryRun.of(command, store::read, queries, now()));
   }
 
   /** Returns whether the application has a transaction open on the calling thread. */

@@ -17,20 +17,18 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a command decide on rows from plain queries, and discards its changes. It takes no lock and
  * no id, and listeners do not see it. Not thread-safe.
  */
-final class DryRun implements Rows, IdGenerator {
+final class DryRun implements Rows {
   private static final int MAX_LOOKUPS = 5;
 
   private final StoreQueries queries;
   private final Map<Table<?>, Map<Long, Row>> rows = new HashMap<>();
-
-  /** Starts above all real ids, so that new rows sort last. */
-  private long nextId = Long.MAX_VALUE / 2;
 
   private DryRun(RowKeys keys, StoreQueries queries) {
     this.queries = queries;
@@ -45,16 +43,22 @@ final class DryRun implements Rows, IdGenerator {
   }
 
   static <T> Outcome<T> of(CommandLookup<T> lookup, StoreQueries queries, Instant now) {
-    Command<T> command = lookup.command(queries);
+    return of(lookup.command(queries), keys -> new DryRun(keys, queries), queries, now);
+  }
+
+  static <T> Outcome<T> of(
+      Command<T> first, Function<RowKeys, Rows> read, StoreQueries queries, Instant now) {
+    Command<T> command = first;
     for (int i = 0; i < MAX_LOOKUPS; i++) {
-      var run = new DryRun(command.keys(), queries);
-      Decision<T> decision = command.decide(new DecisionContext(run, now, run, false));
+      Decision<T> decision =
+          command.decide(
+              new DecisionContext(read.apply(command.keys()), now, new UnusedIds(), false));
       if (!(decision instanceof Decision.NeedsRows<T> more)) {
-        return decision.outcome(read -> read.apply(queries), () -> now);
+        return decision.outcome(query -> query.apply(queries), () -> now);
       }
       command = more.lookup().command(queries);
     }
-    throw new StoreConflictException("the order changed while it was read");
+    throw new StoreConflictException("the rows changed while they were read");
   }
 
   private Map<Long, Row> rowsOf(Table<?> table) {
@@ -72,13 +76,18 @@ final class DryRun implements Rows, IdGenerator {
     return queries.find(key);
   }
 
-  @Override
-  public long next() {
-    return nextId++;
-  }
+  private static final class UnusedIds implements IdGenerator {
+    /** Starts above all real ids, so that new rows sort last. */
+    private long nextId = Long.MAX_VALUE / 2;
 
-  @Override
-  public String key(long id) {
-    return "dry-run-" + id;
+    @Override
+    public long next() {
+      return nextId++;
+    }
+
+    @Override
+    public String key(long id) {
+      return "dry-run-" + id;
+    }
   }
 }

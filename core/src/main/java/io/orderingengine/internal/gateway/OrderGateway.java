@@ -15,8 +15,10 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
@@ -26,6 +28,7 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import io.orderingengine.value.Rejection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -118,7 +121,7 @@ public record OrderGateway(
             new OrderNotFound(orderId),
             key == null ? null : Table.COMMAND_KEYS.key(scope(), operation.kind(), key));
       }
-      known = operation.mayReleaseCoupon(known.rows()) ? known.withClaim(queries) : known;
+      known = operation.withClaim(known, queries);
       var command = new OrderCommand<>(known, operation, scope(), tracking(), options);
       return key == null || options.isDryRun() ? command : new KeyedCommand<>(command, key);
     };
@@ -167,6 +170,18 @@ public record OrderGateway(
   private @Nullable OrderRows visible(long orderId, StoreQueries queries) {
     OrderRows rows = queries.order(orderId);
     return rows != null && isVisible(rows) ? rows : null;
+  }
+
+  /** Returns the ids without those of other users' orders. The shop needs no query for that. */
+  public RowIds visible(RowIds orderIds, StoreQueries queries) {
+    if (caller == null || orderIds.isEmpty()) {
+      return orderIds;
+    }
+    List<OrderRow> own =
+        queries.find(Table.ORDERS, orderIds).stream()
+            .filter(row -> row.userId() == caller.value())
+            .toList();
+    return RowIds.of(own, OrderRow::id);
   }
 
   private boolean isVisible(OrderRows rows) {

@@ -91,6 +91,7 @@ final class HistoryReasons {
       case SHIPPED -> OrderReason.Change.SHIPPED;
       case SHIPMENT_VOIDED -> OrderReason.Change.SHIPMENT_VOIDED;
       case EXCHANGED -> OrderReason.Change.EXCHANGED;
+      case METADATA_CHANGED -> OrderReason.Change.METADATA_CHANGED;
       case REFUNDED -> OrderReason.Change.REFUNDED;
       case CANCELLED, EXPIRED -> OrderReason.Change.CANCELLED;
       default -> OrderReason.Change.PAYMENT;

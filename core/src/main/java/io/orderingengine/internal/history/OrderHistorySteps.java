@@ -39,7 +39,8 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
             refunds(),
             exchanges(),
             cancellation(),
-            writeOffs())
+            writeOffs(),
+            metadataChanges())
         .flatMap(steps -> steps);
   }
 
@@ -85,6 +86,18 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
         source
             .changes(OrderChangeRow.Kind.COUPON_RETURNED)
             .map(row -> new HistoryStep(COUPON_RETURNED, row.createdAt(), row.id())));
+  }
+
+  private Stream<HistoryStep> metadataChanges() {
+    return source
+        .changes(OrderChangeRow.Kind.METADATA_CHANGED)
+        .map(
+            row -> {
+              var step =
+                  new HistoryStep(OrderHistoryType.METADATA_CHANGED, row.createdAt(), row.id());
+              step.reference = row.reference();
+              return step;
+            });
   }
 
   private Stream<HistoryStep> writeOffs() {

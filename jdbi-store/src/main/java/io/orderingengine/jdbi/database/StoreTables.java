@@ -15,7 +15,8 @@ public record StoreTables(Database database, TablePrefix prefix) {
           "V6__payment_ledger.sql",
           "V7__after_checkout.sql",
           "V8__open_work.sql",
-          "V9__after_sales.sql");
+          "V9__after_sales.sql",
+          "V10__ordinary_checkout.sql");
 
   /** The schema version that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();

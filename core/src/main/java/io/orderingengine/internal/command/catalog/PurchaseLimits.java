@@ -3,7 +3,7 @@ package io.orderingengine.internal.command.catalog;
 import io.orderingengine.catalog.CustomerLimitReached;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.spi.CustomerLimitRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.ProductOptionRow;
@@ -14,6 +14,7 @@ import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,18 +23,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces per-customer purchase limits. Each customer has a counter of remaining units per limited
- * option. Orders decrement the counter, which never falls below zero, and returns increment it.
- * Options with a shared limit use one counter. If a limit changes, the customer's next order
- * adjusts the counter.
+ * Enforces per-customer purchase limits on the items of one sale. Each customer has a counter of
+ * remaining units per limited option. Orders decrement the counter, which never falls below zero,
+ * and returns increment it. Options with a shared limit use one counter. If a limit changes, the
+ * customer's next order adjusts the counter.
+ *
+ * @param options the option of each item
  */
-public final class PurchaseLimits {
-  private PurchaseLimits() {}
+public record PurchaseLimits(
+    UserId user,
+    List<CheckoutItem> items,
+    List<ProductOptionRow> options,
+    DecisionContext context) {
 
-  /**
-   * Adds the key of the user's row for an option's counter, which is null if the option has no
-   * limit.
-   */
+  /** Adds the key of the user's row for an option's counter, which is null if it has no limit. */
   public static void addKeys(UserId user, @Nullable Long counter, RowKeys.Builder keys) {
     if (counter != null) {
       keys.row(key(user, counter));
@@ -74,52 +77,50 @@ public final class PurchaseLimits {
     }
   }
 
-  private static Map<Long, RequestedUnits> requestedUnits(
-      Checkout order, ProductOptionRow[] options) {
+  private Map<Long, RequestedUnits> requestedUnits() {
     Map<Long, RequestedUnits> requested = Map.of();
-    for (int i = 0; i < options.length; i++) {
-      Long counter = options[i].limitCounterId();
+    for (int i = 0; i < options.size(); i++) {
+      Long counter = options.get(i).limitCounterId();
       if (counter != null) {
         requested = requested.isEmpty() ? new LinkedHashMap<>() : requested;
         requested.merge(
             counter,
-            new RequestedUnits(options[i], order.items().get(i).quantity()),
+            new RequestedUnits(options.get(i), items.get(i).quantity()),
             RequestedUnits::and);
       }
     }
     return requested;
   }
 
-  /** Returns a rejection if the order exceeds a purchase limit, or null otherwise. */
-  public static @Nullable Rejection check(
-      Checkout order, ProductOptionRow[] options, DecisionContext context) {
-    for (Map.Entry<Long, RequestedUnits> each : requestedUnits(order, options).entrySet()) {
+  /** Returns a rejection for each limit that the items exceed. */
+  public List<Rejection> check() {
+    List<Rejection> exceeded = new ArrayList<>(0);
+    for (Map.Entry<Long, RequestedUnits> each : requestedUnits().entrySet()) {
       RequestedUnits requested = each.getValue();
-      long left = requested.left(context.findUpdated(key(order.userId(), each.getKey())));
+      long left = requested.left(context.findUpdated(key(user, each.getKey())));
       if (requested.units > left) {
-        var option = ProductOptionId.of(requested.option.id());
-        return new CustomerLimitReached(option, requested.units, left);
+        exceeded.add(
+            new CustomerLimitReached(
+                ProductOptionId.of(requested.option.id()), requested.units, left));
       }
     }
-    return null;
+    return exceeded;
   }
 
   /**
-   * Subtracts the ordered units from the customer's purchase limit counters. Returns the ids of the
-   * customer's counter rows, keyed by counter id.
+   * Subtracts the units from the customer's counters. Returns the ids of the customer's counter
+   * rows, keyed by counter id.
    */
-  public static Map<Long, Long> consume(
-      Checkout order, ProductOptionRow[] options, DecisionContext context) {
+  public Map<Long, Long> consume() {
     Instant now = context.now();
-    Map<Long, RequestedUnits> all = requestedUnits(order, options);
+    Map<Long, RequestedUnits> all = requestedUnits();
     Map<Long, Long> taken = all.isEmpty() ? Map.of() : new HashMap<>();
     all.forEach(
         (counter, requested) -> {
-          CustomerLimitRow row = context.findUpdated(key(order.userId(), counter));
+          CustomerLimitRow row = context.findUpdated(key(user, counter));
           long id = row == null ? context.nextId() : row.id();
           if (row == null) {
-            context.insert(
-                Table.CUSTOMER_LIMITS, requested.first(id, order.userId(), counter, now));
+            context.insert(Table.CUSTOMER_LIMITS, requested.first(id, user, counter, now));
           } else {
             CustomerLimitRow after = row.taken(requested.units, requested.limit(), now);
             context.update(Table.CUSTOMER_LIMITS, row, after);

@@ -3,21 +3,23 @@ package io.orderingengine.internal.command.checkout;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.AssignedIds;
+import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.Quote;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -104,6 +106,7 @@ public record PlaceOrder(
     if (checkout.claimedCouponId() != null) {
       fingerprint.text("claimed coupon").number(checkout.claimedCouponId().value());
     }
+    checkout.metadata().forEach((key, value) -> fingerprint.text("metadata").text(key).text(value));
   }
 
   private static void describe(
@@ -132,11 +135,25 @@ public record PlaceOrder(
     return paysNow() || paysPart();
   }
 
+  /** A balance proves that the user exists, but not that the user may have metadata. */
+  boolean readsUser() {
+    return !debits() || !checkout.metadata().isEmpty();
+  }
+
+  ChosenCoupon.Choice coupon() {
+    return new ChosenCoupon.Choice(checkout.issuedCouponId(), checkout.claimedCouponId());
+  }
+
   @Override
   public RowKeys keys() {
     RowKeys.Builder keys = RowKeys.builder();
-    keys.row(debits() ? Table.BALANCES : Table.USERS, checkout.userId().value());
-    CheckoutCoupon.addKeys(checkout, keys);
+    if (debits()) {
+      keys.row(Table.BALANCES, checkout.userId().value());
+    }
+    if (readsUser()) {
+      keys.row(Table.USERS, checkout.userId().value());
+    }
+    coupon().addKeys(checkout.userId().value(), keys);
     keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(checkout.items(), item -> item.optionId().value()));
     RowKeys own = assignedIds().addKeys(keys).build();
     return laterKeys.size() == 0 ? own : RowKeys.union(List.of(own, laterKeys));
@@ -151,18 +168,58 @@ public record PlaceOrder(
     // Validate only after the idempotency key was looked up. A checkout that an older version
     // accepted must stay replayable, even if it is invalid under the current rules.
     checkout.validate();
-    var draft = new OrderDraft(this, context);
-    Rejection unavailable = draft.checkAvailability();
-    if (unavailable != null) {
-      return Decision.reject(unavailable);
+    var cart = new CartCheck(this, context);
+    if (cart.problems().isEmpty()) {
+      PlaceOrder next = withKeys(cart.laterKeys());
+      if (next != null) {
+        return Decision.continueWith(next);
+      }
+      cart.checkTerms();
     }
-    RowKeys needed = draft.laterKeys();
-    if (!needed.uniqueKeys().equals(laterKeys.uniqueKeys())) {
-      return Decision.continueWith(
-          new PlaceOrder(checkout, unpaidFor, isShared, tracking, reason, needed));
+    return cart.problems().isEmpty()
+        ? new OrderDraft(this, cart, context).accept()
+        : Decision.reject(cart.problems().get(0));
+  }
+
+  /** Returns the command that reads these later keys, or null if this command does. */
+  private @Nullable PlaceOrder withKeys(RowKeys needed) {
+    return needed.uniqueKeys().equals(laterKeys.uniqueKeys())
+        ? null
+        : new PlaceOrder(checkout, unpaidFor, isShared, tracking, reason, needed);
+  }
+
+  /** Returns the command that runs this command's checks, and changes nothing. */
+  public Command<Quote> quote() {
+    return new QuoteCart(this);
+  }
+
+  private record QuoteCart(PlaceOrder order) implements Command<Quote> {
+    @Override
+    public String kind() {
+      return "quote";
     }
-    Rejection rejection = draft.checkTerms();
-    return rejection == null ? draft.accept() : Decision.reject(rejection);
+
+    @Override
+    public RowKeys keys() {
+      return order.keys();
+    }
+
+    @Override
+    public Decision<Quote> decide(DecisionContext context) {
+      order.checkout.validate();
+      var cart = new CartCheck(order, context);
+      PlaceOrder next = order.withKeys(cart.laterKeys());
+      if (next != null) {
+        return Decision.continueWith(next.quote());
+      }
+      cart.checkTerms();
+      return context.accept(cart.quote(), 0);
+    }
+  }
+
+  @Override
+  public int estimatedRows(RowKeys keys) {
+    return IdempotentCommand.super.estimatedRows(keys) + checkout.metadata().size();
   }
 
   @Override

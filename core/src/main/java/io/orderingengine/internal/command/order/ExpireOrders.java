@@ -50,7 +50,9 @@ public record ExpireOrders(
       return new Decision.NeedsRows<>(
           queries ->
               new ExpireOrders(
-                  orders.stream().map(prefetched -> prefetched.readAgain(queries)).toList(),
+                  orders.stream()
+                      .map(prefetched -> prefetched.readAgain(queries).withClaim(queries))
+                      .toList(),
                   tracking,
                   grace));
     }

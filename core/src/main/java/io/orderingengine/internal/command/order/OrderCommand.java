@@ -63,7 +63,11 @@ public record OrderCommand<T>(
       return new Decision.NeedsRows<>(
           queries ->
               new OrderCommand<>(
-                  prefetched.readAgain(queries), operation, scope, tracking, options));
+                  operation.withClaim(prefetched.readAgain(queries), queries),
+                  operation,
+                  scope,
+                  tracking,
+                  options));
     }
     OrderRow row = context.get(Table.ORDERS, prefetched.rows().order().id());
     if (options.version() != null && options.version() != row.version()) {

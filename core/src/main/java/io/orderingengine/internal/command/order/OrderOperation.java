@@ -1,12 +1,12 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.catalog.PurchaseLimits;
 import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.order.mapper.OrderResults;
+import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.model.ItemReturns;
 import io.orderingengine.internal.order.model.OrderFacts;
@@ -130,14 +130,6 @@ public record OrderOperation<T>(
                           verb.apply(OrderHistories.paidBy(order.id(), queries))))
               : update.decide(verb.apply(PaidBy.CUSTOMER).apply(update.order(), update));
         });
-  }
-
-  public static OrderOperation<Order> applyCoupon(IssuedCouponId coupon) {
-    return of(
-        "apply coupon",
-        (order, keys) ->
-            OrderKeys.addRepricingKeys(order, keys.row(Table.ISSUED_COUPONS, coupon.value())),
-        (order, update) -> order.applyCoupon(coupon, update.coupons()));
   }
 
   public static OrderOperation<Order> removeCoupon() {
@@ -294,7 +286,7 @@ public record OrderOperation<T>(
     return new OrderOperation<>(kind, true, rows, body, idempotency);
   }
 
-  private OrderOperation<T> keyed(Consumer<Fingerprint> arguments, Reader<T> reader) {
+  OrderOperation<T> keyed(Consumer<Fingerprint> arguments, Reader<T> reader) {
     return new OrderOperation<>(
         kind, needsLedger, rows, body, new Idempotency<>(arguments, reader));
   }
@@ -303,8 +295,14 @@ public record OrderOperation<T>(
     return Objects.requireNonNull(idempotency, () -> kind + " takes no idempotency key");
   }
 
-  /** Returns whether the operation reads the order's coupon, and so may give it up. */
-  public boolean mayReleaseCoupon(OrderRows order) {
+  /**
+   * Adds the claim of the order's coupon if the operation reads that coupon, and so may give it up.
+   */
+  public PrefetchedOrder withClaim(PrefetchedOrder order, StoreQueries queries) {
+    return mayReleaseCoupon(order.rows()) ? order.withClaim(queries) : order;
+  }
+
+  private boolean mayReleaseCoupon(OrderRows order) {
     if (order.order().issuedCouponId() == null) {
       return false;
     }

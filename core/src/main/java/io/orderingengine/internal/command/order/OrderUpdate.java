@@ -10,7 +10,6 @@ import io.orderingengine.internal.order.mapper.OrderWriter;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.mapper.StoredOrder;
-import io.orderingengine.internal.order.model.CustomerCoupon;
 import io.orderingengine.internal.order.model.Disposal;
 import io.orderingengine.internal.order.model.GrantedRefund;
 import io.orderingengine.internal.order.model.RefundRoute;
@@ -75,8 +74,8 @@ public final class OrderUpdate {
     return context;
   }
 
-  CustomerCoupon.Lookup coupons() {
-    return new OrderCoupons(context);
+  OrderCoupons coupons() {
+    return writer.coupons();
   }
 
   Disposal disposal() {

@@ -26,6 +26,11 @@ public record ChangeUser(UserId id, @Nullable String name, @Nullable String emai
     return new ChangeUser(id, /* name= */ null, /* email= */ null);
   }
 
+  /** Only an erasure leaves a user without a name. */
+  public static boolean isErased(UserRow user) {
+    return user.name().isEmpty();
+  }
+
   @Override
   public String kind() {
     return name == null ? "erase-user" : "change-user";

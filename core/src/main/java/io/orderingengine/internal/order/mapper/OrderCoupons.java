@@ -1,23 +1,31 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.command.coupon.CouponIssuer;
 import io.orderingengine.internal.order.model.CustomerCoupon;
 import io.orderingengine.internal.order.model.Effects;
+import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.Table;
-import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the model its issued coupons, and writes an order's effects on them. */
-public record OrderCoupons(DecisionContext context) implements CustomerCoupon.Lookup {
+/** Gives the model its issued coupons, and writes an order's effects on them. Not thread-safe. */
+public final class OrderCoupons implements CustomerCoupon.Lookup {
+  private final DecisionContext context;
+  private @Nullable ChosenCoupon chosen;
 
-  public static CustomerCoupon decode(IssuedCouponRow issued, CouponRow coupon) {
+  OrderCoupons(DecisionContext context) {
+    this.context = context;
+  }
+
+  static CustomerCoupon decode(IssuedCouponRow issued, CouponRow coupon) {
     return new CustomerCoupon(
         issued.userId(),
         issued.status() == IssuedCouponStatus.USED,
@@ -25,25 +33,40 @@ public record OrderCoupons(DecisionContext context) implements CustomerCoupon.Lo
         RowConverter.terms(coupon));
   }
 
-  /** {@inheritDoc} The command's keys must include it. */
+  /** Finds the coupon that the order is to use next. */
+  public ChosenCoupon choose(ChosenCoupon.Choice choice, long userId) {
+    chosen = new ChosenCoupon(choice, userId, context);
+    return chosen;
+  }
+
+  /** {@inheritDoc} It must be the chosen coupon, or among the command's keys. */
   @Override
   public @Nullable CustomerCoupon find(long issuedCouponId) {
+    if (chosen != null && IssuedCouponId.of(issuedCouponId).equals(chosen.id())) {
+      return chosen.coupon();
+    }
     IssuedCouponRow issued = context.find(Table.ISSUED_COUPONS, issuedCouponId);
     return issued == null ? null : decode(issued, context.get(Table.COUPONS, issued.couponId()));
+  }
+
+  /** Returns {@link OrderRow#couponId} after a change of the coupon. */
+  long couponId() {
+    IssuedCouponRow issued = chosen == null ? null : chosen.issued();
+    return issued == null ? 0 : issued.couponId();
   }
 
   /**
    * Writes an effect.
    *
-   * @param claim the claim of the order's coupon as it was prefetched, or null
+   * @param claim the claim of the order's earlier coupon as it was prefetched, or null
    */
-  void write(Effects.OnCoupon effect, long orderId, @Nullable CouponClaimRow claim) {
-    if (effect instanceof Effects.UseCoupon use) {
-      update(use.issuedCouponId(), IssuedCouponStatus.USED, context.now());
-    } else if (effect instanceof Effects.RestoreCoupon restore) {
-      update(restore.issuedCouponId(), IssuedCouponStatus.ISSUED, null);
+  void write(Effects.OnCoupon effect, OrderFacts order, @Nullable CouponClaimRow claim) {
+    if (effect instanceof Effects.RestoreCoupon restore) {
+      restore(restore.issuedCouponId());
+    } else if (effect instanceof Effects.ReleaseCoupon release) {
+      release(release.issuedCouponId(), order.id().value(), claim);
     } else {
-      release(((Effects.ReleaseCoupon) effect).issuedCouponId(), orderId, claim);
+      Objects.requireNonNull(chosen).useFor(order.id().value(), order.lifecycle().wasPaid());
     }
   }
 
@@ -55,12 +78,12 @@ public record OrderCoupons(DecisionContext context) implements CustomerCoupon.Lo
         && claim.issuedCouponId() == issuedCouponId) {
       CouponIssuer.release(claim, context);
     } else {
-      update(issuedCouponId, IssuedCouponStatus.ISSUED, null);
+      restore(issuedCouponId);
     }
   }
 
-  private void update(long id, IssuedCouponStatus status, @Nullable Instant usedAt) {
+  private void restore(long id) {
     IssuedCouponRow coupon = context.get(Table.ISSUED_COUPONS, id);
-    context.update(Table.ISSUED_COUPONS, coupon, coupon.with(status, usedAt));
+    context.update(Table.ISSUED_COUPONS, coupon, coupon.with(IssuedCouponStatus.ISSUED, null));
   }
 }

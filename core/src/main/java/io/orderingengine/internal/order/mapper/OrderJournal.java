@@ -54,7 +54,7 @@ record OrderJournal(
       case MONEY -> hasBecomePaid() ? null : moneyChanged(null);
       case COUPON_CHANGED -> moneyChanged(EventSubtype.COUPON_CHANGED);
       case DEADLINE_CHANGED -> moneyChanged(EventSubtype.DEADLINE_CHANGED);
-      case POSTPONED, WRITTEN_OFF, REFERENCE_CHANGED -> null;
+      case POSTPONED, WRITTEN_OFF, REFERENCE_CHANGED, METADATA_CHANGED -> null;
       case ACCEPTED -> withPrice(EventType.ORDER_ACCEPTED);
       case SHIPPED_REST, SHIPPED_PARCEL ->
           isShipped()
@@ -106,6 +106,7 @@ record OrderJournal(
     return switch (change) {
       case COUPON_CHANGED -> OrderChangeRow.Kind.COUPON_CHANGED;
       case COUPON_RETURNED -> OrderChangeRow.Kind.COUPON_RETURNED;
+      case METADATA_CHANGED -> OrderChangeRow.Kind.METADATA_CHANGED;
       case ACCEPTED -> isLatest ? null : OrderChangeRow.Kind.ACCEPTED;
       case SHIPPED_REST -> isLatest || !shipment.isEmpty() ? null : OrderChangeRow.Kind.SHIPPED;
       case CANCELLED, EXPIRED ->
@@ -129,6 +130,7 @@ record OrderJournal(
       case MONEY, DEADLINE_CHANGED, POSTPONED, WRITTEN_OFF -> OrderReason.Change.PAYMENT;
       case COUPON_CHANGED -> OrderReason.Change.COUPON_CHANGED;
       case COUPON_RETURNED -> OrderReason.Change.COUPON_RETURNED;
+      case METADATA_CHANGED -> OrderReason.Change.METADATA_CHANGED;
       case ACCEPTED -> OrderReason.Change.ACCEPTED;
       case SHIPPED_REST, SHIPPED_PARCEL, REFERENCE_CHANGED -> OrderReason.Change.SHIPPED;
       case SHIPMENT_VOIDED -> OrderReason.Change.SHIPMENT_VOIDED;

@@ -5,6 +5,7 @@ import io.orderingengine.internal.command.ledger.LedgerPersistence;
 import io.orderingengine.internal.order.model.ChangeType;
 import io.orderingengine.internal.order.model.Effects;
 import io.orderingengine.internal.order.model.GrantedRefund;
+import io.orderingengine.internal.order.model.Metadata;
 import io.orderingengine.internal.order.model.OpenPayment;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.SalesOrder;
@@ -22,6 +23,7 @@ import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.CanIgnoreReturnValue;
+import io.orderingengine.support.Truncate;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class OrderWriter {
+  private static final int MAX_KEYS_LENGTH = 250;
+
   private final PrefetchedOrder prefetched;
   private final DecisionContext context;
   private final OrderRows stored;
@@ -48,7 +52,9 @@ public final class OrderWriter {
   /** The caller's explanation of the change, or null. */
   private final @Nullable String reason;
 
+  private final OrderCoupons coupons;
   private @Nullable String note;
+  private @Nullable String changedKeys;
   private OrderRows saved;
   private List<ShipmentItemRow> shipment = List.of();
 
@@ -61,6 +67,7 @@ public final class OrderWriter {
     this.context = context;
     stored = prefetched.current(context);
     saved = stored;
+    coupons = new OrderCoupons(context);
     orderId = stored.order().id();
     ledger = prefetched.loadLedger(stored, context);
     shipmentRows = stored.shipmentItems(id -> prefetched.shipmentItems());
@@ -79,6 +86,17 @@ public final class OrderWriter {
 
   public SalesOrder order() {
     return order;
+  }
+
+  public OrderCoupons coupons() {
+    return coupons;
+  }
+
+  /** Writes the metadata that the order has accepted. The history gets only the keys. */
+  public void writeMetadata(MetadataRows rows, Metadata next) {
+    changedKeys =
+        Truncate.toLength(String.join(", ", next.keysChangedSince(rows.decode())), MAX_KEYS_LENGTH);
+    rows.write(next, context);
   }
 
   public LedgerPersistence ledger() {
@@ -130,7 +148,7 @@ public final class OrderWriter {
     order
         .effects()
         .onCoupon()
-        .forEach(effect -> new OrderCoupons(context).write(effect, orderId, prefetched.claim()));
+        .forEach(effect -> coupons.write(effect, order.facts(), prefetched.claim()));
     prefetched.writeOffs().write(orderId, order.writeOffs(), context);
     var goods = new GoodsWriter(stored, order, context);
     List<OrderItemRow> items = goods.write(shipmentRows, stock.customerLimitId());
@@ -204,7 +222,8 @@ public final class OrderWriter {
 
   /**
    * Writes the order's row and its events, each of which has its own version. An internal change of
-   * the ledger keeps {@code modifiedAt}, because applications read it as the cancellation time.
+   * the ledger and a cancelled order's metadata keep {@code modifiedAt}, because applications read
+   * it as the cancellation time.
    */
   private OrderRow writeOrder(OrderJournal journal, long openPayments, boolean isVisible) {
     OrderRow row = stored.order();
@@ -215,7 +234,7 @@ public final class OrderWriter {
             outside,
             ClosedMarkEncoding.encode(openPayments, facts, outside, isWrittenOff()),
             couponId(),
-            isVisible ? later(row.modifiedAt()) : row.modifiedAt());
+            isVisible && !isLateCorrection() ? later(row.modifiedAt()) : row.modifiedAt());
     OrderRow next = OrderRowEncoder.order(row, facts, books, row.version() + 1);
     List<OrderJournal.Event> events = isVisible ? journal.events() : List.of();
     for (int i = 0; i < events.size(); i++) {
@@ -227,12 +246,15 @@ public final class OrderWriter {
     return next;
   }
 
+  private boolean isLateCorrection() {
+    return order.change() == ChangeType.METADATA_CHANGED
+        && order.facts().status() == OrderStatus.CANCELLED;
+  }
+
   private @Nullable Long couponId() {
-    if (order.change() != ChangeType.COUPON_CHANGED) {
-      return stored.order().couponId();
-    }
-    Long issued = order.facts().pricing().issuedCouponId();
-    return issued == null ? 0 : context.get(Table.ISSUED_COUPONS, issued).couponId();
+    return order.change() == ChangeType.COUPON_CHANGED
+        ? (Long) coupons.couponId()
+        : stored.order().couponId();
   }
 
   /**
@@ -269,7 +291,8 @@ public final class OrderWriter {
       long priceChange = order.facts().pricing().price() - order.factsBefore().pricing().price();
       context.insert(
           Table.ORDER_CHANGES,
-          new OrderChangeRow(context.nextId(), orderId, kind, priceChange, null, context.now()));
+          new OrderChangeRow(
+              context.nextId(), orderId, kind, priceChange, changedKeys, context.now()));
     }
     String text = note == null ? journal.note() : note;
     if (text != null) {

@@ -142,9 +142,9 @@ public record PrefetchedOrder(
     return order.outsideAmount() != null || payment.reference() != null;
   }
 
+  /** Reads the rows again, except the claim. */
   public PrefetchedOrder readAgain(StoreQueries queries) {
-    return of(Objects.requireNonNull(queries.order(rows.order().id())), hasLedger, queries)
-        .with(claim);
+    return of(Objects.requireNonNull(queries.order(rows.order().id())), hasLedger, queries);
   }
 
   /**

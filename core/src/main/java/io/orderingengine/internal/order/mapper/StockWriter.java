@@ -5,13 +5,14 @@ import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.catalog.PurchaseLimits;
 import io.orderingengine.internal.command.catalog.StockEditor;
 import io.orderingengine.internal.order.model.Effects;
-import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Rejection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,21 +58,19 @@ final class StockWriter {
   }
 
   private @Nullable Rejection sell(Effects.Sell sale) {
-    Checkout wanted =
-        Checkout.by(UserId.of(order.order().userId()))
-            .item(ProductOptionId.of(sale.optionId()), sale.units());
+    var item = new CheckoutItem(ProductOptionId.of(sale.optionId()), sale.units());
     Rejection rejection =
-        StockEditor.checkAvailable(
-            wanted.items().get(0), context.find(Table.PRODUCT_OPTIONS, sale.optionId()));
+        StockEditor.checkAvailable(item, context.find(Table.PRODUCT_OPTIONS, sale.optionId()));
     if (rejection != null) {
       return rejection;
     }
     ProductOptionRow option = stock(sale.optionId()).row();
-    ProductOptionRow[] options = {option};
-    rejection = PurchaseLimits.check(wanted, options, context);
+    var limits =
+        new PurchaseLimits(
+            UserId.of(order.order().userId()), List.of(item), List.of(option), context);
+    rejection = limits.check().stream().findFirst().orElse(null);
     if (rejection == null) {
-      customerLimitId =
-          PurchaseLimits.consume(wanted, options, context).values().stream().findAny().orElse(null);
+      customerLimitId = limits.consume().values().stream().findAny().orElse(null);
       context.update(Table.PRODUCT_OPTIONS, option, option.plus(-sale.units(), context.now()));
       context.countSold(option.productId(), sale.units(), context.now());
     }

@@ -10,6 +10,7 @@ public enum ChangeType {
 
   /** Maintenance has extended the deadline for an open payment. */
   POSTPONED,
+  METADATA_CHANGED,
   ACCEPTED,
   WRITTEN_OFF,
 

@@ -77,6 +77,10 @@ public final class Discounts {
     return ofOrder;
   }
 
+  public long ofCoupon() {
+    return ofCoupon;
+  }
+
   public long total() {
     return itemsSum + ofOrder + ofCoupon;
   }

@@ -24,6 +24,7 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.SeveralShipments;
 import io.orderingengine.order.ShipmentNotFound;
 import io.orderingengine.order.ShipmentNotVoidable;
+import io.orderingengine.order.TooManyMetadataKeys;
 import io.orderingengine.order.TooManyShipped;
 import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.order.WrongPaymentAmount;
@@ -35,6 +36,7 @@ import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +100,17 @@ public final class SalesOrder {
     return isRepeat ? null : notPayable();
   }
 
+  /** Applies a coupon, and pays the rest from the balance. */
+  public @Nullable Rejection payWithCoupon(IssuedCouponId coupon, CustomerCoupon.Lookup coupons) {
+    Rejection rejection = isPayable() ? applyCoupon(coupon, coupons) : notPayable();
+    return rejection == null ? pay() : rejection;
+  }
+
+  /** Returns why the order's price cannot be paid now, or null. */
+  public @Nullable Rejection checkPayable() {
+    return isPayable() ? null : notPayable();
+  }
+
   private boolean isPayable() {
     return order.status() == PLACED && !isOverdue();
   }
@@ -159,13 +172,18 @@ public final class SalesOrder {
     return isRepeat ? null : replaceCoupon(null, coupons);
   }
 
+  /** Returns why the order's state allows no other coupon, or null. */
+  public @Nullable Rejection checkRepriceable() {
+    return order.lifecycle().awaitsPayment()
+        ? checkPayable()
+        : new NotAwaitingPayment(id, order.state());
+  }
+
   private @Nullable Rejection replaceCoupon(
       @Nullable IssuedCouponId coupon, CustomerCoupon.Lookup coupons) {
-    if (!order.lifecycle().awaitsPayment()) {
-      return new NotAwaitingPayment(id, order.state());
-    }
     var repricing = new Repricing(order, coupons);
-    Rejection rejection = isOverdue() ? notPayable() : repricing.tryCoupon(coupon, now);
+    Rejection rejection = checkRepriceable();
+    rejection = rejection == null ? repricing.tryCoupon(coupon, now) : rejection;
     if (rejection != null) {
       return rejection;
     }
@@ -202,6 +220,17 @@ public final class SalesOrder {
       boolean wasSale = order.lifecycle().wasPaid() && !order.goods().hasShippedUnits();
       effects.add(wasSale ? new Effects.RestoreCoupon(coupon) : new Effects.ReleaseCoupon(coupon));
     }
+  }
+
+  /** Replaces the order's metadata, in any state. */
+  public @Nullable Rejection changeMetadata(Metadata earlier, Metadata next) {
+    Optional<String> excess = next.excessKeySince(earlier);
+    if (excess.isPresent()) {
+      return new TooManyMetadataKeys(id, excess.get());
+    }
+    return next.entries().equals(earlier.entries())
+        ? null
+        : become(order, ChangeType.METADATA_CHANGED);
   }
 
   /** Moves the payment deadline. */

@@ -1,0 +1,234 @@
+package io.orderingengine.internal.command.checkout;
+
+import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.coupon.BelowMinimumOrder;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.catalog.PurchaseLimits;
+import io.orderingengine.internal.command.catalog.StockEditor;
+import io.orderingengine.internal.command.user.ChangeUser;
+import io.orderingengine.internal.order.mapper.ChosenCoupon;
+import io.orderingengine.internal.order.model.Discounts;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CheckoutItem;
+import io.orderingengine.order.PaymentAmountChanged;
+import io.orderingengine.order.Quote;
+import io.orderingengine.order.QuoteLine;
+import io.orderingengine.order.RemainderUnpaid;
+import io.orderingengine.order.TotalChanged;
+import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.CouponClaimRow;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.spi.UserRow;
+import io.orderingengine.user.UserErased;
+import io.orderingengine.user.UserNotFound;
+import io.orderingengine.value.AmountOutOfRange;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prices a cart, and collects everything that would reject it. A checkout takes the first problem,
+ * and a quote lists all of them. Used for one decision; not thread-safe.
+ */
+final class CartCheck {
+  private final PlaceOrder command;
+  private final Checkout checkout;
+  private final DecisionContext context;
+  private final List<Rejection> problems = new ArrayList<>(0);
+
+  /** The items that have a price, and their options. */
+  private final List<CheckoutItem> items;
+
+  private final List<ProductOptionRow> options;
+  private final Discounts discounts;
+  private final @Nullable BalanceRow balance;
+  private @Nullable ChosenCoupon coupon;
+
+  /** The price of the goods plus charges and the fee, before discounts. */
+  private long total;
+
+  private long fromBalance;
+
+  /** Checks the user, the external id and the stock. */
+  CartCheck(PlaceOrder command, DecisionContext context) {
+    this.command = command;
+    this.context = context;
+    checkout = command.checkout();
+    items = new ArrayList<>(checkout.items().size());
+    options = new ArrayList<>(checkout.items().size());
+    discounts = new Discounts(checkout.items().size());
+    balance = command.debits() ? context.find(Table.BALANCES, userId()) : null;
+    if (balance != null) {
+      context.follow(balance.modifiedAt());
+    }
+    report(checkUser());
+    report(command.assignedIds().checkUnused(context));
+    for (CheckoutItem item : checkout.items()) {
+      ProductOptionRow option = context.find(Table.PRODUCT_OPTIONS, item.optionId().value());
+      report(StockEditor.checkAvailable(item, option));
+      if (option != null) {
+        items.add(item);
+        options.add(option);
+      }
+    }
+  }
+
+  private long userId() {
+    return checkout.userId().value();
+  }
+
+  private void report(@Nullable Rejection problem) {
+    if (problem != null) {
+      problems.add(problem);
+    }
+  }
+
+  private @Nullable Rejection checkUser() {
+    UserRow user = command.readsUser() ? context.find(Table.USERS, userId()) : null;
+    if (user == null && balance == null) {
+      return new UserNotFound(checkout.userId());
+    }
+    return user != null && ChangeUser.isErased(user) && !checkout.metadata().isEmpty()
+        ? new UserErased(checkout.userId())
+        : null;
+  }
+
+  /** Returns the keys that only the first read can tell: purchase limits, and an earlier claim. */
+  RowKeys laterKeys() {
+    UniqueKey<CouponClaimRow> claim = command.coupon().claimKey(userId(), context);
+    RowKeys.Builder keys = claim == null ? null : RowKeys.builder().row(claim);
+    for (ProductOptionRow option : options) {
+      if (option.perCustomer() != null) {
+        keys = keys == null ? RowKeys.builder() : keys;
+        PurchaseLimits.addKeys(checkout.userId(), option.limitCounterId(), keys);
+      }
+    }
+    return keys == null ? PlaceOrder.NO_KEYS : keys.build();
+  }
+
+  /** Checks the purchase limits and the amounts. The rows must include the {@link #laterKeys}. */
+  void checkTerms() {
+    problems.addAll(limits().check());
+    calculateTotal();
+    boolean isWhole = items.size() == checkout.items().size();
+    report(isWhole ? checkExpectedTotal() : null);
+    coupon = new ChosenCoupon(command.coupon(), userId(), context);
+    Rejection unusable = coupon.applyTo(discounts);
+    // An amount that lacks an item or the coupon says nothing about what the customer expects.
+    report(isWhole || !(unusable instanceof BelowMinimumOrder) ? unusable : null);
+    report(isWhole && unusable == null ? checkExpectedPayment() : null);
+    fromBalance =
+        command.paysNow() ? payment() : Math.min(payment(), checkout.fromBalance().amount());
+    report(checkRemainder());
+    report(checkBalance());
+  }
+
+  PurchaseLimits limits() {
+    return new PurchaseLimits(checkout.userId(), items, options, context);
+  }
+
+  /** Leaves out any item that does not fit into the total. */
+  private void calculateTotal() {
+    total = checkout.fee().amount();
+    int priced = 0;
+    while (priced < items.size()) {
+      CheckoutItem item = items.get(priced);
+      try {
+        long price = Math.multiplyExact(options.get(priced).price(), item.quantity());
+        total =
+            Math.addExact(total, Math.addExact(price, checkout.charge(item.optionId()).amount()));
+        discounts.addItem(priced++, price, checkout.discount(item.optionId()).amount());
+      } catch (ArithmeticException beyond64Bits) {
+        items.remove(priced);
+        report(
+            new AmountOutOfRange("total of the order", Money.of(options.remove(priced).price())));
+      }
+    }
+    discounts.discountOrder(checkout.discount().amount());
+  }
+
+  private @Nullable Rejection checkExpectedTotal() {
+    Money expected = checkout.expectedTotal();
+    return expected == null || expected.amount() == total
+        ? null
+        : new TotalChanged(expected, Money.of(total));
+  }
+
+  private @Nullable Rejection checkExpectedPayment() {
+    Money expected = checkout.expectedPayment();
+    return expected == null || expected.amount() == payment()
+        ? null
+        : new PaymentAmountChanged(expected, Money.of(payment()));
+  }
+
+  /** Checks that the order takes no more from the balance than the user allowed. */
+  private @Nullable Rejection checkRemainder() {
+    return checkout.limitsBalance() && checkout.fromBalance().amount() < fromBalance
+        ? new RemainderUnpaid(Money.of(payment()), checkout.fromBalance())
+        : null;
+  }
+
+  private @Nullable Rejection checkBalance() {
+    return balance == null || balance.balance() >= fromBalance
+        ? null
+        : new InsufficientBalance(
+            checkout.userId(), Money.of(fromBalance), Money.of(balance.balance()));
+  }
+
+  Quote quote() {
+    long[] shares = discounts.shares();
+    List<QuoteLine> lines = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      CheckoutItem item = items.get(i);
+      lines.add(
+          new QuoteLine(
+              item.optionId(),
+              options.get(i).itemName(),
+              Money.of(options.get(i).price()),
+              item.quantity(),
+              Money.of(shares[i]),
+              checkout.charge(item.optionId())));
+    }
+    return Quote.of(
+        lines, Money.of(discounts.ofCoupon()), checkout.fee(), Money.of(fromBalance), problems);
+  }
+
+  List<Rejection> problems() {
+    return problems;
+  }
+
+  ProductOptionRow option(int index) {
+    return options.get(index);
+  }
+
+  Discounts discounts() {
+    return discounts;
+  }
+
+  ChosenCoupon coupon() {
+    return Objects.requireNonNull(coupon, "the terms were not checked");
+  }
+
+  /** Returns the user's balance, or null if the order does not debit it. */
+  @Nullable BalanceRow balance() {
+    return balance;
+  }
+
+  long total() {
+    return total;
+  }
+
+  long payment() {
+    return total - discounts.total();
+  }
+
+  long fromBalance() {
+    return fromBalance;
+  }
+}

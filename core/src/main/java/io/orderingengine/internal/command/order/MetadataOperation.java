@@ -1,0 +1,66 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.user.ChangeUser;
+import io.orderingengine.internal.order.mapper.MetadataRows;
+import io.orderingengine.internal.order.model.ChangeType;
+import io.orderingengine.internal.order.model.Metadata;
+import io.orderingengine.order.Order;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UserRow;
+import io.orderingengine.user.UserErased;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Rejection;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link OrderOperation} that changes an order's metadata. Only a query finds its rows. Every
+ * change increments the order's version, so the rows are complete while that version is current.
+ */
+public final class MetadataOperation {
+  private static final String KIND = "change metadata";
+
+  private MetadataOperation() {}
+
+  /** Returns the operation that sets these values, and removes the keys whose value is null. */
+  public static OrderOperation<Order> of(Map<String, @Nullable String> changes) {
+    return OrderOperation.deciding(KIND, OrderKeys::addNone, update -> readRows(changes, update));
+  }
+
+  private static Decision<Order> readRows(
+      Map<String, @Nullable String> changes, OrderUpdate update) {
+    OrderRow order = update.writer().rows().order();
+    return update.continueWith(
+        queries -> on(MetadataRows.read(order.id(), queries), order.version(), changes));
+  }
+
+  private static OrderOperation<Order> on(
+      MetadataRows read, long version, Map<String, @Nullable String> changes) {
+    return OrderOperation.deciding(
+        KIND,
+        (order, keys) -> read.addKeys(keys.row(Table.USERS, order.order().userId())),
+        update ->
+            update.writer().rows().order().version() == version
+                ? change(read.current(update.context()), changes, update)
+                : readRows(changes, update));
+  }
+
+  private static Decision<Order> change(
+      MetadataRows rows, Map<String, @Nullable String> changes, OrderUpdate update) {
+    UserRow user = update.context().get(Table.USERS, update.order().facts().userId());
+    if (ChangeUser.isErased(user) && changes.values().stream().anyMatch(Objects::nonNull)) {
+      return Decision.reject(new UserErased(UserId.of(user.id())));
+    }
+    Metadata before = rows.decode();
+    Metadata after = before.with(changes);
+    Rejection rejection = update.order().changeMetadata(before, after);
+    if (update.order().change() == ChangeType.METADATA_CHANGED) {
+      update.context().guard(Table.USERS, user); // see UserErasure
+      update.writer().writeMetadata(rows, after);
+    }
+    return update.decide(rejection);
+  }
+}

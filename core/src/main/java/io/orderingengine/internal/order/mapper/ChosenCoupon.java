@@ -1,0 +1,149 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.CouponNotFound;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.coupon.CouponIssuer;
+import io.orderingengine.internal.order.model.CustomerCoupon;
+import io.orderingengine.internal.order.model.Discounts;
+import io.orderingengine.spi.CouponClaimRow;
+import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.value.Rejection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The coupon that an order is about to use: one that the user holds, or one that the order claims.
+ * Used for one decision; not thread-safe.
+ */
+public final class ChosenCoupon {
+
+  /** What the caller has named: an issued coupon, a coupon to claim, or neither. */
+  public record Choice(@Nullable IssuedCouponId held, @Nullable CouponId claimed) {
+
+    public void addKeys(long userId, RowKeys.Builder keys) {
+      if (held != null) {
+        keys.row(Table.ISSUED_COUPONS, held.value());
+      } else if (claimed != null) {
+        keys.row(Table.COUPONS, claimed.value()).row(issuedKey(userId, claimed));
+      }
+    }
+
+    /** Returns the key of the user's earlier claim if the decision needs that row, or null. */
+    public @Nullable UniqueKey<CouponClaimRow> claimKey(long userId, Rows rows) {
+      IssuedCouponRow earlier = claimed == null ? null : rows.find(issuedKey(userId, claimed));
+      return earlier != null && CouponIssuer.mayBeReleased(earlier)
+          ? Table.COUPON_CLAIMS.key(earlier.id())
+          : null;
+    }
+
+    private static UniqueKey<IssuedCouponRow> issuedKey(long userId, CouponId claimed) {
+      return Table.ISSUED_COUPONS.key(userId, claimed.value());
+    }
+  }
+
+  private final long userId;
+  private final DecisionContext context;
+  private @Nullable IssuedCouponId id;
+  private @Nullable IssuedCouponRow issued;
+  private @Nullable CustomerCoupon coupon;
+  private @Nullable Rejection unavailable;
+
+  /** Set if the coupon has yet to be issued. */
+  private @Nullable CouponIssuer issuer;
+
+  /** Finds the coupon. The command's keys must include the choice's keys and its claim key. */
+  public ChosenCoupon(Choice choice, long userId, DecisionContext context) {
+    this.userId = userId;
+    this.context = context;
+    if (choice.held != null) {
+      id = choice.held;
+      issued = context.find(Table.ISSUED_COUPONS, choice.held.value());
+      coupon =
+          issued == null
+              ? null
+              : OrderCoupons.decode(issued, context.get(Table.COUPONS, issued.couponId()));
+    } else if (choice.claimed != null) {
+      unavailable = claim(choice.claimed, choice.claimKey(userId, context));
+    }
+  }
+
+  private @Nullable Rejection claim(CouponId claimed, @Nullable UniqueKey<CouponClaimRow> claim) {
+    CouponRow row = context.find(Table.COUPONS, claimed.value());
+    if (row == null) {
+      return new CouponNotFound(claimed);
+    }
+    var source =
+        new CouponIssuer(
+            row,
+            userId,
+            context.find(Choice.issuedKey(userId, claimed)),
+            claim == null ? null : context.find(claim),
+            context);
+    issued = source.held();
+    if (issued == null) {
+      Rejection rejection = source.checkAvailable();
+      if (rejection != null) {
+        return rejection;
+      }
+      issuer = source;
+      issued = source.draft();
+    }
+    id = IssuedCouponId.of(issued.id());
+    coupon = OrderCoupons.decode(issued, row);
+    return null;
+  }
+
+  /** Returns why the coupon cannot be claimed, or null. */
+  public @Nullable Rejection unavailable() {
+    return unavailable;
+  }
+
+  /** Returns the id of the issued coupon, or null if none was chosen or it is unavailable. */
+  public @Nullable IssuedCouponId id() {
+    return id;
+  }
+
+  /** Returns the issued coupon's row, which may not be stored yet, or null. */
+  public @Nullable IssuedCouponRow issued() {
+    return issued;
+  }
+
+  @Nullable CustomerCoupon coupon() {
+    return coupon;
+  }
+
+  /**
+   * Applies the coupon to a new order's discounts, or returns a rejection. If the coupon was never
+   * issued to the user, the rejection has the coupon's own id, which is the same in every call.
+   */
+  public @Nullable Rejection applyTo(Discounts discounts) {
+    if (id == null) {
+      return unavailable;
+    }
+    IssuedCouponId named =
+        issuer == null || issuer.earlier() != null ? id : IssuedCouponId.of(issuer.coupon().id());
+    return discounts.applyCoupon(named, coupon, userId, context.now());
+  }
+
+  /**
+   * Uses the coupon. An unpaid order releases a coupon that it has claimed, unless it gets paid.
+   */
+  public void useFor(long orderId, boolean isPaid) {
+    if (issued == null) {
+      return;
+    }
+    IssuedCouponRow used = issued.with(IssuedCouponStatus.USED, context.now());
+    if (issuer == null) {
+      context.update(Table.ISSUED_COUPONS, issued, used);
+    } else {
+      issuer.issue(used, isPaid ? null : orderId);
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package io.orderingengine.user;
+
+import io.orderingengine.value.Rejection;
+
+/**
+ * The user was {@linkplain Users#erase erased}, so no personal data may be stored for the user.
+ *
+ * @param userId the user
+ */
+public record UserErased(UserId userId) implements Rejection {
+  @Override
+  public String code() {
+    return "USER_ERASED";
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.CONFLICT;
+  }
+
+  @Override
+  public String message() {
+    return "User %s was erased; omit the metadata, or first give the user a name with users().change."
+        .formatted(userId);
+  }
+}
