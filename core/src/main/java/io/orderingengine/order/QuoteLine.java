@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param quantity the number of units
  * @param discountShare the item's share of all discounts, including the coupon's
  * @param charge the item's extra charge, such as tax
+ * @param paymentAmount the price of the units, less the discount, plus the charge
  */
 public record QuoteLine(
     ProductOptionId optionId,
@@ -20,10 +21,5 @@ public record QuoteLine(
     Money unitPrice,
     long quantity,
     Money discountShare,
-    Money charge) {
-
-  /** Returns what the item costs: the price of its units, less its discount, plus its charge. */
-  public Money paymentAmount() {
-    return Money.of(unitPrice.amount() * quantity).minus(discountShare).plus(charge);
-  }
-}
+    Money charge,
+    Money paymentAmount) {}

@@ -122,8 +122,7 @@ public abstract class AccountsContract extends AbstractInvoiceContract {
     assertThat(dry.waive(order, "k").orElseThrow().deducted()).isEqualTo(Money.of(750));
     assertThat(dry.forUser(ada).pay(order).isAccepted()).isTrue();
     assertThat(engine.payments().dryRun().writeOff(order).isAccepted()).isTrue();
-    assertThatThrownBy(() -> dry.checkout(cart(ada, mug, 1)))
-        .hasMessageContaining("without dryRun");
+    assertThatThrownBy(() -> dry.checkout(cart(ada, mug, 1))).hasMessageContaining("quote");
     assertThatThrownBy(() -> dry.forUser(ada).payAsync(order))
         .hasMessageContaining("without Async");
     Order returned = dry.returnAllUnpaid(order).orElseThrow();

@@ -630,6 +630,30 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Metadata extends MetadataContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class Quotes extends QuotesContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class PaymentPage extends PaymentPageContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class CouponClaims extends CouponClaimsContract {
     @Override
     protected StoreFixture newFixture() {

@@ -249,7 +249,11 @@ public abstract class CommitContract extends StoreContract {
   private void claimExchangeAndCredit(UserId user, String key) {
     ProductOptionId small = option(10, 1);
     OrderId order =
-        engine.orders().place(cart(user, small, 1).claimCoupon(coupon(3, 1))).orElseThrow().id();
+        engine
+            .orders()
+            .place(cart(user, small, 1).claimCoupon(coupon(3, 1)).metadata("a", "b"))
+            .orElseThrow()
+            .id();
     receive(engine, order, key, 7);
     engine
         .orders()

@@ -49,7 +49,7 @@ public abstract class GuardsContract extends StoreContract {
     NewProductOption limited =
         NewProductOption.of("red", Money.of(10), FIVE + 1).perCustomer(FIVE + 1);
     Product mug = engine.catalog().add(NewProduct.of("Acme", "Mug").option(limited)).orElseThrow();
-    Checkout cart = cart(ada, mug.onlyOption().id(), 1).claimCoupon(coupon);
+    Checkout cart = cart(ada, mug.onlyOption().id(), 1).claimCoupon(coupon).metadata("a", "b");
     OrderId order = engine.orders().place(cart).orElseThrow().id();
     engine.payments().open(order, "open").orElseThrow();
     engine.orders().acceptUnpaid(order).orElseThrow();

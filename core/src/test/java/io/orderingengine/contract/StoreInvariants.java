@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RepaymentRow;
@@ -57,9 +58,8 @@ public final class StoreInvariants {
    * Asserts that each order has one event per version, up to its current version.
    *
    * <p>There are three exceptions. The oldest events may have been delivered and deleted. An engine
-   * with events disabled writes none. An order with provider refunds, write-offs or open payments
-   * may have gaps, because the engine can change its pending refunds or its deadline without
-   * writing an event.
+   * with events disabled writes none. An order with provider refunds, write-offs, open payments or
+   * changed metadata may have gaps, because those changes write no event.
    */
   private static void assertEvents(StoreQueries queries) {
     List<EventRow> events = rows(queries, Table.EVENTS);
@@ -72,7 +72,10 @@ public final class StoreInvariants {
         Stream.of(
                 rows(queries, Table.REPAYMENTS).stream().map(RepaymentRow::orderId),
                 rows(queries, Table.WRITE_OFFS).stream().map(WriteOffRow::orderId),
-                rows(queries, Table.OPEN_PAYMENTS).stream().map(OpenPaymentRow::orderId))
+                rows(queries, Table.OPEN_PAYMENTS).stream().map(OpenPaymentRow::orderId),
+                rows(queries, Table.ORDER_CHANGES).stream()
+                    .filter(row -> row.kind() == OrderChangeRow.Kind.METADATA_CHANGED)
+                    .map(OrderChangeRow::orderId))
             .flatMap(ids -> ids)
             .collect(toSet());
     for (OrderRow order : events.isEmpty() ? List.<OrderRow>of() : rows(queries, Table.ORDERS)) {

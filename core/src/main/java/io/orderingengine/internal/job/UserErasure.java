@@ -82,8 +82,7 @@ public record UserErasure(CommandGateway gateway) {
             .toList();
     for (int i = 0; i < rows.size(); i += ROWS_PER_COMMIT) {
       List<OrderMetadataRow> part = rows.subList(i, Math.min(i + ROWS_PER_COMMIT, rows.size()));
-      var unused =
-          gateway.run(new ClearMetadata(RowIds.of(part, OrderMetadataRow::id))).orElseThrow();
+      var unused = gateway.run(new ClearMetadata(part)).orElseThrow();
     }
   }
 }

@@ -49,7 +49,8 @@ final class FixedTablesStore extends ForwardingStore {
         switch (version) {
           case 6 -> Table.ORDER_REASONS;
           case 7 -> Table.ORDER_CHANGES;
-          default -> Table.ALL.get(Table.WRITE_OFF_ENDS.ordinal() - 1);
+          case 8 -> Table.WRITE_OFFS;
+          default -> Table.COUPON_CLAIMS;
         };
     if (named instanceof Table<?> table
         && table != Table.COMMAND_KEYS

@@ -89,6 +89,20 @@ class FixedTablesStoreTest {
     assertThat(shop.brokenRules).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {6, 9})
+  void olderStoreRefusesOnlyCartsWithMetadata(int version) {
+    var shop = new SmallShop(Cart.CARD_ONLY, new FixedTablesStore(version));
+    Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
+
+    assertThatThrownBy(() -> shop.orders.place(cart.metadata("a", "b")))
+        .isInstanceOf(UnsupportedOperationException.class)
+        .hasMessageContaining("order_metadata");
+    assertThat(shop.orders.quotePlace(cart).problems()).isEmpty();
+    assertThat(shop.orders.metadata(shop.orders.place(cart).orElseThrow().id())).isEmpty();
+    assertThat(shop.engine.users().erase(shop.user).orElseThrow().name()).isEmpty();
+  }
+
   @Test
   void outageIsNotMistakenForMissingTable() {
     var store = new FixedTablesStore(7);

@@ -12,6 +12,7 @@ import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.SearchText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class CouponCodesTest {
   // tag::code[]
   /** Returns the cart with the code's coupon, or empty if the code is unknown. */
   Optional<Checkout> withCode(Checkout cart, String typed) {
-    String code = typed.strip().toUpperCase(Locale.ROOT);
+    String code = SearchText.trim(typed).toUpperCase(Locale.ROOT);
     return engine.coupons().findByExternalId(code).map(coupon -> cart.claimCoupon(coupon.id()));
   }
 
@@ -43,7 +44,7 @@ final class CouponCodesTest {
 
   private Outcome<Order> place(User buyer) {
     Checkout cart = Checkout.by(buyer.id()).item(mug, 1);
-    return engine.orders().place(withCode(cart, " winter20").orElseThrow());
+    return engine.orders().place(withCode(cart, " winter20\u00A0").orElseThrow());
   }
 
   @Test

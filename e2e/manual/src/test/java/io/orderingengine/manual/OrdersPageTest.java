@@ -19,11 +19,13 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
+import io.orderingengine.order.Quote;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.UserOrders;
@@ -36,9 +38,11 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -66,6 +70,34 @@ final class OrdersPageTest {
   }
 
   // end::page[]
+
+  @Test
+  void checkoutChargesTheQuotedAmount() {
+    Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 2);
+    // tag::quote[]
+    Quote quote = engine.orders().quote(cart);
+    List<Rejection> problems = quote.problems(); // all of them, such as two sold-out items
+    Money shown = quote.paymentAmount();
+
+    Order order = engine.orders().checkout(cart.expectPayment(shown), requestId).orElseThrow();
+    // end::quote[]
+    assertEquals(List.of(), problems);
+    assertEquals(Money.of(8_000), order.paymentAmount());
+  }
+
+  @Test
+  void addressIsStoredAndCorrected() {
+    Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 2);
+    // tag::metadata[]
+    cart = cart.metadata("address", "12 Mill Road\nLeeds").metadata("gift", "Happy birthday!");
+    OrderId id = engine.orders().checkout(cart, requestId).orElseThrow().id();
+
+    engine.orders().changeMetadata(id, Map.of("address", "21 Mill Road\nLeeds")).orElseThrow();
+    String address = engine.orders().metadata(id).get("address");
+    // end::metadata[]
+    assertEquals("21 Mill Road\nLeeds", address);
+    assertEquals("Happy birthday!", engine.orders().metadata(id).get("gift"));
+  }
 
   @Test
   void customerOrdersWithAFixedCouponAndSeesOnlyOwnOrders() {

@@ -249,10 +249,7 @@ final class PaymentsPageTest {
     Order order = engine.orders().place(cart).orElseThrow();
     IssuedCouponId coupon = shop.coupon(buyer, discount).id();
     // tag::coupon[]
-    order = engine.orders().forUser(user).applyCoupon(order.id(), coupon).orElseThrow();
-    if (order.state() == OrderState.AWAITING_PAYMENT) { // the coupon may have paid the order
-      order = engine.orders().forUser(user).pay(order.id()).orElseThrow();
-    }
+    order = engine.orders().forUser(user).payWithCoupon(order.id(), coupon, "pay-1").orElseThrow();
     // end::coupon[]
     assertEquals(OrderState.AWAITING_SHIPMENT, order.state());
     assertEquals(discount, shop.balance(buyer));

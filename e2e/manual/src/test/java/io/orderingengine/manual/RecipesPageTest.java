@@ -6,9 +6,7 @@ import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.payment.PaymentEvent;
@@ -24,9 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -48,38 +44,6 @@ final class RecipesPageTest {
 
   private void mail(UserId user, String text) {
     mails.add(user + ": " + text);
-  }
-
-  // tag::missing[]
-  /** Returns the items with insufficient stock, and the stock of each. */
-  Map<ProductOptionId, Long> missing(Checkout cart) {
-    Map<ProductOptionId, Long> left = new LinkedHashMap<>();
-    for (CheckoutItem item : cart.items()) {
-      var option = engine.catalog().findOption(item.optionId()).filter(ProductOption::forSale);
-      long stock = option.map(ProductOption::stock).orElse(0L);
-      if (stock < item.quantity()) {
-        left.put(item.optionId(), stock);
-      }
-    }
-    return left;
-  }
-
-  // end::missing[]
-
-  @Test
-  void listsAllUnavailableItemsOfCart() {
-    ProductOption tea = shop.product("Tea", 500, 2);
-    ProductOption pot = shop.product("Pot", 9_000, 7);
-    ProductOption cup = shop.product("Cup", 3_000, 7);
-    engine.catalog().setForSale(cup.id(), false).orElseThrow();
-    Checkout cart =
-        Checkout.by(ada.id())
-            .item(mug.id(), 6)
-            .item(pot.id(), 7)
-            .item(tea.id(), 3)
-            .item(cup.id(), 1);
-    assertThat(engine.orders().checkout(cart).isAccepted()).isFalse();
-    assertThat(missing(cart)).isEqualTo(Map.of(mug.id(), 5L, tea.id(), 2L, cup.id(), 0L));
   }
 
   // tag::renew[]

@@ -170,59 +170,31 @@ final class TransactionRecipesTest {
   }
 
   // tag::afterwards[]
-  /** Orders a cart, and then stores the order id in the cart's row. */
+  /** Orders a saved cart once. */
   Order order(long cart, Checkout items) {
     String name = "cart-" + cart;
-    Order order = engine.orders().checkout(items.externalId(name), name).orElseThrow();
-    note(cart, order);
-    return order;
+    return engine.orders().checkout(items.externalId(name), name).orElseThrow();
   }
 
-  void note(long cart, Order order) {
-    String note = "UPDATE cart SET order_id = ? WHERE id = ?";
-    jdbi.useHandle(handle -> handle.execute(note, order.id().value(), cart));
-  }
-
-  /** Runs every minute, and stores the order ids that are missing after a crash. */
-  void noteTheRest() {
-    String rest =
-        "SELECT c.id FROM cart c JOIN ordering_order o ON o.external_id = CONCAT('cart-', c.id)"
-            + " WHERE c.order_id IS NULL";
-    for (long cart : jdbi.withHandle(handle -> handle.select(rest).mapTo(long.class).list())) {
-      engine.orders().findByExternalId("cart-" + cart).ifPresent(order -> note(cart, order));
-    }
+  /** Returns the ids of the saved carts that were ordered. */
+  List<Long> ordered() {
+    String sql =
+        "SELECT c.id FROM cart c JOIN ordering_order o ON o.external_id = CONCAT('cart-', c.id)";
+    return jdbi.withHandle(handle -> handle.select(sql).mapTo(long.class).list());
   }
 
   // end::afterwards[]
 
-  private List<Long> storedOrderIds() {
-    String orders = "SELECT order_id FROM cart WHERE order_id IS NOT NULL ORDER BY id";
-    return jdbi.withHandle(handle -> handle.select(orders).mapTo(long.class).list());
-  }
-
-  private void crashBeforeCartUpdate(long cart, Checkout items) {
-    application.before(
-        "UPDATE cart",
-        () -> {
-          throw new IllegalStateException("the process dies");
-        });
-    assertThatThrownBy(() -> order(cart, items)).hasStackTraceContaining("dies");
-  }
-
   @Test
-  void orderIdIsStoredInCartEvenAfterCrash() {
-    application.execute("CREATE TABLE cart (id BIGINT PRIMARY KEY, order_id BIGINT)");
-    application.execute("INSERT INTO cart (id) VALUES (7), (8), (9)");
+  void savedCartIsOrderedOnceAndJoinsItsOrder() {
+    application.execute("CREATE TABLE cart (id BIGINT PRIMARY KEY)");
+    application.execute("INSERT INTO cart (id) VALUES (7), (8)");
     ProductOption mug = shop.product("Mug", 100, 9);
     Checkout items = Checkout.by(ada.id()).item(mug.id(), 1);
-    crashBeforeCartUpdate(7, items);
-    noteTheRest();
-    assertThat(storedOrderIds()).hasSize(1);
 
-    crashBeforeCartUpdate(8, items);
-    JdbiShop.runConcurrently(() -> order(8, items), () -> order(8, items)); // the customer retries
-    assertThat(storedOrderIds())
-        .containsExactly(order(7, items).id().value(), order(8, items).id().value());
-    assertThat(shop.stock(mug)).isEqualTo(7);
+    JdbiShop.runConcurrently(() -> order(8, items), () -> order(8, items));
+
+    assertThat(ordered()).containsExactly(8L);
+    assertThat(shop.stock(mug)).isEqualTo(8);
   }
 }

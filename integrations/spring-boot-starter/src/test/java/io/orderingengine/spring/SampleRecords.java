@@ -4,6 +4,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Position;
+import io.orderingengine.value.Rejection;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Modifier;
@@ -95,6 +96,9 @@ public final class SampleRecords {
   private static Object value(Type type, boolean whole) throws ReflectiveOperationException {
     if (type instanceof ParameterizedType container) {
       Type content = container.getActualTypeArguments()[0];
+      if (content == Rejection.class) {
+        return List.of(); // rejections are only written
+      }
       if (container.getRawType() == Set.class) {
         return Set.of(value(content, whole));
       }

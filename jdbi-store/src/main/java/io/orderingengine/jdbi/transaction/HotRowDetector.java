@@ -27,8 +27,8 @@ final class HotRowDetector {
 
   private static final String WARNING =
       "commands inside your transactions keep waiting for %s, because a transaction holds its"
-          + " locks until it ends. Call the engine outside the transaction and write your own rows"
-          + " afterwards: see docs/recipes.md#your-own-rows-under-high-load";
+          + " locks until it ends. Call the engine outside the transaction, with your own texts as"
+          + " metadata: see docs/recipes.md#your-own-rows-under-high-load";
 
   private final StoreTables tables;
 

@@ -128,6 +128,25 @@ class StatementCountTest {
       return () -> engine.orders().place(cart, key()).orElseThrow();
     }
 
+    Runnable checkoutWithAddress(int lines) {
+      Checkout cart = cart(lines).metadata("street", "Mill Road").metadata("city", "Leeds");
+      return () -> engine.orders().checkout(cart, key()).orElseThrow();
+    }
+
+    Runnable quote(int lines) {
+      Checkout cart = cart(lines);
+      return () -> assertThat(engine.orders().quote(cart).problems()).isEmpty();
+    }
+
+    Runnable metadata(int orders) {
+      Checkout cart = Checkout.by(ada).item(options.get(0), 1).metadata("city", "Leeds");
+      List<OrderId> ids =
+          Stream.generate(() -> engine.orders().checkout(cart).orElseThrow().id())
+              .limit(orders)
+              .toList();
+      return () -> assertThat(engine.orders().metadata(ids).values()).containsOnly(cart.metadata());
+    }
+
     Runnable pay(int lines) {
       OrderId order = placed(lines);
       return () -> engine.orders().forUser(ada).pay(order, key()).orElseThrow();
@@ -168,6 +187,9 @@ class StatementCountTest {
     for (int lines : List.of(1, MANY)) {
       commands.put("checkout, lines: " + lines, () -> shop.checkout(lines));
       commands.put("place, lines: " + lines, () -> shop.place(lines));
+      commands.put("checkout with address, lines: " + lines, () -> shop.checkoutWithAddress(lines));
+      commands.put("quote, lines: " + lines, () -> shop.quote(lines));
+      commands.put("metadata, orders: " + lines, () -> shop.metadata(lines));
       commands.put("pay, lines: " + lines, () -> shop.pay(lines));
       commands.put("cancel, lines: " + lines, () -> shop.cancel(lines));
       commands.put("expireUnpaid, orders: " + lines, () -> shop.expire(lines));
@@ -322,7 +344,7 @@ class StatementCountTest {
    */
   private static int roundTrips(String command) {
     return switch (command.replaceFirst("[, ].*", "")) {
-      case "checkout", "place" -> 1;
+      case "checkout", "place", "quote", "metadata" -> 1;
       case "issue" -> 2;
       case "expireUnpaid" -> 6; // also searches for orders with open payments
       default -> 4;

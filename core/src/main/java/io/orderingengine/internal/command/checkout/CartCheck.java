@@ -186,17 +186,29 @@ final class CartCheck {
     List<QuoteLine> lines = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
       CheckoutItem item = items.get(i);
+      ProductOptionRow option = options.get(i);
+      Money charge = checkout.charge(item.optionId());
+      Money payment = Money.of(option.price() * item.quantity() - shares[i]).plus(charge);
       lines.add(
           new QuoteLine(
               item.optionId(),
-              options.get(i).itemName(),
-              Money.of(options.get(i).price()),
+              option.itemName(),
+              Money.of(option.price()),
               item.quantity(),
               Money.of(shares[i]),
-              checkout.charge(item.optionId())));
+              charge,
+              payment));
     }
-    return Quote.of(
-        lines, Money.of(discounts.ofCoupon()), checkout.fee(), Money.of(fromBalance), problems);
+    return new Quote(
+        lines,
+        Money.of(total),
+        Money.of(discounts.total()),
+        Money.of(discounts.ofCoupon()),
+        checkout.fee(),
+        Money.of(payment()),
+        Money.of(fromBalance),
+        Money.of(payment() - fromBalance),
+        problems);
   }
 
   List<Rejection> problems() {

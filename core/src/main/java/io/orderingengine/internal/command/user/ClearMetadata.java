@@ -7,11 +7,13 @@ import io.orderingengine.spi.OrderMetadataRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * Clears rows of order metadata. The orders keep their versions, and their histories get no entry.
  */
-public record ClearMetadata(RowIds ids) implements Command<Integer> {
+public record ClearMetadata(List<OrderMetadataRow> found) implements Command<Integer> {
 
   @Override
   public String kind() {
@@ -20,18 +22,22 @@ public record ClearMetadata(RowIds ids) implements Command<Integer> {
 
   @Override
   public RowKeys keys() {
-    return RowKeys.builder().rows(Table.ORDER_METADATA, ids).build();
+    return RowKeys.builder()
+        .rows(Table.ORDER_METADATA, RowIds.of(found, OrderMetadataRow::id))
+        .build();
   }
 
   @Override
   public Decision<Integer> decide(DecisionContext context) {
-    for (long id : ids.toArray()) {
-      OrderMetadataRow row = context.get(Table.ORDER_METADATA, id);
+    for (OrderMetadataRow known : found) {
+      // The snapshot of the application's transaction may lack a row that a locking read has found.
+      OrderMetadataRow row =
+          Objects.requireNonNullElse(context.find(Table.ORDER_METADATA, known.id()), known);
       context.update(
           Table.ORDER_METADATA,
           row,
-          new OrderMetadataRow(id, row.orderId(), null, null, row.createdAt()));
+          new OrderMetadataRow(row.id(), row.orderId(), null, null, row.createdAt()));
     }
-    return context.accept(ids.size(), 0);
+    return context.accept(found.size(), 0);
   }
 }

@@ -8,7 +8,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
@@ -100,6 +102,41 @@ abstract class JpaShopSuite {
   void concurrentOrdersAllSucceed() throws Exception {
     orderConcurrently("/orders");
     assertSold(CUSTOMERS * REQUESTS_PER_CLIENT);
+  }
+
+  @Test
+  void customersQuoteOrderWithAnAddressAndPayWithoutATransaction() throws Exception {
+    CouponId code =
+        engine.coupons().create(NewCoupon.of(Money.of(4), CUSTOMERS)).orElseThrow().id();
+    List<Callable<Integer>> visits = new ArrayList<>();
+    for (int i = 0; i < CUSTOMERS; i++) {
+      Member member = registerMember(i);
+      visits.add(() -> quoteOrderAndPay("/members/" + member.getId() + "/cart", code));
+    }
+    ExecutorService browsers = Executors.newFixedThreadPool(CUSTOMERS);
+    try {
+      for (Future<Integer> paid : browsers.invokeAll(visits)) {
+        assertThat(paid.get()).isEqualTo(11);
+      }
+    } finally {
+      browsers.shutdown();
+    }
+    String addresses =
+        "SELECT COUNT(*) FROM ordering_order_item i JOIN ordering_order_metadata m"
+            + " ON m.order_id = i.order_id AND m.metadata_key = 'address'"
+            + " WHERE i.product_detail_id = ? AND m.metadata_value = 'Mühlweg 12'";
+    assertThat(count(addresses)).isEqualTo(CUSTOMERS);
+    assertSold(CUSTOMERS);
+  }
+
+  /** Returns what the customer has paid from the balance. */
+  private Integer quoteOrderAndPay(String cart, CouponId code) {
+    String items = "[{\"optionId\": %s, \"quantity\": 1}]".formatted(mug);
+    Object shown = http.post(cart + "/quote", "", items).at("$.paymentAmount");
+    String form = "{\"items\": %s, \"address\": \"Mühlweg 12\", \"shown\": %s}";
+    Object order = http.post(cart + "/order", "order", form.formatted(items, shown)).at("$.id");
+    String payment = "{\"order\": %s, \"code\": %s}".formatted(order, code);
+    return (Integer) http.post(cart + "/payment", "payment", payment).at("$.heldFromBalance");
   }
 
   @Test

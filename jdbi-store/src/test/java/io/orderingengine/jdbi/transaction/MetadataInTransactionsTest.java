@@ -1,0 +1,167 @@
+package io.orderingengine.jdbi.transaction;
+
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL_PLAIN_URL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.UserErased;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Outcome;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Tests metadata and quotes beside the application's transactions, and the erasure of many orders.
+ */
+@Tag("everything")
+class MetadataInTransactionsTest {
+  private static final String ADDRESS = "12 Analytical Row";
+
+  private TransactionalShopFixture shop;
+  private OrderingEngine engine;
+  private UserId ada;
+  private Checkout cart;
+
+  private void open(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
+    engine = shop.engine;
+    ada = shop.user(100_000_000);
+    cart = Checkout.by(ada).item(shop.option(100_000).id(), 1).metadata("address", ADDRESS);
+  }
+
+  @AfterEach
+  void close() {
+    shop.close();
+  }
+
+  private long storedValues() {
+    String sql = "SELECT COUNT(metadata_value) FROM " + shop.tables.prefix() + "order_metadata";
+    return Objects.requireNonNull(shop.jdbc.queryForObject(sql, Long.class));
+  }
+
+  @OnEachDatabase
+  void metadataCommitsAndRollsBackWithTheTransaction(DatabaseKind kind) {
+    open(kind);
+    OrderId kept = shop.inTransaction(() -> engine.orders().checkout(cart)).orElseThrow().id();
+
+    assertThatThrownBy(
+            () ->
+                shop.inTransaction(
+                    () -> {
+                      OrderId id = engine.orders().checkout(cart).orElseThrow().id();
+                      engine.orders().changeMetadata(kept, Map.of("gift", "yes")).orElseThrow();
+                      assertThat(engine.orders().metadata(id)).containsEntry("address", ADDRESS);
+                      engine.users().erase(ada).orElseThrow();
+                      assertThat(storedValues()).isZero();
+                      throw new IllegalStateException("roll back");
+                    }))
+        .hasMessage("roll back");
+
+    assertThat(storedValues()).isOne();
+    assertThat(engine.orders().metadata(kept)).isEqualTo(Map.of("address", ADDRESS));
+  }
+
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL_PLAIN_URL})
+  void erasureClearsAnOrderThatIsNewerThanItsSnapshot(DatabaseKind kind) {
+    open(kind);
+    shop.after(
+            () -> shop.otherProcess.orders().checkout(cart).orElseThrow(),
+            () -> engine.users().erase(ada))
+        .orElseThrow();
+    assertThat(storedValues()).isZero();
+  }
+
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL_PLAIN_URL})
+  void cartIsRejectedIfTheErasureIsNewerThanItsSnapshot(DatabaseKind kind) {
+    open(kind);
+    Outcome<Order> late =
+        shop.after(
+            () -> shop.otherProcess.users().erase(ada).orElseThrow(),
+            () -> engine.orders().checkout(cart));
+    assertThat(late.rejection()).contains(new UserErased(ada));
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void changeOnAnOutdatedSnapshotAddsNoSecondRow(DatabaseKind kind) {
+    open(kind);
+    OrderId id = engine.orders().checkout(cart).orElseThrow().id();
+    assertThatThrownBy(
+            () ->
+                shop.after(
+                    () ->
+                        shop.otherProcess
+                            .orders()
+                            .changeMetadata(id, Map.of("gift", "no"))
+                            .orElseThrow(),
+                    () -> engine.orders().changeMetadata(id, Map.of("gift", "yes"))))
+        .isInstanceOf(HostTransactionLostException.class);
+    assertThat(storedValues()).isEqualTo(2);
+  }
+
+  @OnEachDatabase
+  void quoteInATransactionLocksNothing(DatabaseKind kind) {
+    open(kind);
+    Outcome<Order> meanwhile =
+        shop.inTransaction(
+            () -> {
+              assertThat(engine.orders().quote(cart).problems()).isEmpty();
+              return CompletableFuture.supplyAsync(() -> shop.otherProcess.orders().checkout(cart))
+                  .join();
+            });
+    assertThat(meanwhile.rejection()).isEmpty();
+  }
+
+  @OnEachDatabase
+  void failedCommitShowsNoValue(DatabaseKind kind) {
+    open(kind);
+    engine.orders().checkout(cart).orElseThrow();
+    String table = shop.tables.prefix() + "order_metadata";
+    shop.jdbc.execute("ALTER TABLE " + table + " RENAME TO " + table + "_gone");
+
+    var trace = new StringWriter();
+    catchThrowable(() -> engine.orders().checkout(cart).orElseThrow())
+        .printStackTrace(new PrintWriter(trace));
+    shop.jdbc.execute("ALTER TABLE " + table + "_gone RENAME TO " + table);
+
+    assertThat(trace.toString())
+        .containsIgnoringCase("order_metadata")
+        .doesNotContain(
+            ADDRESS, HexFormat.of().formatHex(ADDRESS.getBytes(StandardCharsets.UTF_8)));
+    assertThat(shop.rows(Table.ORDERS)).hasSize(1);
+  }
+
+  @OnEachDatabase({POSTGRESQL, MYSQL_PLAIN_URL})
+  void erasureClearsTenThousandOrders(DatabaseKind kind) {
+    open(kind);
+    for (int batch = 0; batch < 20; batch++) {
+      Stream.generate(() -> engine.orders().checkoutAsync(cart).toCompletableFuture())
+          .limit(500)
+          .toList()
+          .forEach(outcome -> outcome.join().orElseThrow());
+    }
+    assertThat(storedValues()).isEqualTo(10_000);
+
+    engine.users().erase(ada).orElseThrow();
+
+    assertThat(storedValues()).isZero();
+  }
+}
