@@ -118,4 +118,43 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- mvn process-test-classes -pl core -P mutations: plants bugs in the order model, for its unit tests to detect. -->
+    <profile>
+      <id>mutations</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit5.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <targetClasses>io.orderingengine.internal.order.model.*</targetClasses>
+                  <targetTests>io.orderingengine.internal.order.model.*Test</targetTests>
+                  <mutationThreshold>95</mutationThreshold>
+                  <parseSurefireConfig>false</parseSurefireConfig>
+                  <jvmArgs>-ea,-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx512m</jvmArgs>
+                  <outputFormats>HTML,CSV</outputFormats>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -3,9 +3,7 @@ package io.orderingengine.internal.order.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.coupon.CouponTerms;
-import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.value.Money;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -14,23 +12,23 @@ import org.junit.jupiter.api.Test;
 class RefundedUnitsTest {
   private static final int ORDERS = 100_000;
 
-  private static OrderItemRow item(long price, long quantity, long discount) {
-    return new OrderItemRow(1, 1, 1, price, quantity, discount, 0, 0, Instant.EPOCH, Instant.EPOCH);
+  private static Line line(long price, long quantity, long discount) {
+    return new Line(1, 1, new Line.Price(price, 0, discount, 0), new Units(quantity, 0, 0, 0, 0));
   }
 
   @Test
   void unitsAreRefundedAtDiscountedPrice() {
-    OrderItemRow three = item(10, 3, 10);
+    Line three = line(10, 3, 10);
     assertThat(List.of(1, 2, 3))
-        .extracting(units -> three.refundFor(units))
+        .extracting(units -> three.priceOf(units))
         .containsExactly(7L, 14L, 20L);
   }
 
   @Test
   void largestAmountsDoNotOverflow() {
-    OrderItemRow largest = item(9_000_000_000L, 1_000_000_000, 8_999_999_999_999_999_999L);
-    assertThat(largest.refundFor(1_000_000_000)).isEqualTo(1);
-    assertThat(largest.refundFor(999_999_999)).isEqualTo(1);
+    Line largest = line(9_000_000_000L, 1_000_000_000, 8_999_999_999_999_999_999L);
+    assertThat(largest.priceOf(1_000_000_000)).isEqualTo(1);
+    assertThat(largest.priceOf(999_999_999)).isEqualTo(1);
   }
 
   /**
@@ -53,7 +51,7 @@ class RefundedUnitsTest {
       long[] shares = DiscountShares.of(discount, totals);
       long returned = 0;
       for (int i = 0; i < lines; i++) {
-        returned += refundAll(item(prices[i], quantities[i], shares[i]), random);
+        returned += refundAll(line(prices[i], quantities[i], shares[i]), random);
       }
       assertThat(returned).as("order %d", order).isEqualTo(total - discount);
     }
@@ -68,16 +66,14 @@ class RefundedUnitsTest {
     return new CouponTerms(percent == 0 ? Money.of(fixed) : Money.ZERO, percent, atMost, minimum);
   }
 
-  private static long refundAll(OrderItemRow item, Random random) {
+  private static long refundAll(Line line, Random random) {
     long sum = 0;
-    OrderItemRow current = item;
-    while (current.refunded() < item.quantity()) {
-      long units = 1 + random.nextLong(item.quantity() - current.refunded());
-      OrderItemRow after = current.refund(units, 0, Instant.EPOCH);
-      long amount = after.refundFor(after.refunded()) - current.refundFor(current.refunded());
+    for (long refunded = 0; refunded < line.units().ordered(); ) {
+      long units = 1 + random.nextLong(line.units().ordered() - refunded);
+      long amount = line.priceOf(refunded + units) - line.priceOf(refunded);
       assertThat(amount).isNotNegative();
       sum += amount;
-      current = after;
+      refunded += units;
     }
     return sum;
   }
