@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param userId the affected user, or null
  * @param amount an amount whose meaning depends on the type, or 0
  * @param version the order's version after the change, or 0 if no order changed. Versions can have
- *     gaps, because not every change to a payment ledger produces an event
+ *     gaps, because a change of the metadata or of a payment ledger may produce no event
  * @param subtype the specific kind of change, or null if the type alone describes the change. For
  *     example, renaming a coupon has the type {@link EventType#COUPON_EXTENDED} and the subtype
  *     {@link EventSubtype#COUPON_RENAMED}. Always null for events written before schema version 6

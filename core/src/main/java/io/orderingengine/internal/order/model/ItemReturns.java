@@ -7,7 +7,6 @@ import io.orderingengine.order.ReturnedItem.Origin;
 import io.orderingengine.order.TooManyReturned;
 import io.orderingengine.value.Rejection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,31 +123,32 @@ public final class ItemReturns {
     return line.with(line.units().takingBack(units, toStock, place));
   }
 
-  /** Returns what the shop keeps: for each returned item, at most the value of its units. */
+  /** Returns what the shop keeps: for each returned item, at most the value of its own units. */
   long withheld(Goods before, Goods after) {
-    Map<Long, Long> counted = new HashMap<>();
+    Goods counted = before;
     long kept = 0;
-    for (ReturnedItem item : items) {
-      long option = item.optionId().value();
-      long units = counted.merge(option, item.quantity(), Long::sum);
-      long value =
-          valueOfFirst(units, option, before, after)
-              - valueOfFirst(units - item.quantity(), option, before, after);
-      kept += Math.min(value, item.kept().amount());
+    for (ReturnedItem item :
+        items.stream().sorted(Comparator.comparing(each -> each.origin() == null)).toList()) {
+      Goods next = counting(item, counted, after);
+      kept += Math.min(next.refundedValue() - counted.refundedValue(), item.kept().amount());
+      counted = next;
     }
     return kept;
   }
 
-  /** Returns the value of the first units of an option that were taken back. */
-  private static long valueOfFirst(long units, long option, Goods before, Goods after) {
-    long value = 0;
-    long rest = units;
-    for (Line line : before.linesOf(option)) {
-      long taken =
-          Math.min(rest, after.line(line.id()).units().takenBack() - line.units().takenBack());
-      value += before.valueOfNext(line, taken);
-      rest -= taken;
+  /** Returns the goods without one item's units, chosen among those that {@code after} lacks. */
+  private static Goods counting(ReturnedItem item, Goods goods, Goods after) {
+    Goods result = goods;
+    long rest = item.quantity();
+    for (Line line : goods.linesOf(item.optionId().value())) {
+      Units units = line.units();
+      for (Origin place : item.origin() == null ? Origin.values() : new Origin[] {item.origin()}) {
+        long taken = Math.min(rest, units.at(place) - after.line(line.id()).units().at(place));
+        units = units.takingBack(taken, 0, place);
+        rest -= taken;
+      }
+      result = result.with(line.with(units));
     }
-    return value;
+    return result;
   }
 }

@@ -72,7 +72,7 @@ public final class OpenPayments {
       return Optional.empty();
     }
     if (checkAt(order.facts()).isAfter(now)) {
-      // A version 6 process called acceptUnpaid, which did not postpone this payment's check.
+      // The deadline has moved during a check, or a version 6 process has called acceptUnpaid.
       put(payment.checkedAt(checkAt(order.facts())));
       return Optional.empty();
     }

@@ -137,7 +137,7 @@ public record OrderFacts(
     return isDueAgain() ? OrderState.PAYMENT_REVERSED : stateIfNothingIsDue();
   }
 
-  /** Returns the order's state, ignoring chargebacks. */
+  /** Returns the state that the order has if no chargeback has made an amount due. */
   public OrderState stateIfNothingIsDue() {
     return switch (status()) {
       case PLACED -> unpaidState();

@@ -156,6 +156,17 @@ class ExchangesTest {
   }
 
   @Test
+  void shopWithholdsTheValueOfTheNamedUnitsInAnySequence() {
+    ReturnedItem kept = toStock(MUG, 1).fromCustomer().keep(Money.of(9_000));
+    ReturnedItem replacement = toStock(MUG, 1).neverShipped();
+    for (ReturnedItem[] items : new ReturnedItem[][] {{kept, replacement}, {replacement, kept}}) {
+      TestOrder order =
+          placed(mugs(1), bowls(1)).paidByCard().shipped().accepts(exchange(toStock(BOWL, 1), MUG));
+      assertThat(order.takesBack(items).granted().amount()).isEqualTo(2_000);
+    }
+  }
+
+  @Test
   void parcelTakesOrderedUnitsBeforeReplacements() {
     TestOrder order = mugsAndBowlExchangedForMug().ships(MUG, 2).ships(MUG, 2);
     assertThat(order.shipments())
