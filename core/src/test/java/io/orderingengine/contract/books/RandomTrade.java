@@ -6,6 +6,10 @@ import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.ContractClock;
+import io.orderingengine.contract.books.ShopFacade.Cart;
+import io.orderingengine.contract.books.ShopFacade.Line;
+import io.orderingengine.contract.books.ShopFacade.Voucher;
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
@@ -26,8 +30,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Random trade with exchanges, store credit and claimed coupons. Each call goes to any of several
- * engines, and {@link TradeBooks} predicts whether the call is accepted, and its money and units.
+ * Random trade with exchanges, store credit, claimed coupons and payments with a coupon. Each call
+ * goes to any of several engines, and {@link TradeBooks} predicts whether the call is accepted, and
+ * its money and units.
  */
 final class RandomTrade {
   /** The calls so far, for the message of a failure. */
@@ -92,30 +97,101 @@ final class RandomTrade {
   private void place() {
     UserId user = any(books.users);
     long points = any(List.of(0L, 0L, 0L, 150L, 150L, 9_999L));
+    long fee = any(List.of(0, 250));
+    long discount = any(List.of(0, 101));
     Checkout cart =
         Checkout.by(user)
-            .addFee(Money.of(any(List.of(0, 250))))
-            .addDiscount(Money.of(any(List.of(0, 101))))
+            .addFee(Money.of(fee))
+            .addDiscount(Money.of(discount))
             .fromBalance(Money.of(points))
             .payWithin(Duration.ofDays(9));
     boolean claims = random.nextBoolean();
     boolean isPossible = !claims || books.mayClaim(user);
+    List<Line> lines = new ArrayList<>();
     for (ProductOptionId option :
         Stream.of(any(books.options), any(books.options)).distinct().toList()) {
-      long units = someOf(4);
-      cart = cart.item(option, units, Money.of(any(List.of(0, 77))));
-      isPossible &= units <= books.available(option);
+      var line =
+          new Line(option.value(), books.prices.get(option), someOf(4), 0, any(List.of(0, 77)));
+      lines.add(line);
+      cart = cart.item(option, line.units(), Money.of(line.charge()));
+      isPossible &= line.units() <= books.available(option);
     }
     Outcome<Order> placed = orders().place(claims ? cart.claimCoupon(books.code) : cart, key());
     if (expect(isPossible, (claims ? "claim " : "place ") + cart, placed)) {
-      order = new TradedOrder(placed.orElseThrow(), points);
-      order.hasCoupon = claims;
-      order.hasClaimedCoupon = claims && !books.couponHolders().contains(user);
+      var terms = new Cart(user.value(), lines, discount, fee, null, points, null, null);
+      order = new TradedOrder(placed.orElseThrow().id(), terms);
+      if (claims) {
+        enterCode();
+      }
       books.orders.add(order);
     }
   }
 
+  /** Enters in the books that the order has the limited coupon. */
+  private void enterCode() {
+    if (!order.hasCoupon) {
+      order.hasClaimedCoupon = !books.couponHolders().contains(order.user);
+      order.hasCoupon = true;
+      order.apply(TradeBooks.CODE_TERMS);
+    }
+  }
+
+  private boolean mayUseCode() {
+    return order.hasCoupon
+        ? !order.isCancelled
+        : order.mayChangeCoupon() && books.mayClaim(order.user);
+  }
+
+  private void claimCode() {
+    if (expect(mayUseCode(), "claim the code", orders().claimCoupon(order.id, books.code))) {
+      enterCode();
+    }
+  }
+
+  private void payWithCode() {
+    payWithCoupon(
+        mayUseCode() && !order.isPaid,
+        TradeBooks.CODE_TERMS,
+        key -> orders().payWithCoupon(order.id, books.code, key),
+        this::enterCode);
+  }
+
+  /** Pays with a newly issued coupon, which can cover all goods, and replaces the code. */
+  private void payWithVoucher() {
+    Voucher voucher =
+        new EngineShopFacade(any(engines)).issue(order.user.value(), any(List.of(200, 20_000)), 0);
+    payWithCoupon(
+        order.mayChangeCoupon(),
+        voucher,
+        key -> orders().payWithCoupon(order.id, IssuedCouponId.of(voucher.id()), key),
+        () -> {
+          order.hasCoupon = false;
+          order.hasClaimedCoupon = false;
+          order.apply(voucher);
+        });
+  }
+
+  private void payWithCoupon(
+      boolean isPossible, Voucher coupon, Function<String, Outcome<Order>> call, Runnable entry) {
+    String key = key();
+    long due = order.dueWith(coupon);
+    if (isPossible && due > 0 && random.nextInt(3) == 0) {
+      Money spare = Money.of(books.balance(order.user) - due + 1);
+      any(engines).balances().withdraw(order.user, spare).orElseThrow();
+      expect(false, "pay with too little and " + coupon, call.apply(key));
+      any(engines).balances().topUp(order.user, spare).orElseThrow();
+    } else if (expect(isPossible, "pay with " + coupon, call.apply(key))) {
+      assertThat(call.apply(key).wasReplayed()).isTrue();
+      entry.run();
+      order.points += due;
+    }
+  }
+
   private void act() {
+    if (random.nextInt(order.isPaid || order.isCancelled ? 25 : 5) == 0) {
+      any(List.<Runnable>of(this::claimCode, this::payWithCode, this::payWithVoucher)).run();
+      return;
+    }
     switch (random.nextInt(order.isConfirmed() || random.nextInt(4) == 0 ? 24 : 5)) {
       case 0, 1 -> receive();
       case 2, 3 ->

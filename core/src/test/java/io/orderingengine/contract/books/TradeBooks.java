@@ -31,12 +31,14 @@ import java.util.stream.Stream;
 /** A shop's balances, stock and limited coupon, as they follow from the books of its orders. */
 final class TradeBooks {
   static final LocalDate DAY = LocalDate.of(2026, 3, 1);
+  static final ShopFacade.Voucher CODE_TERMS = new ShopFacade.Voucher(0, 0, 17);
   private static final long BALANCE = 100_000;
   private static final long COUPONS = 2;
 
   final List<UserId> users = new ArrayList<>();
   final List<ProductOptionId> options = new ArrayList<>();
   final List<TradedOrder> orders = new ArrayList<>();
+  final Map<ProductOptionId, Long> prices = new HashMap<>();
   final CouponId code;
 
   /** The units of each option that were supplied and not discarded. */
@@ -49,9 +51,15 @@ final class TradeBooks {
       NewProduct shirt = NewProduct.named("Shirt", Money.of(price), 14);
       ProductOption option = engine.catalog().add(shirt).orElseThrow().options().get(0);
       options.add(option.id());
+      prices.put(option.id(), price);
       supply.put(option.id(), option.stock());
     }
-    code = engine.coupons().create(NewCoupon.percent(17, COUPONS)).orElseThrow().id();
+    code =
+        engine
+            .coupons()
+            .create(NewCoupon.percent(CODE_TERMS.percent(), COUPONS))
+            .orElseThrow()
+            .id();
   }
 
   private long sum(ToLongFunction<TradedOrder> amount) {
@@ -61,6 +69,11 @@ final class TradeBooks {
   long available(ProductOptionId option) {
     return supply.get(option)
         - sum(order -> order.units(option, true) + order.units(option, false));
+  }
+
+  long balance(UserId user) {
+    return BALANCE
+        + sum(order -> order.user.equals(user) ? order.credited - order.pointsHeld() : 0);
   }
 
   List<UserId> couponHolders() {
@@ -119,10 +132,7 @@ final class TradeBooks {
     for (UserId user : users) {
       assertThat(engine.balances().find(user).orElseThrow().amount().amount())
           .as("balance")
-          .isEqualTo(
-              BALANCE
-                  + sum(
-                      order -> order.user.equals(user) ? order.credited - order.pointsHeld() : 0));
+          .isEqualTo(balance(user));
       assertThat(engine.coupons().findIssued(code, user).isPresent())
           .as("holds the coupon")
           .isEqualTo(couponHolders().contains(user));

@@ -1,9 +1,8 @@
 package io.orderingengine.contract.books;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.order.Order;
+import io.orderingengine.contract.books.ShopFacade.Voucher;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.user.UserId;
 import java.util.ArrayList;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The books of one order in {@link RandomTrade}. Only the opening prices come from the engine. */
+/** The books of one order in {@link RandomTrade}. No amount comes from the engine. */
 final class TradedOrder {
   static final class Line {
     final ProductOptionId option;
@@ -47,8 +46,9 @@ final class TradedOrder {
 
   final OrderId id;
   final UserId user;
-  final long price;
-  private final long points;
+  private final ExpectedInvoice invoice;
+  long price;
+  long points;
   final List<Line> lines = new ArrayList<>();
 
   /** The units of each shipment that was not voided, by shipment id. */
@@ -57,7 +57,10 @@ final class TradedOrder {
   boolean isAccepted;
   boolean isPaid;
   boolean isCancelled;
+
+  /** Whether the order has the shop's limited coupon. */
   boolean hasCoupon;
+
   boolean hasClaimedCoupon;
   long received;
   long sentToCard;
@@ -67,15 +70,36 @@ final class TradedOrder {
   private long goodwill;
   private long returnFees;
 
-  TradedOrder(Order order, long points) {
-    id = order.id();
-    user = order.userId();
-    price = order.paymentAmount().amount();
-    this.points = Math.min(points, price);
-    for (OrderItem item : order.items()) {
-      long value = item.unitPrice().amount() * item.quantity() + item.charge().amount();
-      lines.add(new Line(item.optionId(), item.quantity(), value, item.discountShare().amount()));
+  TradedOrder(OrderId id, ShopFacade.Cart cart) {
+    this.id = id;
+    user = UserId.of(cart.user());
+    invoice = new ExpectedInvoice(cart);
+    points = cart.points();
+    apply(cart.coupon());
+  }
+
+  /** Sets the coupon of an order that awaits payment, and refunds the points above its price. */
+  void apply(Voucher coupon) {
+    invoice.apply(coupon);
+    price = invoice.amount();
+    points = Math.min(points, price);
+    lines.clear();
+    for (ExpectedInvoice.Item item : invoice.items) {
+      ShopFacade.Line line = item.line;
+      long value = line.price() * line.units() + line.charge();
+      lines.add(new Line(ProductOptionId.of(line.option()), line.units(), value, item.discount));
     }
+  }
+
+  /** Returns the amount that would be due with another coupon. */
+  long dueWith(Voucher coupon) {
+    var other = new ExpectedInvoice(invoice.cart);
+    other.apply(coupon);
+    return Math.max(0, due() + other.amount() - price);
+  }
+
+  boolean mayChangeCoupon() {
+    return !isCancelled && !isConfirmed() && received == 0 && granted() == 0;
   }
 
   String card() {

@@ -2,6 +2,7 @@ package io.orderingengine.contract.model;
 
 import io.orderingengine.payment.PaymentEvent;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A call to the engine, represented as data. Entities are identified by their creation order rather
@@ -256,6 +257,27 @@ sealed interface Call {
 
   /** Places an order that claims a coupon. */
   record Claim(Order order, long coupon) implements Call {}
+
+  /** A call about metadata, a quote, or the coupon that is chosen on the payment page. */
+  sealed interface OnCheckout extends Call {}
+
+  /** Places an order with metadata. The order claims a coupon unless {@code claim} is null. */
+  record Cart(Order order, Long claim, Map<String, String> metadata) implements OnCheckout {}
+
+  /** Calls {@code quote} if the cart's order pays now, and {@code quotePlace} otherwise. */
+  record Quote(Cart cart) implements OnCheckout {}
+
+  /** Sets keys of an order's metadata, and removes each key whose value is null. */
+  record ChangeMetadata(Long user, long order, Map<String, String> changes) implements OnCheckout {}
+
+  record FindMetadata(Long user, long order) implements OnCheckout {}
+
+  /** Claims a coupon for an unpaid order. */
+  record ClaimCoupon(Long user, long order, long coupon) implements OnCheckout {}
+
+  /** Pays with a coupon, which is a campaign if {@code isClaim}, and an issued coupon otherwise. */
+  record PayWithCoupon(Long user, long order, long coupon, boolean isClaim, String key)
+      implements OnCheckout {}
 
   record Ship(long order) implements OnOrder {}
 

@@ -43,6 +43,9 @@ final class CallDependencies {
    * </ul>
    */
   static boolean mustRunAlone(Call call, EntityNumbers numbers) {
+    if (call instanceof Call.Cart c) {
+      return c.claim() != null || mustRunAlone(c.order(), numbers);
+    }
     return call instanceof Expire
         || call instanceof FindByKey
         || call instanceof FindPendingRefunds
@@ -50,6 +53,7 @@ final class CallDependencies {
         || call instanceof MarkRefundsSent
         || call instanceof Call.OnSending
         || call instanceof Call.OnUnpaid
+        || call instanceof Call.OnCheckout
         || call instanceof Call.Exchange
         || call instanceof Call.AsCredit
         || call instanceof Call.Claim
@@ -88,6 +92,8 @@ final class CallDependencies {
       return numbers.isKnown(Kind.COUPON, c.coupon()) && numbers.isKnown(Kind.USER, c.user());
     } else if (call instanceof Call.Order c) {
       return referencesExist(c, numbers);
+    } else if (call instanceof Call.Cart c) {
+      return referencesExist(c.order(), numbers);
     } else if (call instanceof Pay c) {
       return referencesExist(c.user(), c.order(), numbers);
     } else if (call instanceof PayFromBalance c) {

@@ -76,9 +76,13 @@ final class CallSequenceGenerator {
     ANYTHING,
     SENDING,
     UNPAID,
-    TRADE;
+    TRADE,
+    CHECKOUT;
 
     static Topic of(long seed) {
+      if (seed % 16 == 10) {
+        return CHECKOUT;
+      }
       return seed % 8 == 0 ? SENDING : seed % 8 == 4 ? UNPAID : seed % 16 == 2 ? TRADE : ANYTHING;
     }
   }
@@ -91,6 +95,8 @@ final class CallSequenceGenerator {
           case ANYTHING -> random.sequence();
           case SENDING -> RefundSequenceGenerator.of(random.random);
           case TRADE -> new TradeSequenceGenerator(random.random).sequence();
+          case CHECKOUT ->
+              new CheckoutSequenceGenerator(random.random, random::aboutMoney).sequence();
           case UNPAID ->
               UnpaidOrderSequenceGenerator.of(random.random, random::placed, random::aboutMoney);
         };

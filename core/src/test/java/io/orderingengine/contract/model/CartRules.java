@@ -44,23 +44,18 @@ final class CartRules {
     }
   }
 
-  /** Places an order, which claims a coupon unless {@code claim} is null. */
-  String order(Call.Order c, Long claim) {
-    Map<Long, MergedLine> cart = new LinkedHashMap<>();
-    for (Line line : c.lines()) {
-      var wanted = new MergedLine(line.quantity(), line.charge(), line.discount());
-      if (wanted.isInvalid() || cart.merge(line.option(), wanted, MergedLine::plus).isInvalid()) {
-        return ResultFormat.INVALID_ARGUMENT;
-      }
-    }
-    if (cart.isEmpty() || c.discount() < 0 || c.fee() < 0 || c.fromBalance() < 0) {
+  String order(Call.Cart call) {
+    Call.Order c = call.order();
+    Map<Long, MergedLine> cart = merge(call);
+    if (cart == null) {
       return ResultFormat.INVALID_ARGUMENT;
     }
     List<Object> content =
         Arrays.asList(
             c.paysNow(),
             Map.copyOf(cart),
-            claim,
+            call.claim(),
+            call.metadata(),
             c.issuedCoupon(),
             c.discount(),
             c.expectedTotal(),
@@ -69,13 +64,82 @@ final class CartRules {
             c.payWithinSeconds(),
             c.fee(),
             c.paysNow() ? 0 : c.fromBalance());
-    return model.keyed("order", c.user(), c.key(), content, () -> orderOnce(c, cart, claim));
+    return model.keyed("order", c.user(), c.key(), content, () -> orderOnce(call, cart));
   }
 
-  private String orderOnce(Call.Order c, Map<Long, MergedLine> cart, Long claim) {
+  /** Returns the cart's lines by product option, or null if an argument is invalid. */
+  private static Map<Long, MergedLine> merge(Call.Cart call) {
+    Call.Order c = call.order();
+    Map<Long, MergedLine> cart = new LinkedHashMap<>();
+    for (Line line : c.lines()) {
+      var wanted = new MergedLine(line.quantity(), line.charge(), line.discount());
+      if (wanted.isInvalid() || cart.merge(line.option(), wanted, MergedLine::plus).isInvalid()) {
+        return null;
+      }
+    }
+    boolean isInvalid = cart.isEmpty() || c.discount() < 0 || c.fee() < 0 || c.fromBalance() < 0;
+    return isInvalid || !CheckoutRules.isValid(call.metadata()) ? null : cart;
+  }
+
+  private String orderOnce(Call.Cart call, Map<Long, MergedLine> cart) {
+    String rejection = check(call, cart);
+    if (rejection != null) {
+      return rejection;
+    }
+    Order order = draft(call.order(), cart, coupon(call));
+    order.metadata.putAll(call.metadata());
+    if (isNewClaim(call)) {
+      order.issued.claimedBy = order;
+      model.couponRules.store(order.issued);
+    }
+    return accept(order, call.order(), fromBalance(call.order(), order));
+  }
+
+  /**
+   * Returns a cart's amounts and its first problem. The amounts leave out a coupon that cannot be
+   * used, and each item that does not exist or makes the total overflow.
+   */
+  String quote(Call.Cart call) {
+    Call.Order c = call.order();
+    Map<Long, MergedLine> cart = merge(call);
+    if (cart == null) {
+      return ResultFormat.INVALID_ARGUMENT;
+    }
+    Map<Long, MergedLine> priced = new LinkedHashMap<>();
+    for (Long option : cart.keySet()) {
+      priced.put(option, cart.get(option));
+      if (!model.rows.options.containsKey(option) || checkSum(priced, c.fee()) != null) {
+        priced.remove(option);
+      }
+    }
+    Order order = draft(c, priced, checkCoupon(call, priced) == null ? coupon(call) : null);
+    return ResultFormat.line(
+        "quote",
+        order.items.stream().map(CartRules::quoteLine).toList(),
+        order.total,
+        order.discount,
+        order.discount - draft(c, priced, null).discount,
+        order.fee,
+        order.amount(),
+        fromBalance(c, order),
+        order.amount() - fromBalance(c, order),
+        check(call, cart));
+  }
+
+  private static String quoteLine(Item i) {
+    return ResultFormat.line(
+        i.name(), i.option().id, i.unitPrice(), i.quantity(), i.share(), i.charge());
+  }
+
+  /** Returns the first reason to reject a cart, or null. */
+  private String check(Call.Cart call, Map<Long, MergedLine> cart) {
+    Call.Order c = call.order();
     User user = model.rows.users.get(c.user());
     if (user == null) {
       return ResultFormat.rejection("USER_NOT_FOUND", c.user());
+    }
+    if (user.isErased() && !call.metadata().isEmpty()) {
+      return ResultFormat.rejection("USER_ERASED", user.id);
     }
     String rejection = model.rejectIfTaken("order", c.externalId());
     rejection = rejection != null ? rejection : checkLines(cart);
@@ -83,39 +147,50 @@ final class CartRules {
     rejection = rejection != null ? rejection : checkSum(cart, c.fee());
     rejection =
         rejection != null ? rejection : checkTotal(c.expectedTotal(), total(cart) + c.fee());
-    Issued held = claim == null ? null : model.couponRules.held(claim, user);
-    Long issued = held == null ? c.issuedCoupon() : (Long) held.id;
-    boolean isClaim = claim != null && held == null;
-    if (rejection == null) {
-      rejection =
-          isClaim
-              ? model.couponRules.checkAvailable(claim)
-              : checkCoupon(issued, user, goods(cart), c.discount());
-    }
-    if (rejection != null) {
-      return rejection;
-    }
-    Order order =
-        draft(
-            c,
-            cart,
-            user,
-            isClaim ? model.couponRules.draft(claim, user) : model.rows.issued.get(issued));
+    rejection = rejection != null ? rejection : checkCoupon(call, cart);
+    return rejection != null ? rejection : checkPayment(c, draft(c, cart, coupon(call)));
+  }
+
+  private static String checkPayment(Call.Order c, Order order) {
     if (c.expectedPayment() != null && c.expectedPayment() != order.amount()) {
       return ResultFormat.rejection("PAYMENT_AMOUNT_CHANGED", c.expectedPayment(), order.amount());
     }
+    long now = fromBalance(c, order);
     if (c.paysNow() && c.fromBalance() > 0 && c.fromBalance() < order.amount()) {
       return ResultFormat.rejection("REMAINDER_UNPAID", order.amount(), c.fromBalance());
     }
-    long now = c.paysNow() ? order.amount() : Math.min(order.amount(), c.fromBalance());
-    if (user.balance < now) {
-      return ResultFormat.rejection("INSUFFICIENT_BALANCE", user.id, now, user.balance);
+    return order.user.balance < now
+        ? ResultFormat.rejection("INSUFFICIENT_BALANCE", order.user.id, now, order.user.balance)
+        : null;
+  }
+
+  /** Returns the amount that a new order takes from the balance immediately. */
+  private static long fromBalance(Call.Order c, Order order) {
+    return c.paysNow() ? order.amount() : Math.min(order.amount(), c.fromBalance());
+  }
+
+  private User user(Call.Cart call) {
+    return model.rows.users.get(call.order().user());
+  }
+
+  private boolean isNewClaim(Call.Cart call) {
+    return call.claim() != null && model.couponRules.held(call.claim(), user(call)) == null;
+  }
+
+  /** Returns the coupon of a cart whose coupon has been checked, or null if it has none. */
+  private Issued coupon(Call.Cart call) {
+    return call.claim() == null
+        ? model.rows.issued.get(call.order().issuedCoupon())
+        : model.couponRules.heldOrDraft(call.claim(), user(call));
+  }
+
+  private String checkCoupon(Call.Cart call, Map<Long, MergedLine> cart) {
+    Call.Order c = call.order();
+    if (call.claim() == null) {
+      return checkCoupon(c.issuedCoupon(), user(call), goods(cart), c.discount());
     }
-    if (isClaim) {
-      order.issued.claimedBy = order;
-      model.couponRules.store(order.issued);
-    }
-    return accept(order, c, now);
+    String rejection = isNewClaim(call) ? model.couponRules.checkAvailable(call.claim()) : null;
+    return rejection != null ? rejection : checkUsable(coupon(call), goods(cart), c.discount());
   }
 
   private String checkLines(Map<Long, MergedLine> cart) {
@@ -213,6 +288,11 @@ final class CartRules {
     if (issued == null || !model.isOwner(issued, user)) {
       return ResultFormat.rejection("ISSUED_COUPON_NOT_FOUND", id);
     }
+    return checkUsable(issued, goods, discount);
+  }
+
+  String checkUsable(Issued issued, long goods, long discount) {
+    long id = issued.id;
     if (issued.used) {
       return ResultFormat.rejection("COUPON_ALREADY_USED", id);
     }
@@ -226,9 +306,9 @@ final class CartRules {
         : ResultFormat.rejection("BELOW_MINIMUM_ORDER", id, terms.minimum(), rest);
   }
 
-  private Order draft(Call.Order c, Map<Long, MergedLine> cart, User user, Issued issued) {
+  private Order draft(Call.Order c, Map<Long, MergedLine> cart, Issued issued) {
     Order order = new Order();
-    order.user = user;
+    order.user = model.rows.users.get(c.user());
     order.issued = issued;
     order.externalId = c.externalId();
     order.fee = c.fee();

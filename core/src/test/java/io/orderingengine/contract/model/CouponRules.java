@@ -197,6 +197,12 @@ final class CouponRules {
     return everIssued(coupon, user).filter(each -> !each.isReleased).findAny().orElse(null);
   }
 
+  /** Returns the user's coupon of a campaign, or else a {@link #draft}. */
+  Issued heldOrDraft(long coupon, User user) {
+    Issued held = held(coupon, user);
+    return held == null ? draft(coupon, user) : held;
+  }
+
   /** Returns why a coupon cannot be issued, or null. */
   String checkAvailable(long id) {
     Coupon coupon = model.rows.coupons.get(id);

@@ -132,6 +132,8 @@ final class EngineDriver {
       return format(orders.order(c), this::order);
     } else if (call instanceof Call.Claim c) {
       return format(orders.claim(c), this::order);
+    } else if (call instanceof Call.OnCheckout c) {
+      return new CheckoutDriver(engine.orders(), numbers, rejections, this::order).execute(c);
     } else if (call instanceof Call.Exchange c) {
       return format(orders.exchange(c), this::order);
     } else if (call instanceof Call.AsCredit c) {

@@ -33,6 +33,7 @@ final class ModelOrderFormatter {
             version,
             o.created,
             o.lastChange()));
+    o.metadata.forEach((key, value) -> lines.add(ResultFormat.line("metadata", o.id, key, value)));
     for (Item i : o.items) {
       lines.add(
           ResultFormat.line(

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +63,10 @@ final class ModelState {
     Instant created;
     Instant modified;
     Instant changed;
+
+    boolean isErased() {
+      return name.isEmpty();
+    }
   }
 
   static final class Option {
@@ -211,6 +216,8 @@ final class ModelState {
 
     /** The application's discount on each item. */
     List<Long> itemDiscounts;
+
+    final Map<String, String> metadata = new TreeMap<>();
 
     boolean isExpired;
 

@@ -16,6 +16,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Executes the calls that place, pay, refund, cancel and ship orders on the real engine. */
 final class OrderDriver {
@@ -27,9 +28,22 @@ final class OrderDriver {
     this.numbers = numbers;
   }
 
+  Outcome<Order> order(Call.Cart c) {
+    return order(c.order(), cart(c));
+  }
+
+  Checkout cart(Call.Cart c) {
+    Checkout cart = cart(c.order());
+    for (Map.Entry<String, String> entry : c.metadata().entrySet()) {
+      cart = cart.metadata(entry.getKey(), entry.getValue());
+    }
+    return c.claim() == null
+        ? cart
+        : cart.claimCoupon(CouponId.of(numbers.id(Kind.COUPON, c.claim())));
+  }
+
   Outcome<Order> claim(Call.Claim c) {
-    return order(
-        c.order(), cart(c.order()).claimCoupon(CouponId.of(numbers.id(Kind.COUPON, c.coupon()))));
+    return order(new Call.Cart(c.order(), c.coupon(), Map.of()));
   }
 
   Outcome<Order> order(Call.Order c) {

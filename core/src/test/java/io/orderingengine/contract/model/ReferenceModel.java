@@ -32,6 +32,8 @@ class ReferenceModel {
   private final OrderRules orderRules = new OrderRules(this, refundRules, paymentRules);
   private final RefundSendingRules sendingRules = new RefundSendingRules(this, paymentRules);
   private final UnpaidOrderRules unpaidRules = new UnpaidOrderRules(this, cartRules, paymentRules);
+  private final CheckoutRules checkoutRules =
+      new CheckoutRules(this, cartRules, unpaidRules, orderRules, paymentRules);
   private final OpenPaymentRules closingRules =
       new OpenPaymentRules(this, orderRules, paymentRules);
   private final Map<List<Object>, KeyUse> keys = new HashMap<>();
@@ -116,9 +118,11 @@ class ReferenceModel {
     } else if (call instanceof Call.Issue c) {
       return couponRules.issue(c);
     } else if (call instanceof Call.Order c) {
-      return cartRules.order(c, null);
+      return cartRules.order(new Call.Cart(c, null, Map.of()));
     } else if (call instanceof Call.Claim c) {
-      return cartRules.order(c.order(), c.coupon());
+      return cartRules.order(new Call.Cart(c.order(), c.coupon(), Map.of()));
+    } else if (call instanceof Call.OnCheckout c) {
+      return checkoutRules.apply(c);
     } else if (call instanceof Call.Exchange c) {
       return new ExchangeRules(this, unpaidRules).exchange(c);
     } else if (call instanceof Call.AsCredit c) {

@@ -18,6 +18,16 @@ final class ResultFormat {
     return REJECTION_PREFIX + line(code, facts);
   }
 
+  /**
+   * Omits the issued coupon from the rejection of a claim that is below the minimum order amount.
+   * The engine reports the campaign's id there if the user never held the coupon.
+   */
+  static String withoutClaimedId(boolean isClaim, String answer) {
+    return isClaim
+        ? answer.replaceFirst("BELOW_MINIMUM_ORDER \\d+", "BELOW_MINIMUM_ORDER -")
+        : answer;
+  }
+
   static boolean isAccepted(String answer) {
     return !answer.startsWith(REJECTION_PREFIX) && !answer.equals(INVALID_ARGUMENT);
   }

@@ -5,6 +5,7 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.OrderMetadataRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.ProductOptionRow;
@@ -216,6 +217,7 @@ final class StoreRowFormatter {
                 i.refunded(),
                 i.restocked()));
     add(Table.PAYMENTS, this::payment);
+    readMetadata();
     add(
         Table.CUSTOMER_LIMITS,
         l ->
@@ -238,6 +240,16 @@ final class StoreRowFormatter {
                 p.isRefused(),
                 p.createdAt(),
                 p.modifiedAt()));
+  }
+
+  /** Adds a line for each key, and omits the empty rows that removed keys leave. */
+  private void readMetadata() {
+    for (OrderMetadataRow row : queries.chunk(Table.ORDER_METADATA, 0, Integer.MAX_VALUE)) {
+      if (row.metadataKey() != null || row.metadataValue() != null) {
+        Long order = number(Kind.ORDER, row.orderId());
+        lines.add(ResultFormat.line("metadata", order, row.metadataKey(), row.metadataValue()));
+      }
+    }
   }
 
   private String refund(RefundRow r) {

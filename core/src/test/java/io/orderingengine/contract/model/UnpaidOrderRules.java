@@ -30,15 +30,56 @@ final class UnpaidOrderRules {
   }
 
   String change(Order order, Call.ChangeCoupon c) {
-    if (isRepeat(order, c.issuedCoupon())) {
-      return ResultFormat.line("order", order.id);
+    String rejection = checkChange(order, c.issuedCoupon());
+    return rejection != null ? rejection : apply(order, model.rows.issued.get(c.issuedCoupon()));
+  }
+
+  /** Returns why an order cannot apply an issued coupon, or remove its coupon, or null. */
+  String checkChange(Order order, Long coupon) {
+    if (isRepeat(order, coupon)) {
+      return null;
     }
-    String rejection = check(order, c.issuedCoupon());
-    if (rejection != null) {
-      return rejection;
+    String rejection = checkAwaitsPayment(order);
+    rejection = rejection != null ? rejection : checkChangeable(order);
+    return rejection != null
+        ? rejection
+        : carts.checkCoupon(coupon, order.user, goods(order), order.ownDiscount);
+  }
+
+  /** Returns why an order cannot claim a coupon, or null. */
+  String checkClaim(Order order, long coupon) {
+    Issued held = model.couponRules.held(coupon, order.user);
+    if (held != null) {
+      return checkChange(order, held.id);
+    }
+    String rejection = checkAwaitsPayment(order);
+    rejection = rejection != null ? rejection : model.couponRules.checkAvailable(coupon);
+    rejection = rejection != null ? rejection : checkChangeable(order);
+    return rejection != null
+        ? rejection
+        : carts.checkUsable(
+            model.couponRules.draft(coupon, order.user), goods(order), order.ownDiscount);
+  }
+
+  /** Applies a checked coupon, or none if it is null. The order claims a coupon that is a draft. */
+  String apply(Order order, Issued coupon) {
+    if (coupon != order.issued) {
+      reprice(order, coupon);
+      emitChange(order);
+    }
+    return payments.isCovered(order)
+        ? payments.paid(order, null)
+        : ResultFormat.line("order", order.id);
+  }
+
+  /** Replaces an order's coupon with another, and refunds the points above the new price. */
+  void reprice(Order order, Issued coupon) {
+    if (coupon != null && coupon != model.rows.issued.get(coupon.id)) {
+      coupon.claimedBy = order;
+      model.couponRules.store(coupon);
     }
     long before = order.amount();
-    replace(order, model.rows.issued.get(c.issuedCoupon()));
+    replace(order, coupon);
     if (order.amount() != before) {
       order.modified = model.modified(order.modified);
     }
@@ -47,10 +88,6 @@ final class UnpaidOrderRules {
       order.prepaid = order.amount() == 0 ? null : (Long) order.amount();
       model.refundExcess(order, excess);
     }
-    emitChange(order);
-    return payments.isCovered(order)
-        ? payments.paid(order, null)
-        : ResultFormat.line("order", order.id);
   }
 
   /**
@@ -64,16 +101,23 @@ final class UnpaidOrderRules {
         : order.issued != null && order.issued.id == coupon && !order.is("CANCELLED");
   }
 
-  private String check(Order order, Long coupon) {
+  private String checkAwaitsPayment(Order order) {
     if (!order.awaitsPayment()) {
       return notAwaitingPayment(order);
-    } else if (model.isOver(order.expires)) {
-      return ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
-    } else if (payments.held(order) > 0 || order.deducted > 0) {
-      return ResultFormat.rejection("COUPON_NOT_CHANGEABLE", order.id, "PARTLY_PAID");
     }
-    long goods = Arrays.stream(CartRules.goods(order)).sum();
-    return carts.checkCoupon(coupon, order.user, goods, order.ownDiscount);
+    return model.isOver(order.expires)
+        ? ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0)
+        : null;
+  }
+
+  private String checkChangeable(Order order) {
+    return payments.held(order) > 0 || order.deducted > 0
+        ? ResultFormat.rejection("COUPON_NOT_CHANGEABLE", order.id, "PARTLY_PAID")
+        : null;
+  }
+
+  private static long goods(Order order) {
+    return Arrays.stream(CartRules.goods(order)).sum();
   }
 
   private void replace(Order order, Issued coupon) {

@@ -76,6 +76,9 @@ final class UserRules {
     model.rows.externalIds.remove("user" + user.externalId);
     user.externalId = null;
     named(user, "", null);
+    model.rows.orders.values().stream()
+        .filter(order -> order.user == user)
+        .forEach(order -> order.metadata.clear());
   }
 
   String topUp(TopUp c) {

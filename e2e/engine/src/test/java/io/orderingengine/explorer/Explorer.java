@@ -38,6 +38,7 @@ final class Explorer {
       List.of(
           Path.of(Cart.FREE_DELIVERY),
           Path.of(Cart.CLAIMED_COUPON),
+          Path.of(Cart.CLAIMED_COUPON, ShopAction.REMOVE_COUPON),
           Path.of(Cart.CLAIMED_COUPON, PAY_BY_CARD, ShopAction.CREDIT_SOME),
           Path.of(Cart.CLAIMED_COUPON, PAY_BY_CARD, SHIP_REST, ShopAction.EXCHANGE_DELIVERED),
           Path.of(Cart.CLAIMED_COUPON, SHIP_REST, ShopAction.EXCHANGE_DELIVERED));

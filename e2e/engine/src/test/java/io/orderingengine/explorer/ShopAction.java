@@ -44,6 +44,9 @@ enum ShopAction {
   PAY_WITH_POINTS,
   APPLY_COUPON,
   REMOVE_COUPON,
+  CLAIM_COUPON,
+  PAY_WITH_COUPON,
+  CHANGE_METADATA,
   ACCEPT_UNPAID,
   VOID_LAST_SHIPMENT,
   CORRECT_TRACKING_NUMBER,
@@ -116,6 +119,8 @@ enum ShopAction {
       case OPEN_PAYMENT, START_BANK_DEBIT ->
           shop.hasSchema(7) && !provider.wasOpened && provider.received == 0 && isDue(shop);
       case APPLY_COUPON, REMOVE_COUPON -> shop.hasSchema(7);
+      case CLAIM_COUPON -> shop.cart == Cart.CLAIMED_COUPON;
+      case PAY_WITH_COUPON, CHANGE_METADATA -> shop.hasSchema(10);
       case VOID_LAST_SHIPMENT -> shop.hasSchema(7) && mayNotHaveLeft(shop);
       case CORRECT_TRACKING_NUMBER -> shop.hasSchema(8) && !shop.shipments().isEmpty();
       case WRITE_OFF -> shop.hasSchema(8);
@@ -159,6 +164,10 @@ enum ShopAction {
           shop.bill.hasCouponDiscount |= orders.applyCoupon(shop.id, shop.coupon).isAccepted();
       case REMOVE_COUPON ->
           shop.bill.hasCouponDiscount &= !orders.removeCoupon(shop.id).isAccepted();
+      case CLAIM_COUPON ->
+          shop.bill.hasCouponDiscount |= orders.claimCoupon(shop.id, shop.campaign).isAccepted();
+      case PAY_WITH_COUPON -> new CheckoutPage(shop).payWithCoupon();
+      case CHANGE_METADATA -> new CheckoutPage(shop).changeAddress();
       case ACCEPT_UNPAID -> attempt(orders.acceptUnpaid(shop.id));
       case VOID_LAST_SHIPMENT -> voidLastShipment(shop);
       case CORRECT_TRACKING_NUMBER ->

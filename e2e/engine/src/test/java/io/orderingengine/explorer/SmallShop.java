@@ -253,6 +253,7 @@ final class SmallShop {
             order.issuedCouponId(),
             order.expiresAt() == null ? null : order.expiresAt().isAfter(clock.instant()),
             order.items(),
+            hasSchema(10) ? orders.metadata(id) : null,
             stock(),
             orders.shipments(id).stream()
                 .map(each -> each.reference() + " " + warehouse.countedAt.isAfter(each.createdAt()))
