@@ -48,12 +48,12 @@ public interface Orders {
   /**
    * Places an order and pays it from the user's balance, in one step.
    *
-   * <p>Rejections, in the order in which they are checked: {@link UserNotFound}, {@link
-   * ExternalIdTaken}; for each item {@link ProductOptionNotFound}, {@link NotForSale}, {@link
-   * OutOfStock}; {@link CustomerLimitReached}, {@link AmountOutOfRange}, {@link TotalChanged},
-   * {@link IssuedCouponNotFound}, {@link CouponAlreadyUsed}, {@link CouponExpired}, {@link
-   * BelowMinimumOrder}, {@link PaymentAmountChanged}, {@link RemainderUnpaid}, {@link
-   * InsufficientBalance}.
+   * <p>Rejections, in the order in which they are checked: {@link UserNotFound}, {@link UserErased}
+   * (only with metadata), {@link ExternalIdTaken}; for each item {@link ProductOptionNotFound},
+   * {@link NotForSale}, {@link OutOfStock}; {@link CustomerLimitReached}, {@link AmountOutOfRange},
+   * {@link TotalChanged}, {@link IssuedCouponNotFound}, {@link CouponAlreadyUsed}, {@link
+   * CouponExpired}, {@link BelowMinimumOrder}, {@link PaymentAmountChanged}, {@link
+   * RemainderUnpaid}, {@link InsufficientBalance}.
    *
    * @throws InvalidArgumentException if the checkout has no items, or fails {@link
    *     Checkout#validate}
@@ -183,12 +183,12 @@ public interface Orders {
 
   /**
    * {@linkplain #applyCoupon Applies a coupon} and pays the rest of the order from the balance, or
-   * changes nothing. The call also succeeds if the coupon leaves nothing to pay. Of several calls
-   * with different keys, one succeeds, and the others get {@link NotPayable} with the status {@code
-   * PAID}.
+   * changes nothing. It shares its keys with {@link #pay(OrderId, String)}. The call also succeeds
+   * if the coupon leaves nothing to pay. Of several calls with different keys, one succeeds, and
+   * the others get {@link NotPayable} with the status {@code PAID}.
    *
-   * <p>Rejections, in the order in which they are checked: {@link KeyReused}, {@link
-   * OrderNotFound}; {@link NotPayable}, if the order is paid, cancelled or overdue; those of {@link
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * KeyReused}; {@link NotPayable}, if the order is paid, cancelled or overdue; those of {@link
    * #applyCoupon}; {@link InsufficientBalance}.
    */
   default Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key) {
@@ -253,11 +253,13 @@ public interface Orders {
    * Sets keys of an order's {@linkplain Checkout#metadata(String, String) metadata}, in any state
    * of the order. A key whose value is null is removed, and other keys keep their values. A change
    * increments the order's version, and the history lists its keys, but no event is published.
-   * Repeating the call changes nothing.
+   * Repeating the call changes nothing. A cancelled order keeps its {@code modifiedAt}, which is
+   * the time of its cancellation.
    *
    * <p>To correct an address only if the order has not shipped meanwhile, use {@link #ifVersion}.
    *
-   * <p>Rejections: {@link OrderNotFound}, {@link UserErased}, {@link TooManyMetadataKeys}.
+   * <p>Rejections: {@link OrderNotFound}, {@link UserErased}, unless the call only removes keys;
+   * {@link TooManyMetadataKeys}.
    */
   default Outcome<Order> changeMetadata(
       OrderId orderId, Map<String, ? extends @Nullable String> changes) {

@@ -72,6 +72,16 @@ public abstract class PaymentPageContract extends AbstractInvoiceContract {
   }
 
   @Test
+  void balancePaysOnlyWhatACardHasLeft() {
+    CouponId code = coupon(100, 1);
+    engine.orders().claimCoupon(order, code).orElseThrow();
+    received("card", 400);
+    assertThat(engine.orders().payWithCoupon(order, code, "k").orElseThrow().heldFromBalance())
+        .isEqualTo(Money.of(500));
+    assertThat(engine.payments().pendingRefunds(order)).isEmpty();
+  }
+
+  @Test
   void orderThatHasTheCouponIsOnlyPaid() {
     CouponId code = coupon(100, 1);
     engine.orders().claimCoupon(order, code).orElseThrow();

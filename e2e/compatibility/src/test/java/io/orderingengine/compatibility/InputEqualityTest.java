@@ -76,6 +76,7 @@ final class InputEqualityTest {
         cart.item(MUG, 1),
         cart.coupon(IssuedCouponId.of(1)),
         cart.claimCoupon(CouponId.of(1)),
+        cart.metadata("a", "b"),
         cart.addDiscount(FIVE),
         cart.addDiscount(MUG, FIVE),
         cart.addCharge(MUG, FIVE),

@@ -81,8 +81,8 @@ final class OrdersPageTest {
 
     Order order = engine.orders().checkout(cart.expectPayment(shown), requestId).orElseThrow();
     // end::quote[]
-    assertEquals(List.of(), problems);
-    assertEquals(Money.of(8_000), order.paymentAmount());
+    assertThat(problems).isEmpty();
+    assertThat(order.paymentAmount()).isEqualTo(Money.of(8_000));
   }
 
   @Test
@@ -95,8 +95,8 @@ final class OrdersPageTest {
     engine.orders().changeMetadata(id, Map.of("address", "21 Mill Road\nLeeds")).orElseThrow();
     String address = engine.orders().metadata(id).get("address");
     // end::metadata[]
-    assertEquals("21 Mill Road\nLeeds", address);
-    assertEquals("Happy birthday!", engine.orders().metadata(id).get("gift"));
+    assertThat(address).isEqualTo("21 Mill Road\nLeeds");
+    assertThat(engine.orders().metadata(id).get("gift")).isEqualTo("Happy birthday!");
   }
 
   @Test

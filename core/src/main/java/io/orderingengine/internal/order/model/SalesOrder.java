@@ -100,10 +100,10 @@ public final class SalesOrder {
     return isRepeat ? null : notPayable();
   }
 
-  /** Applies a coupon, and pays the rest from the balance. */
+  /** Applies a coupon, and pays what is then due from the balance. */
   public @Nullable Rejection payWithCoupon(IssuedCouponId coupon, CustomerCoupon.Lookup coupons) {
     Rejection rejection = isPayable() ? applyCoupon(coupon, coupons) : notPayable();
-    return rejection == null ? pay() : rejection;
+    return rejection == null ? payFromBalance(Money.of(Long.MAX_VALUE)) : rejection;
   }
 
   /** Returns why the order's price cannot be paid now, or null. */

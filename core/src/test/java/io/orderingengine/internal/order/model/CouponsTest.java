@@ -34,6 +34,7 @@ import io.orderingengine.order.NotAwaitingPayment;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.NotReturned;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
@@ -71,6 +72,20 @@ class CouponsTest {
     return order.facts().goods().lines().stream()
         .map(line -> line.price().discountShare())
         .toList();
+  }
+
+  @Test
+  void payingWithCouponTakesTheRestFromTheBalanceOnce() {
+    issue(OTHER, off(500));
+    TestOrder order = placed().withPoints(400).accepts(o -> o.payWithCoupon(OTHER, issued::get));
+    assertThat(order.onBalance()).containsExactly(new Effects.Debit(2_100));
+    assertThat(order.onCoupon()).containsExactly(new Effects.UseCoupon(OTHER.value()));
+    order.rejects(o -> o.payWithCoupon(OTHER, issued::get), new NotPayable(ID, OrderStatus.PAID));
+  }
+
+  @Test
+  void unusableCouponPaysNothing() {
+    placed().rejects(o -> o.payWithCoupon(OTHER, issued::get), new IssuedCouponNotFound(OTHER));
   }
 
   @Test
