@@ -19,7 +19,7 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 public final class Main {
   private Main() {}
 
-  public static void main(String[] args) throws IOException, InterruptedException {
+  public static void main(String[] args) throws IOException {
     if (args.length > 0 && args[0].equals("report")) {
       report(List.of(args).subList(1, args.length));
       return;
@@ -62,7 +62,7 @@ public final class Main {
     }
   }
 
-  private static void report(List<String> args) throws InterruptedException {
+  private static void report(List<String> args) {
     try {
       PerformanceReport.run(args);
     } catch (IllegalArgumentException | IOException e) {

@@ -48,6 +48,7 @@ public final class H2JdbcBaseline extends JdbcBaseline {
       """
       INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version,
         created_at) VALUES (?, ?, 'ORDER_PAID', ?, ?, ?, 1, ?)""";
+  private static final String ADDRESS = INSERT_ADDRESS + " VALUES (?, ?, ?, ?, ?, ?)";
   private static final String USE_COUPON =
       """
       UPDATE ordering_issued_coupon SET status = 'USED', used_at = ?
@@ -109,6 +110,9 @@ public final class H2JdbcBaseline extends JdbcBaseline {
     change(connection, PAYMENT, id, id, paid, at, at, at);
     change(connection, HISTORY, id, user, coupon, -paid, at);
     change(connection, EVENT, id, id % EventRow.BUCKETS, id, user, paid, at);
+    if (cart.address() != null) {
+      change(connection, ADDRESS, addressRow(id, cart.address()));
+    }
     change(connection, USE_COUPON, at, coupon);
     change(connection, DEBIT, paid, at, user, paid);
     for (int i = 0; i < order.prices.length; i++) {

@@ -1,5 +1,6 @@
 package io.orderingengine.benchmarks.baseline;
 
+import io.orderingengine.benchmarks.shop.Address;
 import io.orderingengine.benchmarks.shop.BusinessRuleException;
 import io.orderingengine.benchmarks.shop.Cart;
 import io.orderingengine.benchmarks.shop.SimulatedApplicationTransaction;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class JdbcBaseline extends RetryingBaseline {
   static final String OUT_OF_STOCK = "out of stock";
+
+  static final String INSERT_ADDRESS =
+      "INSERT INTO " + Address.TABLE + " (order_id, name, street, city, postcode, country)";
 
   private static final String USED_KEY =
       """
@@ -144,6 +148,13 @@ abstract class JdbcBaseline extends RetryingBaseline {
    * transaction.
    */
   abstract void write(Connection connection, PricedOrder order, String digest) throws SQLException;
+
+  /** Returns the arguments for a row of {@link #INSERT_ADDRESS}. */
+  static Object[] addressRow(long order, Address address) {
+    return new Object[] {
+      order, address.name(), address.street(), address.city(), address.postcode(), address.country()
+    };
+  }
 
   /** Converts an instant to the type that the JDBC driver expects. */
   Object timestamp(Instant time) {

@@ -184,6 +184,9 @@ public final class JpaBaseline extends RetryingBaseline {
     issued.status = "USED";
     issued.usedAt = order.time;
     JpaEntities.order(order, digest, usesBalance).forEach(entities::persist);
+    if (cart.address() != null) {
+      entities.persist(JpaEntities.address(order.id, cart.address()));
+    }
     takeUnits(entities, order);
     JpaEntities.items(order).forEach(entities::persist);
     return order;

@@ -1,5 +1,6 @@
 package io.orderingengine.benchmarks.baseline;
 
+import io.orderingengine.benchmarks.shop.Address;
 import io.orderingengine.benchmarks.shop.Cart;
 import io.orderingengine.benchmarks.shop.SimulatedApplicationTransaction;
 import io.orderingengine.spi.EventRow;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class JpaEntities {
   private JpaEntities() {}
 
-  /** Returns the entities to persist for a new order, except its items. */
+  /** Returns the entities to persist for a new order, except its items and its address. */
   static List<Object> order(PricedOrder from, String digest, boolean isPaid) {
     long user = from.cart.user();
     var order = newRow(new Order(), from.id, from.time);
@@ -58,6 +59,17 @@ final class JpaEntities {
     return isPaid
         ? List.of(order, payment, history, event(order), key)
         : List.of(order, payment, event(order), key);
+  }
+
+  static OrderAddress address(long order, Address from) {
+    var address = new OrderAddress();
+    address.orderId = order;
+    address.name = from.name();
+    address.street = from.street();
+    address.city = from.city();
+    address.postcode = from.postcode();
+    address.country = from.country();
+    return address;
   }
 
   /** Returns the event for the order's current status and version. */
@@ -257,6 +269,16 @@ final class JpaEntities {
     long productDetailId;
     long units;
     long orderId;
+  }
+
+  @Entity(name = Address.TABLE)
+  static class OrderAddress {
+    @Id long orderId;
+    String name;
+    String street;
+    String city;
+    String postcode;
+    String country;
   }
 
   /** The row that the application inserts in a joined transaction. */

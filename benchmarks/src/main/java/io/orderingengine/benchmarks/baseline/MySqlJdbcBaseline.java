@@ -43,20 +43,22 @@ public final class MySqlJdbcBaseline extends JdbcBaseline {
         transaction_type, created_at) VALUES (?, ?, ?, ?, 'USE', ?);
       INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version,
         created_at) VALUES (?, ?, 'ORDER_PAID', ?, ?, ?, 1, ?);
-      UPDATE ordering_product_details SET stock = stock - CASE id %1$s END, modified_at = ?
+      %6$sUPDATE ordering_product_details SET stock = stock - CASE id %1$s END, modified_at = ?
         WHERE id IN (%2$s) AND on_sale AND stock >= CASE id %1$s END AND price = CASE id %1$s END;
       ROWS(%3$d);
       INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity,
         discount_share, created_at, modified_at) VALUES %4$s%5$s""";
 
+  private static final String ADDRESS = INSERT_ADDRESS + " VALUES (?, ?, ?, ?, ?, ?);\n";
+
   private static final String GUARD = "ROWS\\((\\d+)\\)";
 
   private final boolean hasBlocks;
 
-  /** The SQL scripts for a checkout, keyed by the number of cart lines. */
-  private final Map<Integer, String> checkouts = new ConcurrentHashMap<>();
+  private final Map<Variant, String> scripts = new ConcurrentHashMap<>();
 
-  private final Map<Integer, String> joinedCheckouts = new ConcurrentHashMap<>();
+  /** The properties of a checkout that determine its script. */
+  private record Variant(int lines, boolean hasAddress, boolean isJoined) {}
 
   /**
    * Creates the baseline for MariaDB or MySQL.
@@ -77,10 +79,14 @@ public final class MySqlJdbcBaseline extends JdbcBaseline {
         : script.replaceAll(GUARD, "DO ~0 + (ROW_COUNT() <> $1)");
   }
 
-  private String checkout(int lines, String end) {
+  private String script(Variant variant) {
+    int lines = variant.lines;
+    String end = variant.isJoined ? "" : "; COMMIT";
+    String address = variant.hasAddress ? ADDRESS : "";
     String cases = repeat("WHEN ? THEN ?", lines, " ");
     String items = repeat("(?, ?, ?, ?, ?, ?, ?, ?)", lines, ", ");
-    return withGuards(CHECKOUT.formatted(cases, repeat("?", lines, ", "), lines, items, end));
+    return withGuards(
+        CHECKOUT.formatted(cases, repeat("?", lines, ", "), lines, items, end, address));
   }
 
   @Override
@@ -104,17 +110,17 @@ public final class MySqlJdbcBaseline extends JdbcBaseline {
     Collections.addAll(arguments, id, id, paid, at, at, at);
     Collections.addAll(arguments, id, user, coupon, -paid, at);
     Collections.addAll(arguments, id, id % EventRow.BUCKETS, id, user, paid, at);
+    if (cart.address() != null) {
+      Collections.addAll(arguments, addressRow(id, cart.address()));
+    }
     addStocks(arguments, order, at);
     for (int i = 0; i < order.prices.length; i++) {
       Cart.Line line = cart.lines().get(i);
       Collections.addAll(arguments, id + i, id, line.sku(), order.prices[i]);
       Collections.addAll(arguments, line.quantity(), order.discountShares[i], at, at);
     }
-    String script =
-        isJoined()
-            ? joinedCheckouts.computeIfAbsent(order.prices.length, lines -> checkout(lines, ""))
-            : checkouts.computeIfAbsent(order.prices.length, lines -> checkout(lines, "; COMMIT"));
-    execute(connection, script, arguments.toArray());
+    var variant = new Variant(order.prices.length, cart.address() != null, isJoined());
+    execute(connection, scripts.computeIfAbsent(variant, this::script), arguments.toArray());
   }
 
   private static void addStocks(List<Object> arguments, PricedOrder order, Object at) {

@@ -81,6 +81,9 @@ public final class PostgreSqlJdbcBaseline extends JdbcBaseline {
       SELECT 1 / CASE WHEN COUNT(*) = ? THEN 1 ELSE 0 END FROM s
       """;
 
+  private static final String ADDRESS =
+      ", a AS (" + INSERT_ADDRESS + " SELECT order_id, ?, ?, ?, ?, ? FROM p RETURNING 1)\n";
+
   private static final String ORDER_ROWS =
       """
       (SELECT COUNT(*) FROM o) + (SELECT COUNT(*) FROM y) + (SELECT COUNT(*) FROM h)
@@ -88,8 +91,8 @@ public final class PostgreSqlJdbcBaseline extends JdbcBaseline {
         + (SELECT COUNT(*) FROM c)
       """;
 
-  private static final Script CHECKOUT =
-      Script.of(
+  private static final Scripts CHECKOUT =
+      Scripts.of(
           ORDER.formatted(
               """
       h AS (
@@ -109,8 +112,8 @@ public final class PostgreSqlJdbcBaseline extends JdbcBaseline {
    * The script for an unpaid order. Two dummy CTEs replace the balance writes, so that the expected
    * row count stays the same.
    */
-  private static final Script PLACE =
-      Script.of(
+  private static final Scripts PLACE =
+      Scripts.of(
           ORDER.formatted(
               "h AS (SELECT 1), b AS (SELECT 1),",
               "PLACED",
@@ -190,9 +193,7 @@ public final class PostgreSqlJdbcBaseline extends JdbcBaseline {
         RETURNING 1)
       SELECT 1 / COUNT(*) FROM e""";
 
-  /**
-   * The number of rows that a checkout writes, excluding the order item rows and the stock rows.
-   */
+  /** The number of rows that a checkout writes, excluding the items, the stock and the address. */
   private static final long OTHER_ROWS = 7;
 
   /**
@@ -209,14 +210,22 @@ public final class PostgreSqlJdbcBaseline extends JdbcBaseline {
    *     items and the stock
    */
   private record Script(String plain, String queued) {
-    static Script of(String order) {
+    static Script of(String order, String orderRows) {
       return new Script(
-          VALUES + order + "," + ITEMS.formatted(ORDER_ROWS),
+          VALUES + order + "," + ITEMS.formatted(orderRows),
           String.join(
               ";",
-              VALUES + order + "SELECT 1 / CASE WHEN " + ORDER_ROWS + " = ? THEN 1 ELSE 0 END",
+              VALUES + order + "SELECT 1 / CASE WHEN " + orderRows + " = ? THEN 1 ELSE 0 END",
               "SELECT pg_advisory_xact_lock(?)",
               VALUES + ITEMS.formatted("0")));
+    }
+  }
+
+  private record Scripts(Script withoutAddress, Script withAddress) {
+    static Scripts of(String order) {
+      return new Scripts(
+          Script.of(order, ORDER_ROWS),
+          Script.of(order + ADDRESS, ORDER_ROWS + " + (SELECT COUNT(*) FROM a)"));
     }
   }
 
@@ -261,7 +270,7 @@ public final class PostgreSqlJdbcBaseline extends JdbcBaseline {
     write(connection, CHECKOUT, order, digest);
   }
 
-  private void write(Connection connection, Script script, PricedOrder order, String digest)
+  private void write(Connection connection, Scripts scripts, PricedOrder order, String digest)
       throws SQLException {
     Cart cart = order.cart;
     long[] skus = numbers(cart, Cart.Line::sku);
@@ -280,13 +289,20 @@ public final class PostgreSqlJdbcBaseline extends JdbcBaseline {
             timestamp(order.time));
     List<Object> arguments = new ArrayList<>(values);
     Collections.addAll(arguments, cart.key(), digest);
+    Script script = scripts.withoutAddress();
+    long otherRows = OTHER_ROWS;
+    if (cart.address() != null) {
+      script = scripts.withAddress();
+      otherRows++;
+      arguments.addAll(cart.address().fields());
+    }
     if (queues) {
-      Collections.addAll(arguments, OTHER_ROWS, lastSku);
+      Collections.addAll(arguments, otherRows, lastSku);
       arguments.addAll(values);
     }
     Collections.addAll(arguments, skus, quantities, order.prices, order.discountShares);
     Collections.addAll(arguments, skus, quantities, order.prices);
-    Collections.addAll(arguments, queues ? lines : OTHER_ROWS + lines, lines);
+    Collections.addAll(arguments, queues ? lines : otherRows + lines, lines);
     execute(connection, queues ? script.queued() : script.plain(), arguments.toArray());
   }
 

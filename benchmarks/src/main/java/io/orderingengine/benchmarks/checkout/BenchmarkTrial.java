@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.LongAdder;
  * A benchmark run of one implementation on its own store. It counts the calls, so that the stored
  * rows can be verified afterwards. Thread-safe, except for {@code prepare} and {@code check}.
  */
-public final class BenchmarkTrial {
+final class BenchmarkTrial {
   private final StoreKind store;
   private final Implementation kind;
   private final SeedData rows;
@@ -33,18 +33,23 @@ public final class BenchmarkTrial {
   private int issuedCoupons;
   private int firstComeCoupons;
   private boolean hasSoldOutSku;
+  private boolean hasMixedWorkloads;
   private BenchmarkOperation path = BenchmarkOperation.CHECKOUT;
   private Duration holdTime = Duration.ZERO;
   private CartGenerator carts;
 
-  public BenchmarkTrial(
-      StoreKind store, Implementation kind, SeedData rows, BenchmarkSettings settings)
+  BenchmarkTrial(
+      StoreKind store,
+      Implementation kind,
+      SeedData rows,
+      boolean hasAddress,
+      BenchmarkSettings settings)
       throws IOException, SQLException {
     this.store = store;
     this.kind = kind;
     this.rows = rows;
     issuedCoupons = rows.issued();
-    carts = new CartGenerator(Workload.HOT, rows);
+    carts = new CartGenerator(Workload.HOT, rows, hasAddress);
     shop = BenchmarkStore.open(store, rows, settings);
     operations = shop.open(kind);
   }
@@ -55,7 +60,8 @@ public final class BenchmarkTrial {
    */
   void prepare(BenchmarkOperation next, Workload workload, int calls) {
     path = next;
-    carts = new CartGenerator(workload, rows);
+    hasMixedWorkloads |= workload != carts.workload() && orders.get() > 0;
+    carts = new CartGenerator(workload, rows, carts.hasAddress());
     for (;
         kind != Implementation.MAPS && issuedCoupons < orders.get() + calls;
         issuedCoupons += rows.users()) {
@@ -73,16 +79,16 @@ public final class BenchmarkTrial {
   }
 
   /** Selects the operation, and inserts more coupons than a run of this duration can use. */
-  public void prepare(BenchmarkOperation next, Workload workload, Duration time) {
+  void prepare(BenchmarkOperation next, Workload workload, Duration time) {
     prepare(next, workload, (int) (store.checkoutsPerSecond * (time.toMillis() + 1_000) / 1_000));
   }
 
   /** Sets how long a joined transaction stays open between the checkout and the commit. */
-  public void setHoldTime(Duration time) {
+  void setHoldTime(Duration time) {
     holdTime = time;
   }
 
-  public void dropForeignKeys() throws SQLException {
+  void dropForeignKeys() throws SQLException {
     shop.dropForeignKeys();
   }
 
@@ -134,8 +140,9 @@ public final class BenchmarkTrial {
    *
    * @throws IllegalStateException if the rows do not match the calls that were made
    */
-  public void check() throws SQLException {
-    if (path != BenchmarkOperation.CHECKOUT) { // the verifier needs checkouts to replay
+  void check() throws SQLException {
+    // The verifier replays the last orders as checkouts of the current workload.
+    if (path != BenchmarkOperation.CHECKOUT || hasMixedWorkloads) {
       prepare(BenchmarkOperation.CHECKOUT, carts.workload(), StoredRowVerifier.REPEATED);
       for (int i = 0; i < StoredRowVerifier.REPEATED; i++) {
         run();
@@ -143,7 +150,7 @@ public final class BenchmarkTrial {
     }
     StoredRowVerifier.requireEqual(
         "rows of the application", applicationRows.sum(), shop.applicationRows());
-    new StoredRowVerifier(shop.rows(), carts)
+    new StoredRowVerifier(shop, carts)
         .verify(operations, kind, orders.get(), secondEvents.sum(), claims.get());
   }
 }

@@ -1,6 +1,7 @@
 package io.orderingengine.benchmarks.checkout;
 
 import io.orderingengine.benchmarks.database.BenchmarkSettings;
+import io.orderingengine.benchmarks.database.NetworkProfiler;
 import io.orderingengine.benchmarks.database.StoreKind;
 import io.orderingengine.benchmarks.shop.Cart;
 import io.orderingengine.benchmarks.shop.Implementation;
@@ -10,8 +11,8 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -47,8 +48,6 @@ import org.openjdk.jmh.infra.IterationParams;
 @State(Scope.Benchmark)
 @SuppressWarnings("NullAway.Init") // JMH calls open() first
 public class CheckoutBenchmark {
-  private static volatile @Nullable BenchmarkTrial borrowed;
-
   /** The name of a {@link StoreKind}, in lower case. */
   @Param("postgresql")
   public String store;
@@ -61,29 +60,46 @@ public class CheckoutBenchmark {
   @Param("hot")
   public String workload;
 
+  /** Whether every order stores a delivery address. */
+  @Param("false")
+  public boolean address;
+
   private BenchmarkTrial trial;
   private boolean isRunning;
 
-  /**
-   * Lets the next runs in this JVM use an open trial instead of a new store, so that
-   * implementations can take turns. The caller prepares the trial, and verifies its rows.
-   */
-  public static void use(BenchmarkTrial open) {
-    borrowed = open;
+  @Setup
+  public void open(BenchmarkParams benchmark)
+      throws IOException, SQLException, InterruptedException, ExecutionException {
+    BenchmarkSettings settings = BenchmarkSettings.read();
+    ForkSettings fork = ForkSettings.read();
+    StoreKind kind = constant(StoreKind.class, store);
+    trial =
+        new BenchmarkTrial(
+            kind,
+            constant(Implementation.class, arm),
+            SeedData.of(settings.oldOrders()),
+            address,
+            settings);
+    trial.setHoldTime(fork.holdTime());
+    if (fork.dropsForeignKeys()) {
+      trial.dropForeignKeys();
+    }
+    if (fork.warmUpTurns() > 0) {
+      warmUp(benchmark, kind, fork.warmUpTurns());
+    }
+    prepare(benchmark);
   }
 
-  @Setup
-  public void open(BenchmarkParams benchmark) throws IOException, SQLException {
-    BenchmarkSettings settings = BenchmarkSettings.read();
-    trial =
-        borrowed != null
-            ? borrowed
-            : new BenchmarkTrial(
-                constant(StoreKind.class, store),
-                constant(Implementation.class, arm),
-                SeedData.of(settings.oldOrders()),
-                settings);
-    prepare(benchmark);
+  private void warmUp(BenchmarkParams benchmark, StoreKind kind, int limit)
+      throws InterruptedException, ExecutionException {
+    var load =
+        new WarmUp.Load(
+            constant(Workload.class, workload),
+            benchmark.getThreads(),
+            Duration.ofMillis(millis(benchmark.getMeasurement())));
+    if (!new WarmUp(trial, operation(benchmark)).run(kind, load, limit)) {
+      IterationProfiler.markCold();
+    }
   }
 
   /**
@@ -106,6 +122,7 @@ public class CheckoutBenchmark {
   private synchronized void startIteration() {
     if (!isRunning) {
       isRunning = true;
+      NetworkProfiler.start();
       IterationProfiler.start(trial::databaseNanos);
     }
   }
@@ -115,19 +132,21 @@ public class CheckoutBenchmark {
     if (isRunning) {
       isRunning = false;
       IterationProfiler.stop(trial::databaseNanos);
+      NetworkProfiler.stop();
       prepare(benchmark);
     }
   }
 
-  /** Prepares the operation whose name matches the current benchmark method. */
-  private void prepare(BenchmarkParams benchmark) {
-    if (borrowed != null) {
-      return;
-    }
+  /** Returns the operation whose name matches the current benchmark method. */
+  private static BenchmarkOperation operation(BenchmarkParams benchmark) {
     String method =
         benchmark.getBenchmark().replaceFirst(".*\\.", "").replace("shownCheckout", "checkout");
+    return constant(BenchmarkOperation.class, method.replaceAll("[A-Z]", "_$0"));
+  }
+
+  private void prepare(BenchmarkParams benchmark) {
     trial.prepare(
-        constant(BenchmarkOperation.class, method.replaceAll("[A-Z]", "_$0")),
+        operation(benchmark),
         constant(Workload.class, workload),
         Duration.ofMillis(
             Math.max(millis(benchmark.getWarmup()), millis(benchmark.getMeasurement()))));
@@ -197,8 +216,6 @@ public class CheckoutBenchmark {
 
   @TearDown
   public void check() throws SQLException {
-    if (borrowed == null) {
-      trial.check();
-    }
+    trial.check();
   }
 }

@@ -1,6 +1,7 @@
 package io.orderingengine.benchmarks.checkout;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -26,6 +27,10 @@ public final class IterationProfiler implements InternalProfiler {
    */
   public static final String TOTAL_RATE = "total rate";
 
+  /** The label of a result that exists only if the fork's warm-up has reached its limit. */
+  public static final String COLD = "warm-up limit reached";
+
+  private static boolean isCold;
   private static long elapsed;
   private static long own;
   private static long database;
@@ -47,6 +52,10 @@ public final class IterationProfiler implements InternalProfiler {
     database += databaseNanos.getAsLong();
   }
 
+  static void markCold() {
+    isCold = true;
+  }
+
   private static long ownNanos() {
     return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
   }
@@ -59,10 +68,14 @@ public final class IterationProfiler implements InternalProfiler {
       BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
     double calls = result.getMetadata().getAllOps();
     var rate = new ScalarResult(TOTAL_RATE, calls * 1e9 / elapsed, "ops/s", AggregationPolicy.AVG);
-    var ownTime = micros("own CPU", own / calls);
-    return database == 0
-        ? List.of(rate, ownTime)
-        : List.of(rate, ownTime, micros("database CPU", database / calls));
+    List<ScalarResult> results = new ArrayList<>(List.of(rate, micros("own CPU", own / calls)));
+    if (database != 0) {
+      results.add(micros("database CPU", database / calls));
+    }
+    if (isCold) {
+      results.add(new ScalarResult(COLD, 1, "#", AggregationPolicy.MAX));
+    }
+    return results;
   }
 
   private static ScalarResult micros(String label, double nanos) {

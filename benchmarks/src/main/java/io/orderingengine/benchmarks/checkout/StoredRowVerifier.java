@@ -2,26 +2,30 @@ package io.orderingengine.benchmarks.checkout;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
+import io.orderingengine.benchmarks.database.BenchmarkStore;
+import io.orderingengine.benchmarks.shop.Address;
 import io.orderingengine.benchmarks.shop.CartGenerator;
 import io.orderingengine.benchmarks.shop.Implementation;
 import io.orderingengine.benchmarks.shop.SeedData;
 import io.orderingengine.benchmarks.shop.ShopOperations;
-import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Verifies the rows that an implementation has written during a benchmark. */
-record StoredRowVerifier(OrderingStore store, CartGenerator carts) {
+record StoredRowVerifier(BenchmarkStore shop, CartGenerator carts) {
   static final int REPEATED = 100;
   private static final int CHUNK = 10_000;
 
   /**
    * Verifies the stored rows after a benchmark. First repeats the last checkouts with the same
    * idempotency keys; these repeats must not create new orders. Then closes {@code operations},
-   * audits the rows, and compares the row counts with the numbers of completed calls.
+   * audits the rows, and compares the row counts with the numbers of completed calls. If the carts
+   * have an address, every order must have its user's address.
    *
    * @param completed the number of orders
    * @param changed the number of payments and cancellations
@@ -43,11 +47,12 @@ record StoredRowVerifier(OrderingStore store, CartGenerator carts) {
     }
     operations.close();
     if (kind == Implementation.UPDATE) {
-      long sold = sum(Table.PRODUCT_OPTIONS, 0, row -> SeedData.STOCK - row.stock());
+      long sold =
+          rows(Table.PRODUCT_OPTIONS, 0).mapToLong(row -> SeedData.STOCK - row.stock()).sum();
       requireEqual("updates", completed, sold);
       return;
     }
-    List<Drift> drifts = OrderingEngine.builder().store(store).build().audit().drifts();
+    List<Drift> drifts = OrderingEngine.builder().store(shop.rows()).build().audit().drifts();
     if (!drifts.isEmpty()) {
       throw new IllegalStateException(drifts.size() + " rows are wrong: " + drifts.get(0));
     }
@@ -55,6 +60,26 @@ record StoredRowVerifier(OrderingStore store, CartGenerator carts) {
     requireEqual("orders", completed, countNew(Table.ORDERS));
     requireEqual("issued coupons", issued, countNew(Table.ISSUED_COUPONS));
     requireEqual("events", hasEvents ? completed + changed + issued : 0, countNew(Table.EVENTS));
+    if (carts.hasAddress()) {
+      requireEqual("orders with their address", completed, countOrdersWithAddress(kind));
+    }
+  }
+
+  private long countOrdersWithAddress(Implementation kind) throws SQLException {
+    Map<Long, Map<String, String>> stored = new HashMap<>();
+    if (kind.isEngine()) {
+      rows(Table.ORDER_METADATA, 0)
+          .forEach(
+              row ->
+                  stored
+                      .computeIfAbsent(row.orderId(), order -> new HashMap<>())
+                      .put(row.metadataKey(), row.metadataValue()));
+    } else {
+      shop.addresses().forEach((order, address) -> stored.put(order, address.metadata()));
+    }
+    return rows(Table.ORDERS, carts.rows().lastId())
+        .filter(order -> Address.of(order.userId()).metadata().equals(stored.get(order.id())))
+        .count();
   }
 
   static void requireEqual(String what, long expected, long stored) {
@@ -65,16 +90,15 @@ record StoredRowVerifier(OrderingStore store, CartGenerator carts) {
   }
 
   private long countNew(Table<? extends Row> table) {
-    return sum(table, carts.rows().lastId(), row -> 1);
+    return rows(table, carts.rows().lastId()).count();
   }
 
-  private <R extends Row> long sum(Table<R> table, long afterId, ToLongFunction<R> number) {
-    long sum = 0;
-    List<R> rows = store.queries().chunk(table, afterId, CHUNK);
-    while (!rows.isEmpty()) {
-      sum += rows.stream().mapToLong(number).sum();
-      rows = store.queries().chunk(table, rows.get(rows.size() - 1).id(), CHUNK);
-    }
-    return sum;
+  private <R extends Row> Stream<R> rows(Table<R> table, long afterId) {
+    var queries = shop.rows().queries();
+    return Stream.iterate(
+            queries.chunk(table, afterId, CHUNK),
+            chunk -> !chunk.isEmpty(),
+            chunk -> queries.chunk(table, chunk.get(chunk.size() - 1).id(), CHUNK))
+        .flatMap(List::stream);
   }
 }

@@ -1,11 +1,13 @@
 package io.orderingengine.benchmarks.database;
 
+import io.orderingengine.benchmarks.shop.Address;
 import io.orderingengine.benchmarks.shop.Implementation;
 import io.orderingengine.benchmarks.shop.SeedData;
 import io.orderingengine.benchmarks.shop.ShopOperations;
 import io.orderingengine.spi.OrderingStore;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Map;
 
 /**
  * A store with seed data, against which the checkout implementations are measured. The store stays
@@ -36,7 +38,12 @@ public interface BenchmarkStore {
     return 0;
   }
 
-  /** Permanently drops the foreign keys of the engine's tables. Works only on PostgreSQL. */
+  /** Returns the addresses that a baseline has stored, by order id. */
+  default Map<Long, Address> addresses() throws SQLException {
+    return Map.of();
+  }
+
+  /** Permanently drops the foreign keys of all tables. Works only on PostgreSQL. */
   default void dropForeignKeys() throws SQLException {
     throw new UnsupportedOperationException("this store has no foreign keys");
   }

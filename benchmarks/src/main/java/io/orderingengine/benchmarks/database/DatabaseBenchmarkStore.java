@@ -7,6 +7,7 @@ import io.orderingengine.benchmarks.baseline.JpaBaseline;
 import io.orderingengine.benchmarks.baseline.MySqlJdbcBaseline;
 import io.orderingengine.benchmarks.baseline.PostgreSqlJdbcBaseline;
 import io.orderingengine.benchmarks.baseline.SingleUpdateBaseline;
+import io.orderingengine.benchmarks.shop.Address;
 import io.orderingengine.benchmarks.shop.EngineShopOperations;
 import io.orderingengine.benchmarks.shop.Implementation;
 import io.orderingengine.benchmarks.shop.SeedData;
@@ -43,11 +44,18 @@ final class DatabaseBenchmarkStore implements BenchmarkStore {
       """
       DO $$ DECLARE k RECORD; BEGIN
         FOR k IN SELECT conrelid::regclass AS owner, conname FROM pg_constraint
-          WHERE contype = 'f' AND starts_with(conname, 'ordering_')
+          WHERE contype = 'f' AND conname ~ '^(ordering|benchmark)_'
         LOOP
           EXECUTE format('ALTER TABLE %s DROP CONSTRAINT %I', k.owner, k.conname);
         END LOOP;
       END $$""";
+
+  private static final String CREATE_ADDRESSES =
+      """
+      CREATE TABLE %s (order_id BIGINT PRIMARY KEY, name VARCHAR(100) NOT NULL,
+        street VARCHAR(200) NOT NULL, city VARCHAR(100) NOT NULL, postcode VARCHAR(20) NOT NULL,
+        country VARCHAR(2) NOT NULL, FOREIGN KEY (order_id) REFERENCES ordering_order (id))"""
+          .formatted(Address.TABLE);
 
   private final DatabaseServer server;
   private final int connections;
@@ -90,6 +98,7 @@ final class DatabaseBenchmarkStore implements BenchmarkStore {
     Collections.reverse(tables);
     try (Connection connection = single.getConnection();
         Statement statement = connection.createStatement()) {
+      statement.execute("DROP TABLE IF EXISTS " + Address.TABLE);
       for (String table : tables) {
         statement.execute("DROP TABLE IF EXISTS ordering_" + table);
       }
@@ -100,6 +109,10 @@ final class DatabaseBenchmarkStore implements BenchmarkStore {
               + " (order_id BIGINT PRIMARY KEY)");
     }
     Schema.in(single).migrate();
+    try (Connection connection = single.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(CREATE_ADDRESSES);
+    }
   }
 
   /**
@@ -190,6 +203,26 @@ final class DatabaseBenchmarkStore implements BenchmarkStore {
       count.next();
       return count.getLong(1);
     }
+  }
+
+  @Override
+  public Map<Long, Address> addresses() throws SQLException {
+    Map<Long, Address> addresses = new HashMap<>();
+    try (Connection connection = single.getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SELECT * FROM " + Address.TABLE)) {
+      while (row.next()) {
+        addresses.put(
+            row.getLong("order_id"),
+            new Address(
+                row.getString("name"),
+                row.getString("street"),
+                row.getString("city"),
+                row.getString("postcode"),
+                row.getString("country")));
+      }
+    }
+    return addresses;
   }
 
   @Override

@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -40,6 +42,10 @@ public record DatabaseServer(String url, @Nullable ProcessHandle process) {
           + " --character-set-server=utf8mb4 --max-connections=600 --innodb-buffer-pool-size=512M"
           + " --innodb-log-file-size=1G --innodb-flush-log-at-trx-commit=1";
 
+  private static final String SHARED_URL = "sharedServer.url";
+  private static final String SHARED_PID = "sharedServer.pid";
+  private static final Map<StoreKind, DatabaseServer> SHARED = new EnumMap<>(StoreKind.class);
+
   private static final AtomicInteger MYSQL_DATABASES = new AtomicInteger();
 
   /** Each latency is calibrated once, before a server keeps the machine busy. */
@@ -47,27 +53,54 @@ public record DatabaseServer(String url, @Nullable ProcessHandle process) {
 
   /**
    * Starts a new database. For {@link StoreKind#URL}, returns the existing database at the
-   * configured URL instead.
+   * configured URL instead. In a fork, returns the server that the parent JVM {@linkplain #share
+   * shares}, if any.
    */
   public static synchronized DatabaseServer start(StoreKind kind, BenchmarkSettings settings)
       throws IOException {
     if (settings.network() != 0 && !NETWORKS.containsKey(settings.network())) {
       NETWORKS.put(settings.network(), SimulatedNetwork.calibrate(settings.network()));
     }
-    Path directory = target().resolve("servers").resolve(kind.toString());
+    String shared = System.getProperty(SHARED_URL);
     DatabaseServer server =
-        switch (kind) {
-          case H2 -> h2("mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-          case H2_FILE -> h2InFile(directory.resolve(UUID.randomUUID().toString()));
-          case POSTGRESQL -> postgreSql(directory);
-          case MARIADB -> mariaDb(directory);
-          case MYSQL -> mySql("allowMultiQueries=true&");
-          case MYSQL_PLAIN -> mySql("");
-          case URL -> new DatabaseServer(Objects.requireNonNull(settings.url(), "-Durl"), null);
-          case MEMORY, WIDE -> throw new IllegalArgumentException(kind + " is not a database");
-        };
+        shared == null
+            ? launch(kind, settings)
+            : new DatabaseServer(shared, ProcessHandle.of(Long.getLong(SHARED_PID)).orElseThrow());
     SimulatedNetwork network = NETWORKS.get(settings.network());
     return network == null ? server : network.inFrontOf(server);
+  }
+
+  /**
+   * Starts the store's server unless this JVM already shares it, and returns the JVM options with
+   * which a fork uses that server. Each fork drops and recreates the tables.
+   */
+  public static synchronized List<String> share(StoreKind kind) throws IOException {
+    if (!kind.hasServer()) {
+      return List.of();
+    }
+    DatabaseServer server = SHARED.get(kind);
+    if (server == null) {
+      server = launch(kind, BenchmarkSettings.read());
+      SHARED.put(kind, server);
+    }
+    return List.of(
+        "-D" + SHARED_URL + "=" + server.url,
+        "-D" + SHARED_PID + "=" + Objects.requireNonNull(server.process).pid());
+  }
+
+  private static DatabaseServer launch(StoreKind kind, BenchmarkSettings settings)
+      throws IOException {
+    Path directory = target().resolve("servers").resolve(kind.toString());
+    return switch (kind) {
+      case H2 -> h2("mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+      case H2_FILE -> h2InFile(directory.resolve(UUID.randomUUID().toString()));
+      case POSTGRESQL -> postgreSql(directory);
+      case MARIADB -> mariaDb(directory);
+      case MYSQL -> mySql("allowMultiQueries=true&");
+      case MYSQL_PLAIN -> mySql("");
+      case URL -> new DatabaseServer(Objects.requireNonNull(settings.url(), "-Durl"), null);
+      case MEMORY, WIDE -> throw new IllegalArgumentException(kind + " is not a database");
+    };
   }
 
   /** Returns the parent directory of the benchmark jar or of the classes directory. */

@@ -9,19 +9,30 @@ import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.ScalarResult;
 
-/** A JMH profiler that reports the work of the simulated network, if there is one. */
+/**
+ * A JMH profiler that reports the work of the simulated network, if there is one. The benchmark
+ * calls {@link #start} and {@link #stop} itself, so that inserting coupons and verifying rows do
+ * not count.
+ */
 public final class NetworkProfiler implements InternalProfiler {
-  private LatencyProxy.Usage before = LatencyProxy.Usage.read();
+  private static LatencyProxy.Usage before = LatencyProxy.Usage.read();
+  private static LatencyProxy.Usage after = before;
 
-  @Override
-  public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
+  public static void start() {
     before = LatencyProxy.Usage.read();
   }
+
+  public static void stop() {
+    after = LatencyProxy.Usage.read();
+  }
+
+  @Override
+  public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {}
 
   @Override
   public Collection<ScalarResult> afterIteration(
       BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
-    LatencyProxy.Usage usage = LatencyProxy.Usage.read().since(before);
+    LatencyProxy.Usage usage = after.since(before);
     double calls = result.getMetadata().getAllOps();
     return usage.requests() == 0
         ? List.of()

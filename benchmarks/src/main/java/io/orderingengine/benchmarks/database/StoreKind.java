@@ -29,4 +29,9 @@ public enum StoreKind {
   StoreKind(int checkoutsPerSecond) {
     this.checkoutsPerSecond = checkoutsPerSecond;
   }
+
+  /** Returns whether the benchmark starts a database server for this store. */
+  public boolean hasServer() {
+    return this == POSTGRESQL || this == MARIADB || this == MYSQL || this == MYSQL_PLAIN;
+  }
 }

@@ -22,7 +22,7 @@ import java.util.List;
 record BenchmarkScenario(String name, Setup setup, Work work, int callers) {
 
   /**
-   * A store, and the implementations that run on it. Scenarios with one setup share a JVM.
+   * A store, and the implementations that run on it.
    *
    * @param network the round-trip time to add in front of the database, in milliseconds
    * @param implementations the engine, followed by its baselines
@@ -55,15 +55,12 @@ record BenchmarkScenario(String name, Setup setup, Work work, int callers) {
     boolean hasBaselines() {
       return implementations.size() > 1;
     }
-
-    boolean hasServer() {
-      return store != StoreKind.MEMORY && store != StoreKind.H2;
-    }
   }
 
   /** What the callers do. */
   enum Work {
     HOT("hot SKU", BenchmarkOperation.CHECKOUT),
+    HOT_WITHOUT_ADDRESS("hot SKU, no address", BenchmarkOperation.CHECKOUT),
     HOT_WITHOUT_KEYS("hot SKU, no foreign keys", BenchmarkOperation.CHECKOUT),
     SPREAD("spread", BenchmarkOperation.CHECKOUT),
     CARD("card order", BenchmarkOperation.CARD_ORDER),
@@ -92,13 +89,8 @@ record BenchmarkScenario(String name, Setup setup, Work work, int callers) {
       return this == JOINED_WORK ? Duration.ofMillis(5) : Duration.ZERO;
     }
 
-    /** Returns work that runs the same code, with fewer lock waits if possible. */
-    Work withoutContention() {
-      return switch (operation) {
-        case CHECKOUT -> SPREAD;
-        case JOINED_TRANSACTION -> JOINED_SPREAD;
-        default -> this;
-      };
+    boolean hasAddress() {
+      return this != HOT_WITHOUT_ADDRESS;
     }
   }
 
@@ -116,13 +108,13 @@ record BenchmarkScenario(String name, Setup setup, Work work, int callers) {
   }
 
   /**
-   * Returns a variant that warms up sooner, because its few callers leave CPU time to the JIT
-   * compiler.
+   * Returns the length of an iteration. With many callers it is longer, so that each completes
+   * several calls. In memory it is shorter, because every order stays on the heap.
    */
-  BenchmarkScenario forWarmUp() {
-    int most = setup.store == StoreKind.MEMORY ? 1 : 4;
-    return new BenchmarkScenario(
-        name, setup, work.withoutContention(), setup.hasServer() ? most : Math.min(callers, most));
+  Duration iterationTime() {
+    return setup.store == StoreKind.MEMORY
+        ? Duration.ofMillis(500)
+        : Duration.ofSeconds(callers > 64 ? 2 : 1);
   }
 
   @Override

@@ -30,7 +30,7 @@ public final class JmhResultTable {
     String others =
         params.getParamsKeys().stream()
             .filter(name -> !name.equals("arm"))
-            .map(params::getParam)
+            .map(name -> (name.equals("address") ? "address=" : "") + params.getParam(name))
             .collect(joining(" "));
     add(others, implementation, result.getPrimaryResult());
     result.getSecondaryResults().values().forEach(metric -> add(others, implementation, metric));
@@ -79,7 +79,7 @@ public final class JmhResultTable {
   }
 
   private static String line(String metric, Stream<String> cells) {
-    return "%-40s%s%n".formatted(metric, cells.map("%24s"::formatted).collect(joining()));
+    return "%-56s%s%n".formatted(metric, cells.map("%24s"::formatted).collect(joining()));
   }
 
   private static String summary(List<Double> values) {

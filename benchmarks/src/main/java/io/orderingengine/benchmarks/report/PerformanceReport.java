@@ -1,15 +1,15 @@
 package io.orderingengine.benchmarks.report;
 
 import io.orderingengine.benchmarks.database.DatabaseServer;
+import io.orderingengine.benchmarks.shop.Implementation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.openjdk.jmh.runner.RunnerException;
 
 /**
  * The {@code report} command, which measures {@link Scenarios} with JMH, and derives a table and a
@@ -22,6 +22,7 @@ public final class PerformanceReport {
   private static final String LEGEND =
       """
       Rates count checkouts, unless the scenario names another operation.
+      Every order stores a delivery address, unless the scenario has "no address".
       With a hot SKU, every order contains the same product option.""";
 
   private PerformanceReport() {}
@@ -34,7 +35,7 @@ public final class PerformanceReport {
    *     is named. {@code --publish} updates the documentation; without names, it measures only the
    *     published scenarios.
    */
-  public static void run(List<String> args) throws IOException, InterruptedException {
+  public static void run(List<String> args) throws IOException {
     Path path = Files.createDirectories(DatabaseServer.target().resolve("report"));
     var folder = new ResultFolder(path);
     List<String> failed = measure(folder, select(args, folder));
@@ -43,12 +44,12 @@ public final class PerformanceReport {
       String table = ReportTables.markdown(comparisons);
       Files.writeString(path.resolve("performance.md"), table);
       Files.writeString(path.resolve("performance.svg"), ThroughputChart.of(comparisons));
-      Files.write(path.resolve("turns.csv"), ReportTables.csv(comparisons));
+      Files.write(path.resolve("forks.csv"), ReportTables.csv(comparisons));
       System.out.printf("%n%s%n%s%nJMH's results and its log are in %s%n", table, LEGEND, path);
     }
     if (!failed.isEmpty()) {
       throw new IOException(
-          "the measurement on %s has failed: see %s, and continue with %s"
+          "the measurement of %s has failed: see %s, and continue with %s"
               .formatted(failed, folder.log(), RESUME));
     }
     if (args.contains(PUBLISH)) {
@@ -72,25 +73,18 @@ public final class PerformanceReport {
     return named.isEmpty() ? wanted.stream().filter(each -> !folder.has(each)).toList() : named;
   }
 
-  /** Measures each setup in a fresh JVM, and returns the titles of those that have failed. */
-  static List<String> measure(ResultFolder folder, List<BenchmarkScenario> scenarios)
-      throws IOException, InterruptedException {
-    List<SetupProcess> processes =
-        scenarios.stream()
-            .collect(
-                Collectors.groupingBy(
-                    BenchmarkScenario::setup, LinkedHashMap::new, Collectors.toList()))
-            .values()
-            .stream()
-            .map(ofSetup -> new SetupProcess(folder, ofSetup))
-            .toList();
-    long secondsLeft = processes.stream().mapToLong(SetupProcess::estimatedSeconds).sum();
+  /** Measures the scenarios, and returns the names of the failed ones. */
+  private static List<String> measure(ResultFolder folder, List<BenchmarkScenario> scenarios) {
     List<String> failed = new ArrayList<>();
-    for (SetupProcess process : processes) {
-      if (!process.run(secondsLeft)) {
-        failed.add(process.title());
+    for (BenchmarkScenario scenario : scenarios) {
+      System.out.printf(
+          "[%d of %d] %s%n", scenarios.indexOf(scenario) + 1, scenarios.size(), scenario);
+      try {
+        ScenarioRunner.of(scenario).measure(folder);
+      } catch (IOException | RunnerException e) {
+        System.out.println("ERROR: " + e);
+        failed.add(scenario.name());
       }
-      secondsLeft -= process.estimatedSeconds();
     }
     return failed;
   }
@@ -100,6 +94,12 @@ public final class PerformanceReport {
     List<ScenarioComparison> comparisons = folder.read(Scenarios.PUBLISHED);
     if (comparisons.size() < Scenarios.PUBLISHED.size()) {
       throw new IOException("some published scenarios have no results: continue with " + RESUME);
+    }
+    for (ScenarioComparison row : comparisons) {
+      if (row.rates(Implementation.OURS).length < ScenarioRunner.MIN_PUBLISHED_FORKS) {
+        throw new IOException(
+            "too few forks: measure again with " + RESUME + " " + row.scenario().name());
+      }
     }
     Path page = repository.resolve("docs/performance.md");
     Matcher table = TABLE.matcher(Files.readString(page));

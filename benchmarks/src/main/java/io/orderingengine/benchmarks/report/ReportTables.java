@@ -34,9 +34,9 @@ final class ReportTables {
           Column.of("JDBC, ms", JDBC, ReportTables::latency));
 
   private static final String CSV_HEADER =
-      "scenario,arm,path,per_second,own_micros,database_micros,round_trips,pause_micros,proxy_micros,bytes";
+      "scenario,arm,path,per_second,own_micros,database_micros,round_trips,pause_micros,proxy_micros";
   private static final List<String> CSV_METRICS =
-      List.of("own CPU", "database CPU", "round trips", "pause", "proxy CPU", "gc.alloc.rate.norm");
+      List.of("own CPU", "database CPU", "round trips", "pause", "proxy CPU");
 
   private record Column(String title, Function<ScenarioComparison, String> cell) {
     /** Returns a column about whichever of these implementations a row has. */
@@ -111,7 +111,7 @@ final class ReportTables {
         .format(new BigDecimal(value, new MathContext(2)));
   }
 
-  /** Returns the lines of a CSV file with every throughput turn, and its costs per call. */
+  /** Returns the lines of a CSV file with every fork, and its costs per call. */
   static List<String> csv(List<ScenarioComparison> rows) {
     List<String> lines = new ArrayList<>(List.of(CSV_HEADER));
     for (ScenarioComparison row : rows) {

@@ -6,30 +6,31 @@ import io.orderingengine.benchmarks.checkout.IterationProfiler;
 import io.orderingengine.benchmarks.shop.Implementation;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.util.ListStatistics;
 import org.openjdk.jmh.util.Statistics;
 
 /**
  * The measurements of the engine and its baselines in one scenario.
  *
- * @param results JMH's JSON objects, one per implementation and mode
+ * @param results JMH's JSON objects, one per implementation
  */
 record ScenarioComparison(BenchmarkScenario scenario, List<JsonObject> results) {
   List<Implementation> implementations() {
     return scenario.setup().implementations();
   }
 
-  /** Returns an implementation's calls per second in each round. */
+  /** Returns an implementation's calls per second in each fork. */
   double[] rates(Implementation implementation) {
-    return rounds(profilers(implementation).getAsJsonObject(IterationProfiler.TOTAL_RATE));
+    return forks(profilers(implementation).getAsJsonObject(IterationProfiler.TOTAL_RATE));
   }
 
   double medianRate(Implementation implementation) {
     return new ListStatistics(rates(implementation)).getPercentile(50);
   }
 
-  /** Returns the engine's throughput divided by the baseline's, with one ratio per round. */
+  /**
+   * Returns the engine's throughput divided by the baseline's, with one ratio per round of forks.
+   */
   Statistics ratios(Implementation baseline) {
     double[] ours = rates(Implementation.OURS);
     double[] theirs = rates(baseline);
@@ -40,38 +41,36 @@ record ScenarioComparison(BenchmarkScenario scenario, List<JsonObject> results) 
   }
 
   double latencyMillis(Implementation implementation, int percentile) {
-    return result(implementation, Mode.SampleTime)
+    return result(implementation)
         .getAsJsonObject("primaryMetric")
         .getAsJsonObject("scorePercentiles")
         .get(percentile + ".0")
         .getAsDouble();
   }
 
-  /**
-   * Returns a profiler's figure in a round, or 0 unless the profiler reported it in every round.
-   */
-  double profiled(Implementation implementation, String label, int round) {
+  /** Returns a profiler's figure in a fork, or 0 unless the profiler reported it in every fork. */
+  double profiled(Implementation implementation, String label, int fork) {
     JsonObject metric = profilers(implementation).getAsJsonObject(label);
-    return metric == null || rounds(metric).length < rates(implementation).length
+    return metric == null || forks(metric).length < rates(implementation).length
         ? 0
-        : rounds(metric)[round];
+        : forks(metric)[fork];
   }
 
   private JsonObject profilers(Implementation implementation) {
-    return result(implementation, Mode.Throughput).getAsJsonObject("secondaryMetrics");
+    return result(implementation).getAsJsonObject("secondaryMetrics");
   }
 
-  private static double[] rounds(JsonObject metric) {
+  /** Returns the mean of each fork's iterations. */
+  private static double[] forks(JsonObject metric) {
     return metric.getAsJsonArray("rawData").asList().stream()
-        .flatMap(round -> round.getAsJsonArray().asList().stream())
-        .mapToDouble(JsonElement::getAsDouble)
+        .map(fork -> fork.getAsJsonArray().asList().stream().mapToDouble(JsonElement::getAsDouble))
+        .mapToDouble(iterations -> iterations.average().orElseThrow())
         .toArray();
   }
 
-  private JsonObject result(Implementation implementation, Mode mode) {
-    String arm = JmhTurns.parameter(implementation);
+  private JsonObject result(Implementation implementation) {
+    String arm = ScenarioRunner.parameter(implementation);
     return results.stream()
-        .filter(each -> each.get("mode").getAsString().equals(mode.shortLabel()))
         .filter(each -> each.getAsJsonObject("params").get("arm").getAsString().equals(arm))
         .findAny()
         .orElseThrow();

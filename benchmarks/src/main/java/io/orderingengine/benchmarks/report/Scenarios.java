@@ -21,6 +21,7 @@ final class Scenarios {
           new BenchmarkScenario("hot-8", POSTGRESQL, Work.HOT, 8),
           new BenchmarkScenario("hot-32", POSTGRESQL, Work.HOT, 32),
           new BenchmarkScenario("hot", POSTGRESQL, Work.HOT, 128),
+          new BenchmarkScenario("hot-no-address", POSTGRESQL, Work.HOT_WITHOUT_ADDRESS, 128),
           new BenchmarkScenario("hot-no-keys", POSTGRESQL, Work.HOT_WITHOUT_KEYS, 128),
           new BenchmarkScenario("spread", POSTGRESQL, Work.SPREAD, 64),
           new BenchmarkScenario("single", POSTGRESQL, Work.SPREAD, 1),
@@ -31,6 +32,7 @@ final class Scenarios {
           new BenchmarkScenario("joined-spread", POSTGRESQL, Work.JOINED_SPREAD, 64),
           new BenchmarkScenario("joined-hot", POSTGRESQL, Work.JOINED_HOT, 64),
           new BenchmarkScenario("joined-work", POSTGRESQL, Work.JOINED_WORK, 64),
+          new BenchmarkScenario("mysql-hot-8", MYSQL, Work.HOT, 8),
           new BenchmarkScenario("mysql-hot", MYSQL, Work.HOT, 128),
           new BenchmarkScenario("mysql-single", MYSQL, Work.SPREAD, 1),
           new BenchmarkScenario("mysql-joined-spread", MYSQL, Work.JOINED_SPREAD, 64),
@@ -42,7 +44,7 @@ final class Scenarios {
           new BenchmarkScenario("mariadb", MARIADB, Work.HOT, 128),
           new BenchmarkScenario("h2", H2, Work.SPREAD, 1),
           new BenchmarkScenario("h2-hot", H2, Work.HOT, 32),
-          new BenchmarkScenario("memory", MEMORY, Work.HOT, 8));
+          new BenchmarkScenario("memory", MEMORY, Work.HOT_WITHOUT_ADDRESS, 8));
 
   /** The scenarios that have baselines. */
   static final List<BenchmarkScenario> COMPARED =
@@ -56,7 +58,8 @@ final class Scenarios {
   /** The engine alone, on the stores that start without a download. */
   static final List<BenchmarkScenario> QUICK =
       List.of(
-          new BenchmarkScenario("quick-memory", MEMORY.withoutBaselines(), Work.HOT, 8),
+          new BenchmarkScenario(
+              "quick-memory", MEMORY.withoutBaselines(), Work.HOT_WITHOUT_ADDRESS, 8),
           new BenchmarkScenario("quick-h2", H2.withoutBaselines(), Work.HOT, 32),
           new BenchmarkScenario("quick-postgresql", POSTGRESQL.withoutBaselines(), Work.HOT, 32));
 
@@ -69,21 +72,14 @@ final class Scenarios {
           List.of(
               "hot-1",
               "hot-8",
-              "hot-32",
               "hot",
               "spread",
               "joined-hot",
-              "joined-work",
+              "mysql-hot-8",
               "mysql-hot",
-              "mysql-single",
-              "mysql-joined-hot",
-              "plain-joined-hot",
               "mariadb",
               "h2",
-              "h2-hot",
-              "memory",
-              "network-mysql-single",
-              "network-mysql-joined-hot"));
+              "memory"));
 
   private Scenarios() {}
 

@@ -57,7 +57,8 @@ final class ThroughputChart {
         "<text x='12' y='24' font-size='15' font-weight='bold' fill='#1d2433'>%s: calls per second</text>",
         last.scenario().title());
     add(
-        "<text x='12' y='44'>Median and range of %s JMH iterations</text>",
+        "<text x='12' y='44'>%sMedian and range of %s JMH forks</text>",
+        last.scenario().work().hasAddress() ? "Every order stores an address. " : "",
         last.rates(Implementation.OURS).length);
     axes();
     long labelY = 0;

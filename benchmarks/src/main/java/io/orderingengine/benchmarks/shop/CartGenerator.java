@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Generates carts deterministically, so that every implementation gets the same input. */
-public record CartGenerator(Workload workload, SeedData rows) {
+public record CartGenerator(Workload workload, SeedData rows, boolean hasAddress) {
   private static final int LINES = 3;
   private static final int MAX_UNITS = 2;
 
@@ -27,7 +27,9 @@ public record CartGenerator(Workload workload, SeedData rows) {
       total += SeedData.price(sku) * quantity;
     }
     long coupon = SeedData.id(number);
-    return new Cart(rows.owner(number), List.of(lines), coupon, total, "cart-" + number);
+    long user = rows.owner(number);
+    Address address = hasAddress ? Address.of(user) : null;
+    return new Cart(user, List.of(lines), coupon, total, "cart-" + number, address);
   }
 
   /** Returns the cart with this number, except that its last line orders the sold-out SKU. */
@@ -35,6 +37,7 @@ public record CartGenerator(Workload workload, SeedData rows) {
     Cart cart = get(number);
     List<Cart.Line> lines = new ArrayList<>(cart.lines());
     lines.set(LINES - 1, new Cart.Line(SeedData.id(rows.skus()), 1));
-    return new Cart(cart.user(), lines, cart.coupon(), cart.total(), "sold-out-" + number);
+    return new Cart(
+        cart.user(), lines, cart.coupon(), cart.total(), "sold-out-" + number, cart.address());
   }
 }

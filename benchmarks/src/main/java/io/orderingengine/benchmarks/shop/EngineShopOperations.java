@@ -18,6 +18,7 @@ import io.orderingengine.value.Money;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -98,10 +99,17 @@ public record EngineShopOperations(
   }
 
   private static Checkout checkoutOf(Cart cart) {
-    return Checkout.by(UserId.of(cart.user()))
-        .coupon(IssuedCouponId.of(cart.coupon()))
-        .expectPayment(Money.of(Math.max(0, cart.total() - SeedData.DISCOUNT)))
-        .items(cart.lines().stream().map(EngineShopOperations::item).toList());
+    Checkout checkout =
+        Checkout.by(UserId.of(cart.user()))
+            .coupon(IssuedCouponId.of(cart.coupon()))
+            .expectPayment(Money.of(Math.max(0, cart.total() - SeedData.DISCOUNT)))
+            .items(cart.lines().stream().map(EngineShopOperations::item).toList());
+    if (cart.address() != null) {
+      for (Map.Entry<String, String> field : cart.address().metadata().entrySet()) {
+        checkout = checkout.metadata(field.getKey(), field.getValue());
+      }
+    }
+    return checkout;
   }
 
   private static CheckoutItem item(Cart.Line line) {

@@ -14,7 +14,7 @@ class HashMapBaselineTest {
   @Test
   void detectsLostUpdateInMapBaseline() {
     var operations = new HashMapBaseline(ROWS);
-    Cart cart = new CartGenerator(Workload.HOT, ROWS).get(0);
+    Cart cart = new CartGenerator(Workload.HOT, ROWS, /* hasAddress= */ false).get(0);
     long stock = operations.stocks.get(cart.lines().get(0).sku());
     operations.checkout(cart);
     operations.stocks.put(cart.lines().get(0).sku(), stock);

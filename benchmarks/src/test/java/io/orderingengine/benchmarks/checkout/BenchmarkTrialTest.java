@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that each operation leaves consistent rows with the engine, hand-written JDBC and JPA. */
@@ -33,15 +34,15 @@ class BenchmarkTrialTest {
     url = DatabaseServer.start(StoreKind.POSTGRESQL, BenchmarkSettings.read()).url();
   }
 
-  private static BenchmarkTrial trial(Implementation kind) throws Exception {
+  private static BenchmarkTrial trial(Implementation kind, boolean hasAddress) throws Exception {
     return new BenchmarkTrial(
-        StoreKind.URL, kind, ROWS, new BenchmarkSettings(6, 0, 0, url, 1, 1, 1));
+        StoreKind.URL, kind, ROWS, hasAddress, new BenchmarkSettings(6, 0, 0, url, 1, 1, 1));
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OURS", "JDBC", "JPA"})
-  void allOperationsLeaveConsistentRows(Implementation kind) throws Exception {
-    BenchmarkTrial trial = trial(kind);
+  @CsvSource({"OURS, true", "JDBC, true", "JPA, true", "JDBC, false", "JPA, false"})
+  void allOperationsLeaveConsistentRows(Implementation kind, boolean hasAddress) throws Exception {
+    BenchmarkTrial trial = trial(kind, hasAddress);
     for (BenchmarkOperation path : BenchmarkOperation.values()) {
       trial.prepare(path, Workload.HOT, 120);
       IntStream.range(0, 120)
@@ -55,7 +56,7 @@ class BenchmarkTrialTest {
   @EnumSource(names = {"OURS", "JDBC", "JPA"})
   void joinedTransactionLeavesConsistentRowsWhenForeignKeysAreDropped(Implementation kind)
       throws Exception {
-    BenchmarkTrial trial = trial(kind);
+    BenchmarkTrial trial = trial(kind, /* hasAddress= */ true);
     trial.dropForeignKeys();
     try (Connection connection = DriverManager.getConnection(url);
         ResultSet keys =
@@ -73,8 +74,18 @@ class BenchmarkTrialTest {
   }
 
   @Test
+  void verificationPassesSoonAfterWorkloadChanges() throws Exception {
+    BenchmarkTrial trial = trial(Implementation.JDBC, /* hasAddress= */ true);
+    for (Workload workload : Workload.values()) {
+      trial.prepare(BenchmarkOperation.CHECKOUT, workload, 1);
+      trial.run();
+    }
+    assertThatNoException().isThrownBy(trial::check);
+  }
+
+  @Test
   void verificationFailsWhenOrderIsCancelledOutsideBenchmark() throws Exception {
-    BenchmarkTrial trial = trial(Implementation.JDBC);
+    BenchmarkTrial trial = trial(Implementation.JDBC, /* hasAddress= */ false);
     trial.prepare(BenchmarkOperation.CHECKOUT, Workload.HOT, 1);
     trial.operations().cancel(trial.run());
     assertThatThrownBy(trial::check).hasMessage("1 events were expected, but 2 are stored");

@@ -50,6 +50,9 @@ class StoredRowVerifierTest {
           """
           JDBC   | stock of option                               | UPDATE ordering_product_details SET stock = stock + 1 WHERE id = (SELECT MAX(id) FROM ordering_product_details)
           JDBC   | 200 events were expected, but 199 are stored  | DELETE FROM ordering_event WHERE id = (SELECT MIN(id) FROM ordering_event)
+          JDBC   | their address were expected, but 199          | DELETE FROM benchmark_order_address LIMIT 1
+          JPA    | their address were expected, but 199          | UPDATE benchmark_order_address SET city = 'Atlantis' LIMIT 1
+          OURS   | their address were expected, but 199          | DELETE FROM ordering_order_metadata LIMIT 1
           SILENT | 0 events were expected, but 1 are stored      | INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at) VALUES (9999999999, 1, 'ORDER_PAID', 1, 1, 1, 1, CURRENT_TIMESTAMP)
           UPDATE | 200 updates were expected, but 199 are stored | UPDATE ordering_product_details SET stock = stock + 1 WHERE id = (SELECT MAX(id) FROM ordering_product_details)
           """)
@@ -85,7 +88,7 @@ class StoredRowVerifierTest {
   }
 
   private static Cart withKey(Cart cart, String key) {
-    return new Cart(cart.user(), cart.lines(), cart.coupon(), cart.total(), key);
+    return new Cart(cart.user(), cart.lines(), cart.coupon(), cart.total(), key, cart.address());
   }
 
   @Test
@@ -100,7 +103,7 @@ class StoredRowVerifierTest {
   }
 
   private void run(Implementation kind, UnaryOperator<ShopOperations> bug) throws Exception {
-    var carts = new CartGenerator(Workload.HOT, ROWS);
+    var carts = new CartGenerator(Workload.HOT, ROWS, /* hasAddress= */ true);
     var settings = new BenchmarkSettings(4, 0, 0, url, 1, 1, 1);
     StoreKind store = kind == Implementation.MAPS ? StoreKind.MEMORY : StoreKind.URL;
     BenchmarkStore shop = BenchmarkStore.open(store, ROWS, settings);
@@ -108,7 +111,7 @@ class StoredRowVerifierTest {
     IntStream.range(0, CHECKOUTS)
         .parallel()
         .forEach(number -> order(operations, carts.get(number)));
-    new StoredRowVerifier(shop.rows(), carts).verify(operations, kind, CHECKOUTS, 0, 0);
+    new StoredRowVerifier(shop, carts).verify(operations, kind, CHECKOUTS, 0, 0);
   }
 
   private static void order(ShopOperations operations, Cart cart) {

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -21,8 +20,7 @@ class PerformanceReportTest {
 
   private static String results(String arm, String rounds) {
     return """
-        {"mode": "thrpt", "params": {"arm": "%1$s"}, "secondaryMetrics": {"total rate": {"rawData": [%2$s]}}},
-        {"mode": "sample", "params": {"arm": "%1$s"},
+        {"params": {"arm": "%1$s"}, "secondaryMetrics": {"total rate": {"rawData": [%2$s]}},
          "primaryMetric": {"scorePercentiles": {"50.0": 0.0123, "99.0": 1234}}}"""
         .formatted(arm, rounds);
   }
@@ -32,7 +30,7 @@ class PerformanceReportTest {
     Files.writeString(
         folder.json(SINGLE),
         List.of(
-                results("ours", "[1000], [3000], [2049]"),
+                results("ours", "[900, 1100], [3000], [2049]"),
                 results("jpa", "[250], [500], [683]"),
                 results("jdbc", "[2000], [1000], [683]"))
             .toString());
@@ -77,45 +75,12 @@ class PerformanceReportTest {
   }
 
   @Test
-  void scenarioWithoutForeignKeysRunsLast() {
-    assertThat(SetupProcess.inRunOrder(Scenarios.named(List.of("hot-no-keys", "single", "hot"))))
-        .map(BenchmarkScenario::name)
-        .containsExactly("single", "hot", "hot-no-keys");
-  }
-
-  @Test
-  void warmUpContinuesWhileThroughputRisesOrJitIsBusy() {
-    assertThat(isStable(0, 200, 200, 200)).isFalse();
-    assertThat(isStable(0, 10, 10, 10, 10)).as("too few calls").isFalse();
-    assertThat(isStable(0, 120, 160, 200, 200)).isFalse();
-    assertThat(isStable(0.5, 100, 100, 100, 100)).isFalse();
-    assertThat(isStable(0.1, 60, 98, 100, 103, 99)).isTrue();
-  }
-
-  @Test
-  void warmUpIgnoresRatesOfOtherScenarios() {
-    assertThat(WarmUp.isStable(turns(0, 900, 900, 900, 100), turns(0, 100))).isFalse();
-    assertThat(WarmUp.isStable(turns(0, 50, 60, 900, 900, 80, 100), turns(0, 50, 60, 80, 100)))
-        .isFalse();
-  }
-
-  private static boolean isStable(double compiling, double... rates) {
-    return WarmUp.isStable(turns(compiling, rates), turns(compiling, rates));
-  }
-
-  private static List<WarmUp.Turn> turns(double compiling, double... rates) {
-    return Arrays.stream(rates)
-        .mapToObj(rate -> new WarmUp.Turn(20 * rate, rate, compiling))
-        .toList();
-  }
-
-  @Test
   void ratiosAreComputedPerRound() throws IOException {
     assertThat(ReportTables.markdown(measured().read(Scenarios.ALL)).replaceAll(" +", " "))
         .endsWith(
             """
             | PostgreSQL, spread | 1 | 2,000 | 4.0 (3.0-6.0) | 3.0 (0.50-3.0) | 0.012/1,200 | 0.012/1,200 | 0.012/1,200 |
-            | In-memory store, hot SKU | 8 | 100 | | maps: 0.25 (0.25-0.25) | 0.012/1,200 | | 0.012/1,200 |
+            | In-memory store, hot SKU, no address | 8 | 100 | | maps: 0.25 (0.25-0.25) | 0.012/1,200 | | 0.012/1,200 |
             """);
   }
 
@@ -123,6 +88,17 @@ class PerformanceReportTest {
   void incompleteResultsAreNotPublished() {
     assertThatThrownBy(() -> PerformanceReport.publish(measured(), directory))
         .hasMessageContaining("have no results");
+  }
+
+  @Test
+  void resultsOfTooFewForksAreNotPublished() throws IOException {
+    var folder = new ResultFolder(directory);
+    for (BenchmarkScenario scenario : Scenarios.PUBLISHED) {
+      Files.writeString(folder.json(scenario), List.of(results("ours", "[1], [2]")).toString());
+    }
+
+    assertThatThrownBy(() -> PerformanceReport.publish(folder, directory))
+        .hasMessageContaining("too few forks");
   }
 
   @Test
@@ -142,7 +118,7 @@ class PerformanceReportTest {
     assertThat(chart).hasSameTextualContentAs(Path.of("../docs/performance.svg"));
     var svg = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(chart.toFile());
     assertThat(svg.getElementsByTagName("circle").getLength())
-        .as("3 curves of 4 points")
-        .isEqualTo(12);
+        .as("3 curves of 3 points")
+        .isEqualTo(9);
   }
 }

@@ -3,23 +3,21 @@ package io.orderingengine.benchmarks.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orderingengine.benchmarks.checkout.BenchmarkTrial;
-import io.orderingengine.benchmarks.database.BenchmarkSettings;
+import io.orderingengine.benchmarks.checkout.IterationProfiler;
 import io.orderingengine.benchmarks.database.StoreKind;
 import io.orderingengine.benchmarks.shop.Implementation;
-import io.orderingengine.benchmarks.shop.SeedData;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openjdk.jmh.annotations.Mode;
 
-/** Tests the report's measurements with real JMH runs. */
+/** Tests the report's measurements with real JMH forks. */
 @Tag("everything")
-class JmhTurnsTest {
+class ScenarioRunnerTest {
   private static final BenchmarkScenario MEMORY = Scenarios.named("memory");
 
   @BeforeAll
@@ -27,22 +25,20 @@ class JmhTurnsTest {
     System.setProperty("jmh.ignoreLock", "true");
   }
 
-  private static BenchmarkTrial trial(Implementation kind) throws Exception {
-    return new BenchmarkTrial(
-        StoreKind.MEMORY, kind, new SeedData(10_000, 400, 10_000, 0), BenchmarkSettings.read());
-  }
-
   @Test
-  void jsonHasEachRoundAndLatencyOfEachImplementation(@TempDir Path directory) throws Exception {
+  void implementationsTakeTurnsInForks(@TempDir Path directory) throws Exception {
     var folder = new ResultFolder(directory);
-    BenchmarkTrial engine = trial(Implementation.OURS);
-    var turns =
-        new JmhTurns(
-            Map.of(Implementation.OURS, engine, Implementation.MAPS, trial(Implementation.MAPS)),
-            2);
 
-    turns.measure(MEMORY, folder.json(MEMORY));
+    new ScenarioRunner(MEMORY, 2, 1, 1).measure(folder);
 
+    assertThat(
+            Pattern.compile("# Parameters: .*arm = (\\w+)")
+                .matcher(Files.readString(folder.log()))
+                .results())
+        .map(match -> match.group(1))
+        .containsExactly("ours", "maps", "ours", "maps");
+    assertThat(Files.readString(folder.json(MEMORY)))
+        .contains("\"forks\" : 1", IterationProfiler.COLD);
     ScenarioComparison result = folder.read(Scenarios.ALL).get(0);
     assertThat(result.ratios(Implementation.MAPS).getN()).isEqualTo(2);
     assertThat(result.latencyMillis(Implementation.OURS, 50))
@@ -53,15 +49,17 @@ class JmhTurnsTest {
         .last()
         .asString()
         .startsWith("memory,MAPS,CHECKOUT,");
-    engine.check();
   }
 
   @Test
-  void failedCallFailsTheTurn() throws Exception {
-    var turns = new JmhTurns(Map.of(Implementation.MAPS, trial(Implementation.MAPS)), 1);
-    var cardOrders = new BenchmarkScenario("card", MEMORY.setup(), BenchmarkScenario.Work.CARD, 1);
+  void failedForkLeavesNoResult(@TempDir Path directory) throws Exception {
+    var folder = new ResultFolder(directory);
+    var maps =
+        new BenchmarkScenario.Setup("maps", StoreKind.MEMORY, 0, List.of(Implementation.MAPS));
+    var cardOrders = new BenchmarkScenario("card", maps, BenchmarkScenario.Work.CARD, 1);
 
-    assertThatThrownBy(() -> turns.run(cardOrders, Implementation.MAPS, Mode.Throughput))
+    assertThatThrownBy(() -> new ScenarioRunner(cardOrders, 1, 1, 1).measure(folder))
         .hasStackTraceContaining("does not implement this path");
+    assertThat(folder.has(cardOrders)).isFalse();
   }
 }
