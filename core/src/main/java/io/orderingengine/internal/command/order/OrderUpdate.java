@@ -20,6 +20,7 @@ import io.orderingengine.order.Refund;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.SettingRow;
@@ -128,7 +129,7 @@ public final class OrderUpdate {
 
   /** Returns the rejection if there is one. Otherwise, saves and returns the order. */
   public Decision<Order> decide(@Nullable Rejection rejection) {
-    return rejection == null ? save(null, () -> accepted(result())) : Decision.reject(rejection);
+    return rejection == null ? save(() -> accepted(result())) : Decision.reject(rejection);
   }
 
   private Order result() {
@@ -142,12 +143,13 @@ public final class OrderUpdate {
    * Returns the rejection if there is one. Otherwise, saves the order and returns the new refund.
    */
   Decision<Refund> decideRefund(@Nullable Rejection rejection) {
-    if (rejection != null) {
-      return Decision.reject(rejection);
+    Rejection refusal = rejection == null ? writer.writeStock() : rejection;
+    if (refusal != null) {
+      return Decision.reject(refusal);
     }
     long id = context.nextId();
     long received = order.ledger().held();
-    return save(
+    return settleAndWrite(
         id,
         () -> {
           RefundRow row =
@@ -168,7 +170,6 @@ public final class OrderUpdate {
       return Decision.reject(rejection);
     }
     return save(
-        null,
         () -> {
           Shipment shipment = OrderConverter.shipments(writer.shipment()).get(0);
           return context.accept(shipment, shipment.id());
@@ -177,7 +178,7 @@ public final class OrderUpdate {
 
   /** Saves the order and accepts the command with the given result. */
   public <T> Decision<T> accept(T result) {
-    return save(null, () -> accepted(result));
+    return save(() -> accepted(result));
   }
 
   private <T> Decision<T> accepted(T result) {
@@ -206,13 +207,18 @@ public final class OrderUpdate {
 
   /** Saves the order in a batch. The caller must have checked that no effect is refused. */
   void saveOrThrow() {
-    Rejection refusal = writer.write(settle(), null);
-    if (refusal != null) {
-      throw new IllegalStateException(refusal.message());
+    if (save(() -> new Decision.Accept<>(true, 0, Changes.none()))
+        instanceof Decision.Reject<?> refusal) {
+      throw new IllegalStateException(refusal.reason().message());
     }
   }
 
-  private <T> Decision<T> save(@Nullable Long refundId, Supplier<Decision<T>> result) {
+  private <T> Decision<T> save(Supplier<Decision<T>> result) {
+    Rejection refusal = writer.writeStock();
+    return refusal == null ? settleAndWrite(null, result) : Decision.reject(refusal);
+  }
+
+  private <T> Decision<T> settleAndWrite(@Nullable Long refundId, Supplier<Decision<T>> result) {
     Rejection refusal = writer.write(settle(), refundId);
     return refusal == null ? result.get() : Decision.reject(refusal);
   }

@@ -53,6 +53,7 @@ public final class OrderWriter {
   private final @Nullable String reason;
 
   private final OrderCoupons coupons;
+  private final StockWriter stock;
   private @Nullable String note;
   private @Nullable String changedKeys;
   private OrderRows saved;
@@ -68,6 +69,7 @@ public final class OrderWriter {
     stored = prefetched.current(context);
     saved = stored;
     coupons = new OrderCoupons(context);
+    stock = new StockWriter(stored, reason, context);
     orderId = stored.order().id();
     ledger = prefetched.loadLedger(stored, context);
     shipmentRows = stored.shipmentItems(id -> prefetched.shipmentItems());
@@ -118,8 +120,13 @@ public final class OrderWriter {
     note = reason == null ? null : text;
   }
 
+  /** Writes the effects on the stock, or returns why one is refused. This is the first step. */
+  public @Nullable Rejection writeStock() {
+    return firstRefusal(order.effects().onStock(), stock::write);
+  }
+
   /**
-   * Writes a settled order and its effects, or returns why an effect is refused.
+   * Writes a settled order and its other effects, or returns why an effect is refused.
    *
    * @param ledgerChange what saving the ledger has written
    * @param refundId the id of the refund that the change has granted, or null
@@ -140,11 +147,6 @@ public final class OrderWriter {
       }
       return null;
     }
-    var stock = new StockWriter(stored, reason, context);
-    Rejection rejection = firstRefusal(order.effects().onStock(), stock::write);
-    if (rejection != null) {
-      return rejection;
-    }
     order
         .effects()
         .onCoupon()
@@ -156,7 +158,8 @@ public final class OrderWriter {
     var journal = new OrderJournal(order.change(), order.factsBefore(), order.facts(), shipment);
     saved = new OrderRows(writeOrder(journal, openPayments, isVisible), items, writePayment());
     writeHistory(journal);
-    rejection = firstRefusal(order.effects().onBalance(), effect -> writeBalance(effect, refundId));
+    Rejection rejection =
+        firstRefusal(order.effects().onBalance(), effect -> writeBalance(effect, refundId));
     if (reason != null) {
       context.insert(
           Table.ORDER_REASONS,
