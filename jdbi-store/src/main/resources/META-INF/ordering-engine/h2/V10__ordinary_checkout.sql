@@ -1,5 +1,6 @@
 -- The metadata of orders. It only adds, so processes of version 9 keep running.
 
+-- There is no foreign key to the order, because checking it for every row slows down each checkout.
 -- H2 counts an emoji as two characters, so the texts have twice their limits.
 CREATE TABLE IF NOT EXISTS ${prefix}order_metadata (
   id BIGINT NOT NULL,
@@ -7,10 +8,9 @@ CREATE TABLE IF NOT EXISTS ${prefix}order_metadata (
   metadata_key VARCHAR(80),
   metadata_value VARCHAR(1000),
   created_at TIMESTAMP(6) WITH TIME ZONE NOT NULL,
-  CONSTRAINT ${prefix}order_metadata_pk PRIMARY KEY (id),
-  CONSTRAINT ${prefix}order_metadata_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
+  CONSTRAINT ${prefix}order_metadata_pk PRIMARY KEY (id)
 );
-CREATE INDEX IF NOT EXISTS ${prefix}order_metadata_order_id ON ${prefix}order_metadata (order_id, id);
+CREATE INDEX IF NOT EXISTS ${prefix}order_metadata_order_id ON ${prefix}order_metadata (order_id);
 
 INSERT INTO ${prefix}schema_version (version, installed_at)
 SELECT -10, CURRENT_TIMESTAMP WHERE NOT EXISTS (SELECT 1 FROM ${prefix}schema_version WHERE version = -10);

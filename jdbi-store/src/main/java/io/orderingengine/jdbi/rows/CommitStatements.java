@@ -81,10 +81,6 @@ public final class CommitStatements {
    */
   private record Write(
       Table<?> table, Function<Changes, List<?>> rows, Function<Changes, SqlStatement> statement) {
-    Write onlyIf(Predicate<Changes> condition) {
-      return new Write(table, all -> condition.test(all) ? rows.apply(all) : List.of(), statement);
-    }
-
     boolean precedesOptions() {
       return table.ordinal() < Table.PRODUCT_OPTIONS.ordinal();
     }
@@ -152,16 +148,11 @@ public final class CommitStatements {
     Predicate<Write> isEarly = Write::precedesOptions;
     Predicate<Write> isLate =
         insert -> REFERENCE_UPDATED_ROWS.contains(insert.table) || CONTESTED.contains(insert.table);
-    // The metadata of new orders is written before a hot option is locked.
-    Predicate<Write> isMetadata = insert -> insert.table == Table.ORDER_METADATA;
-    Predicate<Changes> updatesOrders = changes -> !changes.updates(Table.ORDERS).isEmpty();
     return Stream.of(
             updates.stream().filter(isEarly),
-            inserts.stream().filter(isLate.negate().and(isMetadata.negate())),
-            inserts.stream().filter(isMetadata).map(insert -> insert.onlyIf(not(updatesOrders))),
+            inserts.stream().filter(isLate.negate()),
             updates.stream().filter(isEarly.negate()),
-            inserts.stream().filter(isLate),
-            inserts.stream().filter(isMetadata).map(insert -> insert.onlyIf(updatesOrders)))
+            inserts.stream().filter(isLate))
         .flatMap(Function.identity());
   }
 
