@@ -28,6 +28,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Tests metadata and quotes beside the application's transactions, and the erasure of many orders.
@@ -131,6 +133,38 @@ class MetadataInTransactionsTest {
   }
 
   @OnEachDatabase
+  void readOnlyTransactionCanQuoteAndReadMetadata(DatabaseKind kind) {
+    open(kind);
+    OrderId id = engine.orders().checkout(cart).orElseThrow().id();
+    var readOnly =
+        new TransactionTemplate(
+            new DataSourceTransactionManager(Objects.requireNonNull(shop.jdbc.getDataSource())));
+    readOnly.setReadOnly(true);
+    readOnly.executeWithoutResult(
+        status -> {
+          assertThat(engine.orders().quote(cart).problems()).isEmpty();
+          assertThat(engine.orders().metadata(id)).containsEntry("address", ADDRESS);
+        });
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void largestMetadataOfManyCallersFitsIntoTheServersPackets(DatabaseKind kind) {
+    open(kind);
+    for (int i = 1; i < Checkout.MAX_METADATA_KEYS; i++) {
+      cart = cart.metadata("k" + i, "😀".repeat(500));
+    }
+    checkOutAtOnce(120);
+    assertThat(storedValues()).isEqualTo(120 * Checkout.MAX_METADATA_KEYS);
+  }
+
+  private void checkOutAtOnce(int orders) {
+    Stream.generate(() -> engine.orders().checkoutAsync(cart).toCompletableFuture())
+        .limit(orders)
+        .toList()
+        .forEach(outcome -> outcome.join().orElseThrow());
+  }
+
+  @OnEachDatabase
   void failedCommitShowsNoValue(DatabaseKind kind) {
     open(kind);
     engine.orders().checkout(cart).orElseThrow();
@@ -153,10 +187,7 @@ class MetadataInTransactionsTest {
   void erasureClearsTenThousandOrders(DatabaseKind kind) {
     open(kind);
     for (int batch = 0; batch < 20; batch++) {
-      Stream.generate(() -> engine.orders().checkoutAsync(cart).toCompletableFuture())
-          .limit(500)
-          .toList()
-          .forEach(outcome -> outcome.join().orElseThrow());
+      checkOutAtOnce(500);
     }
     assertThat(storedValues()).isEqualTo(10_000);
 
