@@ -82,14 +82,17 @@ public record Goods(List<Line> lines, List<Exchange> exchanges, @Nullable Instan
   /** Returns the value of the units that were taken back and not exchanged. */
   public long refundedValue() {
     long sum = 0;
-    for (Line line : lines) {
-      sum += refundedValue(line);
+    for (int i = 0; i < lines.size(); i++) { // every checkout gets here, so it creates no iterator
+      sum += refundedValue(lines.get(i));
     }
     return sum;
   }
 
   /** Returns the value of a line's units that were taken back and not exchanged. */
   public long refundedValue(Line line) {
+    if (line.units().takenBack() == 0) {
+      return 0;
+    }
     long value = valueOf(line, line.units().takenBack());
     for (Exchange exchange : exchanges) {
       value -= exchange.returnedItemId() == line.id() ? exchange.value().amount() : 0;
@@ -99,9 +102,6 @@ public record Goods(List<Line> lines, List<Exchange> exchanges, @Nullable Instan
 
   /** Returns the value of a line's first units. */
   public long valueOf(Line line, long first) {
-    if (first == 0) {
-      return 0;
-    }
     int index = indexOfExchange(exchanges, line.id());
     return index < 0
         ? line.priceOf(first)
