@@ -68,18 +68,7 @@ final class Scenarios {
 
   /** The rows of docs/performance.md. */
   static final List<BenchmarkScenario> PUBLISHED =
-      named(
-          List.of(
-              "hot-1",
-              "hot-8",
-              "hot",
-              "spread",
-              "joined-hot",
-              "mysql-hot-8",
-              "mysql-hot",
-              "mariadb",
-              "h2",
-              "memory"));
+      named(List.of("hot-1", "hot-8", "hot", "mysql-hot-8", "mysql-hot", "memory"));
 
   private Scenarios() {}
 
