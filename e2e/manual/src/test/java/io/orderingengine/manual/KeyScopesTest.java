@@ -96,9 +96,9 @@ final class KeyScopesTest {
   }
 
   @Test
-  void onlyCheckoutAndPlaceShareKeys() throws IOException {
+  void onlyVariantsOfOneCommandShareKeys() throws IOException {
     assertThat(Stream.concat(perUser(), shopWide()).filter(each -> !call(each, ada).isAccepted()))
-        .containsExactly("place");
+        .containsExactly("place", "forUser(id).payWithCoupon");
   }
 
   private Outcome<?> call(String command, UserId user) {
@@ -115,6 +115,7 @@ final class KeyScopesTest {
       case "transfer" -> engine.balances().transfer(user, recipient, AMOUNT, KEY);
       case "issue" -> engine.coupons().issue(sale, user, KEY);
       case "forUser(id).pay" -> orders.forUser(user).pay(unpaid, KEY);
+      case "forUser(id).payWithCoupon" -> orders.forUser(user).payWithCoupon(unpaid, sale, KEY);
       case "forUser(id).cancel" -> orders.forUser(user).cancel(paid, KEY);
       case "pay" -> orders.pay(unpaid, KEY);
       case "cancel" -> orders.cancel(paid, KEY);
