@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -58,8 +59,9 @@ public final class StoreInvariants {
    * Asserts that each order has one event per version, up to its current version.
    *
    * <p>There are three exceptions. The oldest events may have been delivered and deleted. An engine
-   * with events disabled writes none. An order with provider refunds, write-offs, open payments or
-   * changed metadata may have gaps, because those changes write no event.
+   * with events disabled writes none. An order with provider refunds, write-offs or open payments
+   * may have gaps, because the engine can change its pending refunds or its deadline without
+   * writing an event. Each change of the metadata leaves exactly one gap.
    */
   private static void assertEvents(StoreQueries queries) {
     List<EventRow> events = rows(queries, Table.EVENTS);
@@ -72,18 +74,30 @@ public final class StoreInvariants {
         Stream.of(
                 rows(queries, Table.REPAYMENTS).stream().map(RepaymentRow::orderId),
                 rows(queries, Table.WRITE_OFFS).stream().map(WriteOffRow::orderId),
-                rows(queries, Table.OPEN_PAYMENTS).stream().map(OpenPaymentRow::orderId),
-                rows(queries, Table.ORDER_CHANGES).stream()
-                    .filter(row -> row.kind() == OrderChangeRow.Kind.METADATA_CHANGED)
-                    .map(OrderChangeRow::orderId))
+                rows(queries, Table.OPEN_PAYMENTS).stream().map(OpenPaymentRow::orderId))
             .flatMap(ids -> ids)
             .collect(toSet());
+    Map<Long, Long> metadataChanges =
+        rows(queries, Table.ORDER_CHANGES).stream()
+            .filter(row -> row.kind() == OrderChangeRow.Kind.METADATA_CHANGED)
+            .collect(groupingBy(OrderChangeRow::orderId, Collectors.counting()));
     for (OrderRow order : events.isEmpty() ? List.<OrderRow>of() : rows(queries, Table.ORDERS)) {
       List<Long> numbered = versions.getOrDefault(order.id(), List.of());
       if (owing.contains(order.id())) {
         assertThat(numbered)
             .doesNotHaveDuplicates()
             .allMatch(version -> version <= order.version());
+        continue;
+      }
+      long gaps = metadataChanges.getOrDefault(order.id(), 0L);
+      if (gaps > 0) {
+        long expected = order.version() - gaps;
+        assertThat(numbered)
+            .doesNotHaveDuplicates()
+            .allMatch(version -> version <= order.version());
+        assertThat((long) numbered.size())
+            .as("events of order " + order.id())
+            .isBetween(isDelivered ? 0 : expected, expected);
         continue;
       }
       long first = isDelivered ? order.version() - numbered.size() + 1 : 1;
