@@ -186,10 +186,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
       throw new InvalidArgumentException(
           "returned", returned, "must keep no money, because an exchange refunds none");
     }
-    if (Require.present("replacement", replacement).equals(returned.optionId())) {
-      throw new InvalidArgumentException(
-          "replacement", replacement, "must be another option than the returned one");
-    }
+    Require.present("replacement", replacement);
     gateway.requireTable(Table.ITEM_EXCHANGES);
     return calls.run(orderId, OrderOperation.exchange(returned, replacement), key);
   }

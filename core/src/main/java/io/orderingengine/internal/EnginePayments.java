@@ -25,6 +25,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.support.Require;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 public final class EnginePayments implements Payments {
   private static final int MAX_ATTEMPTS = 1_000;
@@ -146,7 +148,7 @@ public final class EnginePayments implements Payments {
 
   @Override
   public Outcome<Order> retryRefund(long refundId) {
-    Outcome<Order> outcome = onRefund(refundId, PaymentOperations.retryRefund(refundId));
+    Outcome<Order> outcome = onRefund(refundId, PaymentOperations.retryRefund(refundId), null);
     afterRetry.run();
     return outcome;
   }
@@ -158,7 +160,30 @@ public final class EnginePayments implements Payments {
 
   @Override
   public Outcome<Order> recordManualRefund(long refundId) {
-    return onRefund(refundId, PaymentOperations.recordManualRefund(refundId));
+    return onRefund(refundId, PaymentOperations.recordManualRefund(refundId), null);
+  }
+
+  @Override
+  public Outcome<Order> settleAsStoreCredit(long refundId, String key) {
+    Require.key(key);
+    gateway.requireTable(Table.STORE_CREDITS);
+    return onRefund(refundId, PaymentOperations.settleAsStoreCredit(refundId), key);
+  }
+
+  @Override
+  public Outcome<Order> confirmRefundNotMade(long refundId) {
+    return onRefund(refundId, PaymentOperations.confirmRefundNotMade(refundId), null);
+  }
+
+  @Override
+  public Outcome<Order> collect(OrderId orderId, String key) {
+    return calls.run(orderId, OrderOperation.collect(null), key);
+  }
+
+  @Override
+  public Outcome<Order> collect(OrderId orderId, Money amount, String key) {
+    Require.positive("amount", Require.present("amount", amount).amount());
+    return calls.run(orderId, OrderOperation.collect(amount), key);
   }
 
   @Override
@@ -187,11 +212,12 @@ public final class EnginePayments implements Payments {
     return view;
   }
 
-  private Outcome<Order> onRefund(long refundId, OrderOperation<Order> operation) {
+  private Outcome<Order> onRefund(
+      long refundId, OrderOperation<Order> operation, @Nullable String key) {
     Require.positive("refundId", refundId);
     tracking.requireOn();
     return calls.runOnOwner(
-        OrderGateway.ownerOfRefund(refundId), new RefundNotPending(refundId), operation);
+        OrderGateway.ownerOfRefund(refundId), new RefundNotPending(refundId), operation, key);
   }
 
   @Override

@@ -2,29 +2,37 @@ package io.orderingengine.internal;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.DelayedEvents;
-import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.command.ledger.LedgerConverter;
 import io.orderingengine.internal.command.ledger.RefundRetryState;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.history.ReportDays;
 import io.orderingengine.internal.history.TotalsQuery;
+import io.orderingengine.internal.history.Waivers;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Reports;
 import io.orderingengine.report.Shortage;
 import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.support.Require;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -45,23 +53,29 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone) {
-    long days = ChronoUnit.DAYS.between(storable("first", first), storable("last", last)) + 1;
-    if (days < 1 || days > PeriodTotals.MAX_DAYS) {
-      throw new InvalidArgumentException(
-          "last",
-          last,
-          "must end a period of 1 to %s days from %s, but was %s"
-              .formatted(PeriodTotals.MAX_DAYS, first, last));
-    }
-    return new TotalsQuery(first, last, Require.present("zone", zone)).run(gateway()::read);
+    return new TotalsQuery(ReportDays.of(first, last, zone)).run(gateway()::read);
   }
 
-  private static LocalDate storable(String field, LocalDate date) {
-    if (Require.present(field, date).getYear() < 1970 || date.getYear() > 9999) {
-      throw new InvalidArgumentException(
-          field, date, "must be in the years 1970 to 9999, but was " + date);
-    }
-    return date;
+  @Override
+  public Map<LocalDate, Money> waived(LocalDate first, LocalDate last, ZoneId zone) {
+    ReportDays days = ReportDays.of(first, last, zone);
+    return gateway().read(queries -> Waivers.ofDays(days, queries));
+  }
+
+  @Override
+  public Map<OrderId, Money> waived(Collection<OrderId> orderIds) {
+    Require.within(
+        0, PageRequest.MAX_SIZE, "orderIds", Require.present("orderIds", orderIds).size());
+    RowIds ids = RowIds.of(orderIds, id -> Require.present("orderIds", id).value());
+    Map<Long, Money> found = gateway().read(queries -> Waivers.ofOrders(ids, queries));
+    Map<OrderId, Money> ordered = new LinkedHashMap<>();
+    orderIds.forEach(id -> ordered.put(id, found.getOrDefault(id.value(), Money.ZERO)));
+    return Collections.unmodifiableMap(ordered);
+  }
+
+  @Override
+  public Money waived(OrderId orderId) {
+    return waived(List.of(Require.present("orderId", orderId))).getOrDefault(orderId, Money.ZERO);
   }
 
   private CommandGateway gateway() {

@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  * @param balanceAmount the amount paid from the user's balance
  * @param otherRefunds the total refunded with {@link Orders#refund}, minus the total {@linkplain
  *     ReturnedItem#keep withheld} from item refunds
- * @param toPay the amount due, which the customer still has to pay. After a chargeback or another
- *     reversal, even a paid order can have an amount due; a refund in the provider's dashboard
- *     creates none
+ * @param toPay the amount due, which the customer still has to pay. After a chargeback or a
+ *     {@linkplain io.orderingengine.payment.Payments#collect double refund}, even a paid or
+ *     cancelled order can have an amount due
  * @param toReturn deprecated: the provider refund for a cancelled order. It can be nonzero even if
  *     the engine sends that refund, as with {@code repayments(true)}. Use {@code engine.payments()}
  *     instead

@@ -13,7 +13,8 @@ public enum OrderHistoryType {
   ACCEPTED,
   /**
    * A payment arrived that did not make the order paid: a partial, late or duplicate payment, or
-   * one after a chargeback. Without a payment id, the payment is from the balance.
+   * one after a chargeback or a double refund. Without a payment id, the payment is from the
+   * balance.
    */
   PAYMENT_RECEIVED,
   /**
@@ -80,11 +81,12 @@ public enum OrderHistoryType {
    * edited outside the engine have such an entry.
    */
   UNEXPLAINED,
-  /** The shop wrote off the amount due after a reversal, or of an invoice. No money moves. */
+  /** The shop wrote off the amount due. No money moves. */
   WRITTEN_OFF,
   /**
-   * The provider money that the previous refund or cancellation owed was {@linkplain
-   * Orders#asStoreCredit credited to the balance}. The reference is the id of the balance's entry.
+   * The provider money that the previous refund or cancellation owed, or a pending refund, was
+   * {@linkplain Orders#asStoreCredit credited to the balance}. The reference is the id of the
+   * balance's entry.
    */
   STORE_CREDIT,
   /**

@@ -389,9 +389,10 @@ public interface Orders {
   Outcome<Refund> refund(OrderId orderId, Money amount, String key);
 
   /**
-   * Replaces units of an order with as many units of another option, before or after shipment. No
-   * money moves, whatever today's prices are. The order must be paid or {@linkplain #acceptUnpaid
-   * accepted unpaid}.
+   * Replaces units of an order with as many units of another option, before or after shipment. For
+   * broken units or a lost parcel, name their own option, which may be off sale. No money moves,
+   * whatever today's prices are. The order must be paid or {@linkplain #acceptUnpaid accepted
+   * unpaid}.
    *
    * <p>The replacement is reserved, and added as an item without a price. The order awaits shipment
    * again, so {@code ORDER_SHIPPED} can be emitted again. Returning the replacement refunds what
@@ -403,10 +404,11 @@ public interface Orders {
    * ProductOptionNotFound}, {@link NotForSale}, {@link OutOfStock}, {@link CustomerLimitReached}.
    *
    * <p>The old item's {@code refunded()} includes the exchanged units, and {@link #exchanges} links
-   * both items.
+   * both items. If both options share a purchase limit, the limit is not checked, because the
+   * exchange adds no unit. A written-off invoice stays written off.
    *
    * @param returned the old units, and whether they are restocked; it must keep no money
-   * @param replacement another option than that of the old units
+   * @param replacement the option of the new units
    * @param key an idempotency key
    * @throws UnsupportedOperationException if the store lacks the table of exchanges
    */
@@ -495,8 +497,12 @@ public interface Orders {
   /**
    * Ships everything that an order has left to ship. The order must be paid or {@linkplain
    * #acceptUnpaid accepted unpaid}. A paid order cannot be cancelled after shipment; use {@link
-   * #refundItems} for returns. Repeating the call changes nothing. After a chargeback, only a
-   * parcel that has {@linkplain NewShipment#alreadyLeft already left} is accepted.
+   * #refundItems} for returns. After a chargeback, only a parcel that has {@linkplain
+   * NewShipment#alreadyLeft already left} is accepted.
+   *
+   * <p>A repeated call ships whatever is left by then, such as the replacement of an {@link
+   * #exchange}. So record a warehouse's notice with {@link #ship(OrderId, NewShipment, String) a
+   * key}.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotShippable}.
@@ -794,6 +800,9 @@ public interface Orders {
     throw new UnsupportedOperationException("these orders cannot store reasons");
   }
 
-  /** Returns a view that is restricted to one user's orders, for calls on behalf of that user. */
+  /**
+   * Returns a view that is restricted to one user's orders, for calls on behalf of that user. Its
+   * history and account show the user that a debt was written off; hide that if you show them.
+   */
   UserOrders forUser(UserId userId);
 }

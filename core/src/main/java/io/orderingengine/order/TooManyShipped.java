@@ -26,7 +26,9 @@ public record TooManyShipped(
 
   @Override
   public String message() {
-    return "Only %d of option %s in order %s are left to ship, but the shipment has %d."
+    return ("Only %d of option %s in order %s are left to ship, but the shipment has %d. If the"
+            + " units left before they were exchanged, exchange the replacement back, and ship"
+            + " again. If they were refunded or never ordered, subtract them with adjustStock.")
         .formatted(remaining, optionId, orderId, requested);
   }
 }

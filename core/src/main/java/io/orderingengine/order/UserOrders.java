@@ -127,7 +127,8 @@ public interface UserOrders {
 
   /**
    * Returns an order's {@linkplain Orders#history history} without the operators' reasons; empty
-   * unless the order is the user's.
+   * unless the order is the user's. It includes {@code WRITTEN_OFF}, which tells a debtor that the
+   * shop has given up; you may want to hide that entry.
    */
   default List<OrderHistoryEntry> history(OrderId orderId) {
     throw new UnsupportedOperationException("these orders have no history");
@@ -135,6 +136,8 @@ public interface UserOrders {
 
   /**
    * Returns an order's {@linkplain Orders#account account}, if the order exists and is the user's.
+   * Its {@code writtenOff} and {@code outstanding} tell a debtor that the shop has given up; you
+   * may want to show only {@code amountDue}.
    */
   default Optional<OrderAccount> account(OrderId orderId) {
     throw new UnsupportedOperationException("these orders have no accounts");

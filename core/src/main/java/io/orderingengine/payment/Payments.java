@@ -5,6 +5,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.support.CanIgnoreReturnValue;
 import io.orderingengine.value.AmountOutOfRange;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -24,9 +25,9 @@ import java.util.function.Function;
  * <p>A payment's net amount is the amount received, minus refunds and chargebacks. The engine
  * compares the total net amount of an order's payments with the amount that the customer must pay
  * through a provider. A shortfall is the {@linkplain Order#toPay amount due}, but once the order is
- * paid, only a reversal makes money due again: a refund in the provider's dashboard is no debt. An
- * excess becomes a {@link PendingRefund}, which {@code engine.maintenance()} sends through the
- * {@link RefundHandler}.
+ * paid, money is due again only after a reversal, or if the customer was {@linkplain #collect
+ * refunded twice}. An excess becomes a {@link PendingRefund}, which {@code engine.maintenance()}
+ * sends through the {@link RefundHandler}.
  *
  * <p>Webhooks may arrive more than once and in any order. A payment's refunds and reversals take
  * effect once the payment is received, so the events of one payment with one total always lead to
@@ -159,16 +160,84 @@ public interface Payments {
   Outcome<Order> recordManualRefund(long refundId);
 
   /**
-   * Records that the shop no longer pursues the amount that is due after a reversal, such as a
-   * chargeback, or for an order that was shipped unpaid. The order leaves {@code
-   * reports().reversedOrders} until a later reversal, or {@code reports().unpaidInvoices} until
-   * more is due. Repeating the call changes nothing.
+   * Credits a pending refund to the customer's balance instead of sending it, for example because
+   * the card is closed. Get the customer's consent first. The result is that of a refund
+   * {@linkplain io.orderingengine.order.Orders#asStoreCredit as store credit}: on this day, the
+   * totals move the amount from the provider's refunds to those of the balance. A duplicate or late
+   * payment was never a sale, so crediting it changes no total.
+   *
+   * <p>The customer never gets the money twice, so the call is rejected while the provider might
+   * still make the refund.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link RefundNotPending}, {@link
+   * RefundInProgress}, {@link RefundOutcomeUnknown}, {@link AmountOutOfRange}.
+   *
+   * @param key an idempotency key; for a note, use {@link #withReason}
+   * @throws UnsupportedOperationException if the store lacks the table of store credits
+   */
+  default Outcome<Order> settleAsStoreCredit(long refundId, String key) {
+    throw new UnsupportedOperationException("these payments have no store credit");
+  }
+
+  /**
+   * Records that an operator has looked at the provider, and found no refund that the engine has
+   * not recorded. This ends the {@linkplain RefundOutcomeUnknown unknown outcome} of a refund that
+   * {@linkplain PendingRefund.Status#NEEDS_OPERATOR needs an operator}. Unlike {@link
+   * #retryRefund}, it starts no new attempt. A refund without an unknown outcome is left unchanged.
+   * Read the order's pending refunds again afterwards, because the refund can get a new id.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link RefundNotPending}; {@link
+   * RefundInProgress}, until the last attempt's {@linkplain RefundHandler#lease lease} has expired;
+   * {@link RefundOutcomeUnknown}, while the engine still retries the refund.
+   */
+  default Outcome<Order> confirmRefundNotMade(long refundId) {
+    throw new UnsupportedOperationException("these payments have no store credit");
+  }
+
+  /**
+   * Takes an order's whole {@linkplain Order#toPay amount due} from the customer's balance. Unlike
+   * {@code orders().pay}, this is the shop's action, and works in every state of the order: also if
+   * the order is cancelled, or the amount is written off. An unpaid order becomes paid when nothing
+   * is left of its price. If the amount later stops being due, for example because the shop wins a
+   * dispute, it goes back to the balance.
+   *
+   * <p>A customer who has got a refund as store credit or {@linkplain #recordManualRefund
+   * manually}, and then again through the provider, owes the part that exceeds what the provider
+   * has received. The order keeps its state. A dashboard refund up to that limit is no debt,
+   * because the shop could have granted it.
+   *
+   * <p>In the totals, collecting store credit that was refunded twice lowers the refunds. Anything
+   * else that is collected for a paid or cancelled order counts as recovered.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * NotCollectable}, {@link io.orderingengine.balance.InsufficientBalance}.
+   *
+   * @param key an idempotency key; for a note, use {@link #withReason}
+   */
+  default Outcome<Order> collect(OrderId orderId, String key) {
+    throw new UnsupportedOperationException("these payments cannot collect");
+  }
+
+  /**
+   * Runs {@link #collect(OrderId, String)} for a part of the amount due. The rest stays due.
+   *
+   * @param amount the amount to take, in addition to what the balance has paid; must be positive
+   */
+  default Outcome<Order> collect(OrderId orderId, Money amount, String key) {
+    throw new UnsupportedOperationException("these payments cannot collect");
+  }
+
+  /**
+   * Records that the shop no longer pursues an order's amount due, such as a chargeback or an
+   * unpaid invoice. The order leaves {@code reports().reversedOrders} until a later reversal, or
+   * {@code reports().unpaidInvoices}, until more is due. Repeating the call changes nothing.
    *
    * <p>A write-off moves no money, emits no event, and changes no amount or state. What an invoice
-   * has received counts as a sale from then on. Voiding a shipment ends the write-off. The customer
-   * may still pay, and the money of a dispute that is won later stays with the shop. If units are
-   * left to ship, first cancel the order or refund those units. If they have {@linkplain
-   * io.orderingengine.order.NewShipment#alreadyLeft already left}, record the shipment instead.
+   * has received counts as a sale from then on. Voiding a shipment ends the write-off, but an
+   * exchange does not. The customer may still pay, and the money of a dispute that is won later
+   * stays with the shop. If units are left to ship, first cancel the order or refund those units.
+   * If they have {@linkplain io.orderingengine.order.NewShipment#alreadyLeft already left}, record
+   * the shipment instead.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * WriteOffRefused}.

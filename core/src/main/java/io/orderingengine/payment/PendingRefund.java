@@ -35,8 +35,8 @@ public record PendingRefund(
     /** The refund is being sent to the provider. */
     SENDING,
     /**
-     * The engine has stopped retrying. Resolve the refund with {@link Payments#retryRefund} or
-     * {@link Payments#recordManualRefund}.
+     * The engine has stopped retrying. Resolve the refund with {@link Payments#retryRefund}, {@link
+     * Payments#recordManualRefund} or {@link Payments#settleAsStoreCredit}.
      */
     NEEDS_OPERATOR
   }

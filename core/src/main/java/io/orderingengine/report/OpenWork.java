@@ -5,7 +5,7 @@ package io.orderingengine.report;
  * Reports} has a method of the same name that lists the items. Immutable.
  *
  * @param stuckRefunds the refunds that need an operator or have waited long
- * @param reversedOrders the orders with money due after a chargeback
+ * @param reversedOrders the orders with money due after a chargeback or a double refund
  * @param overdueOrders the unpaid orders that maintenance should have cancelled
  * @param shortages the product options with a shortage
  * @param deadLetters the events whose delivery was given up

@@ -2,11 +2,15 @@ package io.orderingengine.report;
 
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Collection;
+import java.util.Map;
 
 /**
  * Reports on the whole shop: its totals, and the work that is open. All lists are ordered by
@@ -25,6 +29,38 @@ public interface Reports {
    */
   PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone);
 
+  /**
+   * Returns how much was waived on each day of a period, with an entry for every day, in sequence.
+   * A waiver counts on its own day, even if the order is never paid. It is not a part of the
+   * {@linkplain #totals totals}, which count the lowered price.
+   *
+   * <p>A waiver is a call of {@link io.orderingengine.order.Orders#waive}, or the part of a refund
+   * without units that has lowered the amount due of an unpaid order. Refunds from before schema
+   * version 7 did not store their units, and count only if no unit of their order has come back.
+   *
+   * @param first the first day
+   * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
+   * @param zone the shop's time zone, in which the days begin
+   */
+  default Map<LocalDate, Money> waived(LocalDate first, LocalDate last, ZoneId zone) {
+    throw new UnsupportedOperationException("these reports have no waivers");
+  }
+
+  /**
+   * Returns how much of each order was {@linkplain #waived(LocalDate, LocalDate, ZoneId) waived},
+   * over all days. The result has an entry for every id, in the same sequence.
+   *
+   * @param orderIds at most {@link PageRequest#MAX_SIZE}
+   */
+  default Map<OrderId, Money> waived(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these reports have no waivers");
+  }
+
+  /** Returns how much of one order was waived; zero if the order does not exist. */
+  default Money waived(OrderId orderId) {
+    throw new UnsupportedOperationException("these reports have no waivers");
+  }
+
   /** Counts the items of the lists. The call uses indexes, and suits a health check. */
   OpenWork openWork();
 
@@ -35,10 +71,11 @@ public interface Reports {
   Page<PendingRefund> stuckRefunds(PageRequest request);
 
   /**
-   * Returns a page of the paid or cancelled orders that have an {@linkplain Order#toPay amount due}
-   * after a chargeback or another reversal. An order leaves the list when the customer pays again,
-   * the provider reinstates the money, or the shop {@linkplain
-   * io.orderingengine.payment.Payments#writeOff writes the amount off}.
+   * Returns a page of the paid or cancelled orders that have an {@linkplain Order#toPay amount
+   * due}, after a chargeback or another reversal, or because the customer was refunded twice. An
+   * order leaves the list when the customer pays again, the provider reinstates the money, or the
+   * shop {@linkplain io.orderingengine.payment.Payments#collect collects} the amount or {@linkplain
+   * io.orderingengine.payment.Payments#writeOff writes it off}.
    *
    * <p>A written-off order returns to the list after a reversal, a higher amount due or a voided
    * shipment.
@@ -55,10 +92,11 @@ public interface Reports {
   }
 
   /**
-   * Returns a page of the {@linkplain io.orderingengine.order.OrderState#SHIPPED_UNPAID shipped,
-   * unpaid} orders whose payment the shop still pursues. An order leaves the list when it is paid,
-   * returned or {@linkplain io.orderingengine.payment.Payments#writeOff written off}. Waiting for
-   * an invoice is normal, so {@link #openWork} does not count these orders.
+   * Returns a page of the unpaid orders that have nothing left to ship, and whose payment the shop
+   * still pursues. They are {@linkplain io.orderingengine.order.OrderState#SHIPPED_UNPAID shipped},
+   * unless all their units were refunded and a fee is still due. An order leaves the list when it
+   * is paid, returned or {@linkplain io.orderingengine.payment.Payments#writeOff written off}.
+   * Waiting for an invoice is normal, so {@link #openWork} does not count these orders.
    */
   default Page<Order> unpaidInvoices(PageRequest request) {
     throw new UnsupportedOperationException("these reports do not list invoices");

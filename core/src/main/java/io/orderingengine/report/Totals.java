@@ -21,7 +21,8 @@ import io.orderingengine.value.Money;
  * @param fees the order-level fees of those orders, each at most its order's sale
  * @param refunds the refunds and cancellations of paid orders, on the day when the money became
  *     owed, and the refunds that were made in a provider's dashboard. Negative if such a refund
- *     failed later. Store credit is a refund to the balance
+ *     failed later, or if store credit that was refunded twice is collected. Store credit is a
+ *     refund to the balance
  * @param chargebacks the chargebacks and other reversals of provider payments, minus reinstatements
  * @param recovered the part of the chargebacks that the shop did not lose, because the customer
  *     paid again or the money was owed anyway; negative after a reinstatement. Includes payments

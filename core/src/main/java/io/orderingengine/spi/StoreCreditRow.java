@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param balanceHistoryId the entry that raised the balance
  * @param repaymentId the ledger entry that lowered the provider payment
- * @param refundId the refund that caused the credit, or null for a cancellation
+ * @param refundId the refund that caused the credit, or null for a cancellation, and for a pending
+ *     refund that was credited later
  */
 public record StoreCreditRow(
     long id,

@@ -556,6 +556,41 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns a page of the paid or cancelled orders whose {@code outside_amount} plus {@code
+   * settled_amount} is negative, whatever their {@code open_payments}. If that column is 0 and a
+   * {@code write_off} row covers the sum, the order may be omitted. The default implementation
+   * scans the {@code repayment} table.
+   */
+  default List<OrderRows> overRefundedOrders(Keyset keyset) {
+    return new TableScans(this).overRefundedOrders(keyset);
+  }
+
+  /**
+   * Returns a page of the placed orders that never expire, have not been shipped, and all of whose
+   * units were refunded. The default implementation also returns those that have units left.
+   */
+  default List<OrderRows> emptiedInvoices(Keyset keyset) {
+    return orders(
+        OrderFilter.of(
+            OrderStatus.PLACED,
+            OrderFilter.Condition.NOT_SHIPPED,
+            OrderFilter.Condition.NEVER_EXPIRES),
+        keyset);
+  }
+
+  /**
+   * Returns the refunds with a {@code deducted_amount} that were created from {@code from},
+   * inclusive, to {@code before}, in any order. The default implementation scans the whole table.
+   */
+  default List<RefundRow> deductedRefunds(Instant from, Instant before) {
+    return new TableScans(this)
+        .all(Table.REFUNDS)
+        .filter(row -> row.deductedAmount() != null)
+        .filter(row -> !row.createdAt().isBefore(from) && row.createdAt().isBefore(before))
+        .toList();
+  }
+
+  /**
    * Returns a page of the pending provider refunds that were created at or before {@code time}, or
    * have had at least this many attempts. The default implementation scans the whole table.
    */

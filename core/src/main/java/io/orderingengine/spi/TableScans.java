@@ -1,5 +1,6 @@
 package io.orderingengine.spi;
 
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.value.SearchText;
 import java.time.Instant;
@@ -104,6 +105,16 @@ record TableScans(StoreQueries queries) {
         all(Table.REPAYMENTS).filter(TableScans::countsAsReversal).toList();
     return keyset.page(
         queries.orders(RowIds.of(reversals, RepaymentRow::orderId)).stream(), OrderRows::order);
+  }
+
+  List<OrderRows> overRefundedOrders(Keyset keyset) {
+    RowIds withEntries = RowIds.of(all(Table.REPAYMENTS).toList(), RepaymentRow::orderId);
+    List<OrderRow> page =
+        keyset.page(
+            queries.find(Table.ORDERS, withEntries).stream()
+                .filter(row -> row.status() != OrderStatus.PLACED)
+                .filter(row -> orZero(row.outsideAmount()) < -orZero(row.settledAmount())));
+    return keyset.page(queries.orders(RowIds.of(page, OrderRow::id)).stream(), OrderRows::order);
   }
 
   private static boolean countsAsReversal(RepaymentRow row) {

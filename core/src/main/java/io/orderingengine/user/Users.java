@@ -38,9 +38,10 @@ public interface Users {
    * Erases a user's name, email address and external id, and the {@linkplain
    * io.orderingengine.order.Checkout#metadata(String, String) metadata} of all of the user's
    * orders. The external id can then be registered again. The user's balance, balance history and
-   * orders are kept for accounting. Pay out the balance before erasing the user. Texts passed to
-   * {@code withReason} and the references of shipments are kept too; the guide to orders shows how
-   * to clear them.
+   * orders are kept for accounting. Pay out the balance before erasing the user, and afterwards
+   * give no store credit and make no transfer to the user: both are accepted, and strand the money
+   * until you withdraw it. Texts passed to {@code withReason} and the references of shipments are
+   * kept too; the guide to orders shows how to clear them.
    *
    * <p>An erased user's orders accept no metadata until {@link #change} gives the user a name. The
    * metadata of many orders takes several commits, so repeat the call if it throws.

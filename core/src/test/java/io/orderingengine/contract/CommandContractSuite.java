@@ -622,6 +622,38 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Collecting extends CollectionContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class LateCredit extends LateCreditContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class Replacements extends ReplacementsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class Waivers extends WaiversContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Exchanges extends ExchangesContract {
     @Override
     protected StoreFixture newFixture() {

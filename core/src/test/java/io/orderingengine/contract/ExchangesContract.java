@@ -167,7 +167,6 @@ public abstract class ExchangesContract extends AbstractInvoiceContract {
     ship();
     assertRejected(() -> tryExchange(medium, soldOut, 1), new OutOfStock(soldOut, 1, 0));
     assertRejected(() -> tryExchange(medium, large, 2), new TooManyReturned(order, medium, 2, 1));
-    assertBadArgument(() -> exchange(medium, medium), "replacement", "another option");
     received("c", 800);
     reversed("dp", 100);
     assertRejected(

@@ -91,8 +91,9 @@ public abstract class WriteOffsContract extends AbstractLedgerContract {
 
   @Test
   void writeOffNeedsAnAmountDueAndNoUnitsToShip() {
-    assertRejected(() -> engine.payments().writeOff(order), new WriteOffRefused(order, 0));
+    assertRejected(() -> engine.payments().writeOff(order), new WriteOffRefused(order, 2));
     received("c", 1_000);
+    assertRejected(() -> engine.payments().writeOff(order), new WriteOffRefused(order, 0));
     reversed("dp_1", 300);
     assertRejected(() -> engine.payments().writeOff(order), new WriteOffRefused(order, 2));
   }

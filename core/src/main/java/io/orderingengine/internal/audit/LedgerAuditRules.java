@@ -103,7 +103,7 @@ final class LedgerAuditRules {
         order ->
             hidden.actual(
                 order.id(),
-                ClosedMarkEncoding.isClosed(order.facts(), writeOffs.cover(order.facts()))
+                ClosedMarkEncoding.mayBeMarked(order.facts(), writeOffs.cover(order.facts()))
                     ? 0
                     : 1));
   }

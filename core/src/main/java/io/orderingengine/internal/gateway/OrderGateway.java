@@ -95,13 +95,30 @@ public record OrderGateway(
       Function<StoreQueries, Optional<Long>> owner,
       Rejection notFound,
       OrderOperation<T> operation) {
+    return runOnOwner(owner, notFound, operation, null);
+  }
+
+  /** Runs an operation on the order that owns another row, with a key unless that is null. */
+  public <T> Outcome<T> runOnOwner(
+      Function<StoreQueries, Optional<Long>> owner,
+      Rejection notFound,
+      OrderOperation<T> operation,
+      @Nullable String key) {
     CommandLookup<T> lookup =
         queries ->
             owner
                 .apply(queries)
-                .map(id -> lookup(OrderId.of(id), operation, null).command(queries))
-                .orElseGet(() -> new NotFoundCommand<>(operation.kind(), notFound, null));
+                .map(id -> lookup(OrderId.of(id), operation, key).command(queries))
+                .orElseGet(() -> notFound(operation, notFound, key));
     return run(lookup);
+  }
+
+  private <T> NotFoundCommand<T> notFound(
+      OrderOperation<T> operation, Rejection reason, @Nullable String key) {
+    return new NotFoundCommand<>(
+        operation.kind(),
+        reason,
+        key == null ? null : Table.COMMAND_KEYS.key(scope(), operation.kind(), key));
   }
 
   /** Returns a query that finds the order id of the given refund. */
@@ -116,10 +133,7 @@ public record OrderGateway(
     return queries -> {
       PrefetchedOrder known = gateway.lookUp(orderId.value(), operation.needsLedger(), queries);
       if (known == null || !isVisible(known.rows())) {
-        return new NotFoundCommand<>(
-            operation.kind(),
-            new OrderNotFound(orderId),
-            key == null ? null : Table.COMMAND_KEYS.key(scope(), operation.kind(), key));
+        return notFound(operation, new OrderNotFound(orderId), key);
       }
       known = operation.withClaim(known, queries);
       var command = new OrderCommand<>(known, operation, scope(), tracking(), options);

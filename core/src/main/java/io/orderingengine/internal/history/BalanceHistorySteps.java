@@ -11,6 +11,7 @@ import static io.orderingengine.order.OrderHistoryType.REINSTATED;
 import static io.orderingengine.order.OrderHistoryType.RETURNED_TO_BALANCE;
 
 import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OrderRow;
 import java.time.Instant;
@@ -84,7 +85,7 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
 
   /**
    * Returns whether {@code step} could have caused {@code credit}. A payment event can cause a
-   * credit only after a chargeback was paid from the customer's balance.
+   * credit only after a chargeback or a double refund was paid from the customer's balance.
    */
   private boolean canCause(HistoryStep step, HistoryStep credit, List<HistoryStep> earlier) {
     return switch (step.type) {
@@ -100,7 +101,10 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   private boolean mayHaveSettled(HistoryStep step) {
-    return step.is(CHARGED_BACK) || (step.balanceChange > 0 && isAfterPayment(step.time));
+    return step.is(CHARGED_BACK)
+        || step.is(OrderHistoryType.STORE_CREDIT)
+        || step.is(OrderHistoryType.REFUND_PAID_MANUALLY)
+        || (step.balanceChange > 0 && isAfterPayment(step.time));
   }
 
   private boolean isAfterPayment(Instant time) {

@@ -61,7 +61,7 @@ final class HistoryReasons {
 
   private static Stream<HistoryStep> candidates(OrderReasonRow reason, List<HistoryStep> steps) {
     return steps.stream()
-        .filter(each -> each.reason == null && !each.is(OrderHistoryType.STORE_CREDIT))
+        .filter(each -> each.reason == null)
         .filter(each -> each.time.equals(reason.createdAt()) && kindOf(each) == reason.kind());
   }
 

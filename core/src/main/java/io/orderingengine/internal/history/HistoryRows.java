@@ -5,6 +5,7 @@ import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.WriteOffRows;
+import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -64,7 +65,9 @@ record HistoryRows(
     var read =
         new HistoryRows(
             prefetched,
-            prefetched.writeOffs(),
+            prefetched.ledger().entries().isEmpty() || !prefetched.writeOffs().rows().isEmpty()
+                ? prefetched.writeOffs()
+                : WriteOffRows.read(id, queries), // the amount may no longer be due
             queries.refunds(id),
             changes(id, queries),
             balanceEntries(List.of(rows.order()), queries).getOrDefault(orderId, List.of()),
@@ -113,17 +116,19 @@ record HistoryRows(
   }
 
   /**
-   * Returns whether the customer might have covered a chargeback with the balance, or a dashboard
+   * Returns whether the balance might have covered a chargeback, a double refund, or a dashboard
    * refund, which schema version 6 showed as due. If not, the balance changes of a paid order can
    * be derived from its refunds.
    */
   private static boolean mayHaveSettled(PrefetchedOrder known) {
+    List<RepaymentRow> entries = known.ledger().entries();
     return known.rows().order().settledAmount() != null
-        || known.ledger().entries().stream()
+        || entries.stream()
             .anyMatch(
                 row ->
                     LedgerEntryEncoding.mayBeReversal(row)
-                        || row.reason().equals(RepaymentReason.RETURNED_ELSEWHERE.name()));
+                        || row.reason().equals(RepaymentReason.RETURNED_ELSEWHERE.name())
+                        || (entries.size() > 1 && LedgerEntryEncoding.refund(row).isManual()));
   }
 
   private static Map<Long, List<BalanceHistoryRow>> balanceEntries(
@@ -177,6 +182,14 @@ record HistoryRows(
       balanceEntries.forEach(row -> times.add(row.createdAt()));
     }
     return times.stream().filter(Objects::nonNull).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns whether a {@code STORE_CREDIT} entry gave back a duplicate or late payment. */
+  boolean creditsUnusablePayment(OrderHistoryEntry entry) {
+    return prefetched.ledger().entries().stream()
+        .filter(row -> row.reason().equals(RepaymentReason.UNUSABLE_PAYMENT.name()))
+        .flatMap(row -> prefetched.credits().ofLedgerEntry(row.id()).stream())
+        .anyMatch(credit -> Long.toString(credit.balanceHistoryId()).equals(entry.reference()));
   }
 
   OrderRows rows() {

@@ -130,13 +130,14 @@ final class LedgerHistorySteps {
       return add(REFUND_SENT, sentAt, refund, refund.providerId());
     }
     StoreCreditRow credit = source.prefetched().credits().ofLedgerEntry(refund.id()).orElse(null);
-    return credit == null
-        ? add(REFUND_PAID_MANUALLY, sentAt, refund, null)
-        : add(
-            OrderHistoryType.STORE_CREDIT,
-            sentAt,
-            refund,
-            Long.toString(credit.balanceHistoryId()));
+    if (credit == null) {
+      return add(REFUND_PAID_MANUALLY, sentAt, refund, null);
+    }
+    var step = new HistoryStep(OrderHistoryType.STORE_CREDIT, sentAt, credit.id());
+    step.paymentId = refund.paymentId();
+    step.reference = Long.toString(credit.balanceHistoryId());
+    steps.add(step.amount(refund.amount()));
+    return step;
   }
 
   @CanIgnoreReturnValue

@@ -39,6 +39,7 @@ final class OrderRevenue {
   private final HistoryRows rows;
   private final List<OrderHistoryEntry> history;
   private final OrderFacts order;
+  private final CollectedCredit collectedCredit;
   private Totals total = Totals.ZERO;
   private Amounts held = Amounts.ZERO;
 
@@ -46,7 +47,12 @@ final class OrderRevenue {
   private Totals unsold = Totals.ZERO;
 
   private boolean hasEndedUnpaid;
+  private boolean isCancelled;
   private Money storeCredit = Money.ZERO;
+
+  /** The store credit without that of duplicate and late payments, which were never a sale. */
+  private Money refundedAsCredit = Money.ZERO;
+
   private boolean isPaid;
   private boolean isWrittenOffInvoice;
 
@@ -54,6 +60,7 @@ final class OrderRevenue {
     this.rows = rows;
     this.history = history;
     order = rows.prefetched().stored().facts();
+    collectedCredit = new CollectedCredit(order.money());
   }
 
   OrderAccount account() {
@@ -105,7 +112,11 @@ final class OrderRevenue {
     held = held.plus(new Amounts(entry.balanceChange(), entry.providerChange()));
     if (entry.type() == OrderHistoryType.STORE_CREDIT) {
       storeCredit = storeCredit.plus(entry.amount());
+      refundedAsCredit =
+          refundedAsCredit.plus(rows.creditsUnusablePayment(entry) ? Money.ZERO : entry.amount());
     }
+    isCancelled |=
+        entry.type() == OrderHistoryType.CANCELLED || entry.type() == OrderHistoryType.EXPIRED;
     isWrittenOffInvoice |= !isPaid && entry.type() == OrderHistoryType.WRITTEN_OFF;
     if (entry.type() == OrderHistoryType.PAID) {
       isPaid = true;
@@ -117,19 +128,24 @@ final class OrderRevenue {
         entry.type() == OrderHistoryType.CANCELLED
             && (!isPaid
                 || (order.goods().hasShippedUnits() && OrderHistories.wasPaidByReturn(history)));
-    unsold = withNet(unsold, loss(), entry);
-    total = hasEndedUnpaid || total.orders() == 0 ? unsold : withNet(total, earned(), entry);
+    Money collected = collectedCredit.changeBy(entry, held);
+    unsold = withNet(unsold, loss(), entry, collected);
+    total =
+        hasEndedUnpaid || total.orders() == 0 ? unsold : withNet(total, earned(), entry, collected);
   }
 
   /**
    * After store credit, the shop keeps the provider's money, and owes it on the balance instead.
    */
   private Amounts earned() {
-    return held.plus(new Amounts(Money.ZERO.minus(storeCredit), storeCredit));
+    return held.plus(new Amounts(Money.ZERO.minus(refundedAsCredit), refundedAsCredit));
   }
 
+  /** Returns the provider money lost beyond what was received, and what was collected for it. */
   private Amounts loss() {
-    return new Amounts(Money.ZERO, Money.of(Math.min(0, held.provider().amount())));
+    long lost = Math.max(0, -held.provider().amount());
+    long collected = isCancelled ? Math.max(0, Math.min(lost, held.balance().amount())) : 0;
+    return new Amounts(Money.of(collected), Money.of(-lost));
   }
 
   private Amounts price() {
@@ -144,8 +160,13 @@ final class OrderRevenue {
     }
   }
 
-  /** Adds the refund, chargeback or recovery with which an entry leads to the given net revenue. */
-  private static Totals withNet(Totals before, Amounts net, OrderHistoryEntry entry) {
+  /**
+   * Adds the refund, chargeback or recovery with which an entry leads to the given net revenue.
+   *
+   * @param collected the entry's change of the {@link CollectedCredit}
+   */
+  private static Totals withNet(
+      Totals before, Amounts net, OrderHistoryEntry entry, Money collected) {
     Amounts change = net.minus(before.net());
     Money chargebacks =
         switch (entry.type()) {
@@ -153,11 +174,11 @@ final class OrderRevenue {
           case REINSTATED -> Money.ZERO.minus(entry.amount());
           default -> Money.ZERO;
         };
-    return before.plus(
-        REFUNDS.contains(entry.type())
-            ? withoutSale(Amounts.ZERO.minus(change), chargebacks, Amounts.ZERO)
-            : withoutSale(
-                Amounts.ZERO, chargebacks, change.plus(new Amounts(Money.ZERO, chargebacks))));
+    Amounts refunds =
+        Amounts.ZERO.minus(
+            REFUNDS.contains(entry.type()) ? change : new Amounts(collected, Money.ZERO));
+    Amounts recovered = change.plus(refunds).plus(new Amounts(Money.ZERO, chargebacks));
+    return before.plus(withoutSale(refunds, chargebacks, recovered));
   }
 
   private Totals sale(Amounts amount) {

@@ -9,13 +9,9 @@ import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,31 +33,16 @@ public final class TotalsQuery {
     <R> R read(Function<StoreQueries, R> query);
   }
 
-  private final List<LocalDate> dates;
+  private final ReportDays period;
 
-  /** The start of each day, followed by the end of the last day. */
-  private final List<Instant> bounds;
-
-  /** Creates a query for the days from {@code first} to {@code last}, inclusive. */
-  public TotalsQuery(LocalDate first, LocalDate last, ZoneId zone) {
-    dates = first.datesUntil(last.plusDays(1)).toList();
-    bounds =
-        first
-            .datesUntil(last.plusDays(2))
-            .map(date -> storable(date.atStartOfDay(zone).toInstant()))
-            .toList();
-  }
-
-  private static Instant storable(Instant time) {
-    return time.isBefore(Instant.EPOCH)
-        ? Instant.EPOCH
-        : time.isAfter(Require.LAST) ? Require.LAST : time;
+  public TotalsQuery(ReportDays period) {
+    this.period = period;
   }
 
   public PeriodTotals run(Reader reader) {
     Map<Integer, Totals> days = new HashMap<>();
     reader
-        .read(queries -> queries.paidSums(bounds))
+        .read(queries -> queries.paidSums(period.bounds()))
         .forEach(sums -> days.put(sums.interval(), sales(sums)));
     long[] ids = reader.read(this::changedOrders).toArray();
     for (int i = 0; i < ids.length; i += BATCH) {
@@ -71,8 +52,9 @@ public final class TotalsQuery {
           .forEach((day, totals) -> days.merge(day, totals, Totals::plus));
     }
     List<DayTotals> all =
-        IntStream.range(0, dates.size())
-            .mapToObj(day -> new DayTotals(dates.get(day), days.getOrDefault(day, Totals.ZERO)))
+        IntStream.range(0, period.dates().size())
+            .mapToObj(
+                day -> new DayTotals(period.dates().get(day), days.getOrDefault(day, Totals.ZERO)))
             .toList();
     return new PeriodTotals(
         all, all.stream().map(DayTotals::totals).reduce(Totals.ZERO, Totals::plus));
@@ -80,8 +62,8 @@ public final class TotalsQuery {
 
   /** Returns the orders that may add more to the period than the store's sums. */
   private RowIds changedOrders(StoreQueries queries) {
-    Instant from = bounds.get(0);
-    Instant before = bounds.get(dates.size());
+    Instant from = period.start();
+    Instant before = period.end();
     RowIds writtenOff =
         OptionalTables.exists(Table.WRITE_OFFS, queries)
             ? queries.writtenOffOrders(from, before)
@@ -110,21 +92,9 @@ public final class TotalsQuery {
         queries,
         (order, history) ->
             new OrderRevenue(order, history)
-                .afterSale((time, change) -> days.merge(dayOf(time), change, Totals::plus)));
+                .afterSale(
+                    (time, change) -> days.merge(period.indexOf(time), change, Totals::plus)));
     return days;
-  }
-
-  /**
-   * Returns the index of the day that contains {@code time}. The index is out of range if the time
-   * is outside the period.
-   */
-  private int dayOf(Instant time) {
-    int found = Collections.binarySearch(bounds, time);
-    int day = found < 0 ? -found - 2 : found;
-    while (day + 1 < bounds.size() && bounds.get(day + 1).equals(time)) {
-      day++; // a time zone may skip a whole day
-    }
-    return day;
   }
 
   private static Amounts amounts(long balance, long provider) {

@@ -41,10 +41,6 @@ import org.jspecify.annotations.Nullable;
  * until the page is full. Orders with a reversal are found through their ledger rows.
  */
 public record OrderSearch(OrderQuery query) {
-  private static final OrderSearch REVERSED =
-      new OrderSearch(
-          OrderQuery.all()
-              .inState(OrderState.PAYMENT_REVERSED, OrderState.CANCELLED, OrderState.EXPIRED));
 
   public List<StoredOrder> orders(StoreQueries queries, Keyset wanted) {
     List<OrderFilter> filters = filters();
@@ -52,21 +48,38 @@ public record OrderSearch(OrderQuery query) {
         wanted, next -> candidates(filters, queries, next), rows -> matching(rows, queries));
   }
 
-  /** Finds the orders whose amount due after a reversal is not written off. */
+  /** Finds the paid or cancelled orders whose amount due is not written off. */
   public static List<StoredOrder> reversed(StoreQueries queries, Keyset wanted) {
     return fillPage(
         wanted,
-        queries::openReversedOrders,
-        rows -> pursued(REVERSED.matching(rows, queries), queries));
+        next -> merged(queries.openReversedOrders(next), queries.overRefundedOrders(next), next),
+        rows ->
+            pursued(
+                StoredOrder.read(rows, queries).stream()
+                    .filter(order -> order.facts().status() != PLACED),
+                queries));
   }
 
-  /** Finds the shipped, unpaid orders that are not written off. */
+  /** Finds the unpaid orders that have nothing left to ship, and are not written off. */
   public static List<StoredOrder> unpaidInvoices(StoreQueries queries, Keyset wanted) {
-    var filter = OrderFilter.of(PLACED, Condition.SHIPPED);
+    var shipped = OrderFilter.of(PLACED, Condition.SHIPPED);
     return fillPage(
         wanted,
-        next -> queries.orders(filter, next),
-        rows -> pursued(StoredOrder.read(rows, queries).stream(), queries));
+        next -> merged(queries.emptiedInvoices(next), queries.orders(shipped, next), next),
+        rows ->
+            pursued(
+                StoredOrder.read(rows, queries).stream()
+                    .filter(order -> order.facts().unitsToShip() == 0),
+                queries));
+  }
+
+  /** Merges two pages. If an order is in both, the later result wins. */
+  private static List<OrderRows> merged(
+      List<OrderRows> first, List<OrderRows> later, Keyset keyset) {
+    Map<Long, OrderRows> byId = new HashMap<>();
+    Stream.concat(first.stream(), later.stream())
+        .forEach(rows -> byId.put(rows.order().id(), rows));
+    return keyset.page(byId.values().stream(), OrderRows::order);
   }
 
   private static Stream<StoredOrder> pursued(Stream<StoredOrder> orders, StoreQueries queries) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The API checks that japicmp, which this module's pom runs, does not make. */
 final class PublicApiTest {
   /** The maximum total number of non-deprecated methods in the engine's interfaces. */
-  private static final int MAX_METHODS = 194;
+  private static final int MAX_METHODS = 201;
 
   @Test
   void engineInterfacesStayWithinMethodLimit() {

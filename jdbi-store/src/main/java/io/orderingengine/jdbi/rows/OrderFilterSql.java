@@ -111,6 +111,32 @@ record OrderFilterSql(Function<Table<?>, String> names) {
         .toList();
   }
 
+  /** Returns the query for {@link StoreQueries#emptiedInvoices}. */
+  List<RowSelection> emptiedInvoices(Keyset keyset) {
+    return of(
+        OrderFilter.of(OrderStatus.PLACED, Condition.NOT_SHIPPED, Condition.NEVER_EXPIRES),
+        "(SELECT SUM(x.quantity - x.refunded) FROM %s AS x WHERE x.order_id = t.id) = 0"
+            .formatted(names.apply(Table.ORDER_ITEMS)),
+        keyset);
+  }
+
+  /** Returns disjoint queries for {@link StoreQueries#overRefundedOrders}, one per index range. */
+  List<RowSelection> overRefunded(Keyset keyset) {
+    String sum = "t.outside_amount + COALESCE(t.settled_amount, 0)";
+    String notWrittenOff =
+        "(SELECT COUNT(CASE WHEN w.amount + %s >= 0 THEN 1 END) FROM %s AS w WHERE w.order_id = t.id) = 0"
+            .formatted(sum, names.apply(Table.WRITE_OFFS));
+    String owes =
+        " AND t.outside_amount < 0 AND CASE WHEN t.status <> 'PLACED' THEN %s END < 0 AND "
+            .formatted(sum);
+    return Stream.of(
+            "t.open_payments IS NULL",
+            "t.open_payments > 0",
+            "t.open_payments = 0 AND " + notWrittenOff)
+        .map(part -> RowSelection.page(part + owes, List.of(), keyset))
+        .toList();
+  }
+
   /**
    * Returns disjoint queries for {@link StoreQueries#refundedUnshippedOrders}.
    *

@@ -78,6 +78,14 @@ final class OrderQueries {
     return page(table, filters.openReversed(keyset), keyset);
   }
 
+  List<OrderRows> emptiedInvoices(Keyset keyset) {
+    return page(table, filters.emptiedInvoices(keyset), keyset);
+  }
+
+  List<OrderRows> overRefunded(Keyset keyset) {
+    return page(table, filters.overRefunded(keyset), keyset);
+  }
+
   List<OrderRows> refundedUnshipped(Keyset keyset) {
     boolean fromRefunds = runner.hasAtLeast(5 * MANY, Table.ORDERS, OrderFilterSql.PLAIN_UNSHIPPED);
     return page(table, filters.refundedUnshipped(fromRefunds, keyset), keyset);

@@ -4,6 +4,7 @@ import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.PaidSums;
+import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StatementRows;
 import io.orderingengine.spi.StoreQueries;
@@ -108,6 +109,14 @@ record ReportQueries(SelectRunner runner) {
             Table.PAYMENTS,
             "modified_at",
             "t.status = 'CANCELLED' AND " + hasRows(Table.WRITE_OFFS)));
+  }
+
+  List<RefundRow> deductedRefunds(Instant from, Instant before) {
+    return runner.search(
+        "SELECT %s WHERE t.created_at >= ? AND t.created_at < ? AND t.deducted_amount IS NOT NULL%s"
+            .formatted(runner.columnsFrom(Table.REFUNDS), runner.syntax.noCacheCondition()),
+        List.of(from, before),
+        (row, context) -> runner.mapping(Table.REFUNDS).read(row, 1));
   }
 
   private String hasRows(Table<?> table) {

@@ -251,6 +251,21 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   @Override
+  public List<OrderRows> overRefundedOrders(Keyset keyset) {
+    return orders.overRefunded(keyset);
+  }
+
+  @Override
+  public List<OrderRows> emptiedInvoices(Keyset keyset) {
+    return orders.emptiedInvoices(keyset);
+  }
+
+  @Override
+  public List<RefundRow> deductedRefunds(Instant from, Instant before) {
+    return reports.deductedRefunds(from, before);
+  }
+
+  @Override
   public List<OrderRows> refundedUnshippedOrders(Keyset keyset) {
     return orders.refundedUnshipped(keyset);
   }

@@ -73,6 +73,17 @@ public final class PaymentLedger {
     return sum(ProviderPayment::chargedBack);
   }
 
+  /**
+   * Returns the money that the customer got without the provider, as store credit or manually, and
+   * through the provider too: the refunds beyond the amount received.
+   */
+  public long refundedTwice() {
+    long withoutProvider = ProviderPayment.sum(refunds().filter(ProviderRefund::isManual));
+    return withoutProvider == 0
+        ? 0
+        : Math.min(withoutProvider, Math.max(0, -Math.addExact(held(), chargedBack())));
+  }
+
   /** Counts the reversals, even reinstated ones, and the events that might be reversals. */
   public long reversals() {
     return entries.stream().filter(Reversal.class::isInstance).count()

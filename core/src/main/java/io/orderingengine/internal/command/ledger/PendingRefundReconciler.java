@@ -35,6 +35,9 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
     while (missing > 0) {
       ProviderPayment payment = paymentToRefund(preferred);
       long amount = Math.min(missing, payment.available());
+      if (amount <= 0) {
+        throw new IllegalStateException(missing + " are owed beyond what the payments hold");
+      }
       addPendingRefund(payment, amount, reason);
       missing -= amount;
     }

@@ -3,6 +3,7 @@ package io.orderingengine.internal.command.ledger;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.RefundInProgress;
 import io.orderingengine.payment.RefundNotPending;
+import io.orderingengine.payment.RefundOutcomeUnknown;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
@@ -203,7 +204,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
       return rejection;
     }
     if (chosen.attempts().isExhausted() && !isLeased()) {
-      markChecked(refund -> refund.hasUnknownOutcome() && isBlockedBy(chosen, refund));
+      markChecked(refund -> isBlockedBy(chosen, refund));
     }
     ledger
         .refunds()
@@ -213,12 +214,13 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Returns whether the refund {@code unknown} blocks the refund {@code chosen}. The error message
-   * for the operator lists only blocking refunds. An operator who retries a refund is therefore
-   * assumed to have checked only those refunds.
+   * Returns whether the unknown outcome of {@code other} blocks the refund {@code chosen}. The
+   * error message for the operator lists only blocking refunds. An operator who retries a refund is
+   * therefore assumed to have checked only those refunds.
    */
-  private static boolean isBlockedBy(ProviderRefund chosen, ProviderRefund unknown) {
-    return !unknown.isPending() || unknown.paymentId().equals(chosen.paymentId());
+  private static boolean isBlockedBy(ProviderRefund chosen, ProviderRefund other) {
+    return other.hasUnknownOutcome()
+        && (!other.isPending() || other.paymentId().equals(chosen.paymentId()));
   }
 
   /**
@@ -238,13 +240,54 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
     return rejection;
   }
 
-  private @Nullable Rejection checkOperatorAction(ProviderRefund chosen) {
-    if (!chosen.isPending()) {
-      return new RefundNotPending(chosen.id());
+  /** Ends a refund like {@link #payManually}, unless an earlier request may have succeeded. */
+  public @Nullable Rejection settleAsCredit(long refundId) {
+    ProviderRefund refund = ledger.refund(refundId);
+    Rejection rejection = checkOperatorAction(refund);
+    if (rejection != null) {
+      return rejection;
     }
+    if (isBlocked(refund)) {
+      return new RefundOutcomeUnknown(orderId, refundId);
+    }
+    refund.markPaidWithoutProvider(ledger.now());
+    return null;
+  }
+
+  /**
+   * Records that an operator has checked every request that blocks a refund. As in {@link #retry},
+   * that counts only if no attempt can have started since the operator looked.
+   */
+  public @Nullable Rejection confirmNotMade(long refundId) {
+    ProviderRefund chosen = ledger.refund(refundId);
+    if (!chosen.isPending()) {
+      return new RefundNotPending(refundId);
+    }
+    Rejection rejection = inProgress(refund -> refund.isLeased(ledger.now()));
+    if (rejection != null || !isBlocked(chosen)) {
+      return rejection;
+    }
+    if (!chosen.attempts().isExhausted()) {
+      return new RefundOutcomeUnknown(orderId, refundId);
+    }
+    markChecked(refund -> isBlockedBy(chosen, refund));
+    return null;
+  }
+
+  private boolean isBlocked(ProviderRefund chosen) {
+    return ledger.refunds().anyMatch(refund -> isBlockedBy(chosen, refund));
+  }
+
+  private @Nullable Rejection checkOperatorAction(ProviderRefund chosen) {
+    return chosen.isPending()
+        ? inProgress(refund -> isRunning(refund, ledger.now()))
+        : new RefundNotPending(chosen.id());
+  }
+
+  private @Nullable Rejection inProgress(Predicate<ProviderRefund> isLeased) {
     return ledger
         .refunds()
-        .filter(refund -> isRunning(refund, ledger.now()))
+        .filter(isLeased)
         .map(refund -> Objects.requireNonNull(refund.attempts().leasedUntil()))
         .map(until -> new RefundInProgress(orderId, until))
         .findFirst()

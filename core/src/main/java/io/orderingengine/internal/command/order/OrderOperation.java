@@ -266,6 +266,14 @@ public record OrderOperation<T>(
             OrderResults::readOrder);
   }
 
+  /** Returns the operation that collects an amount, or all that is due if it is null. */
+  public static OrderOperation<Order> collect(@Nullable Money amount) {
+    return of("collect", OrderKeys::addBalanceKey, (order, update) -> order.collect(amount))
+        .keyed(
+            fingerprint -> fingerprint.number(amount == null ? 0 : amount.amount()),
+            OrderResults::readOrder);
+  }
+
   public static OrderOperation<Order> writeOff() {
     return of("write off", OrderKeys::addNone, (order, update) -> order.writeOff()).withLedger();
   }

@@ -87,6 +87,10 @@ public final class OrderUpdate {
     return new RefundScheduler(order.facts().id(), order.ledger());
   }
 
+  boolean isStoreCredit(long ledgerEntryId) {
+    return prefetched.credits().ofLedgerEntry(ledgerEntryId).isPresent();
+  }
+
   public boolean isTracked() {
     return tracking.isAlwaysOn() || hidesToReturn();
   }

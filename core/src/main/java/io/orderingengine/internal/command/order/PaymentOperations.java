@@ -3,12 +3,14 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ledger.FailedAttemptRecorder;
 import io.orderingengine.internal.command.ledger.RefundScheduler;
+import io.orderingengine.internal.order.mapper.OrderResults;
 import io.orderingengine.internal.order.model.GracePeriod;
 import io.orderingengine.internal.order.model.OpenPayments;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.payment.RefundNotPending;
 import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
@@ -131,7 +133,27 @@ public final class PaymentOperations {
     return onLedger(
         "manual refund",
         null,
-        update -> update.decide(update.refundAttempts().payManually(refundId)));
+        update ->
+            update.decide(
+                update.isStoreCredit(refundId)
+                    ? new RefundNotPending(refundId)
+                    : update.refundAttempts().payManually(refundId)));
+  }
+
+  public static OrderOperation<Order> settleAsStoreCredit(long refundId) {
+    return OrderOperation.<Order>deciding(
+            "settle as credit",
+            OrderKeys::addBalanceKey,
+            update -> update.decide(update.order().settleAsCredit(refundId)))
+        .withLedger()
+        .keyed(fingerprint -> fingerprint.number(refundId), OrderResults::readOrder);
+  }
+
+  public static OrderOperation<Order> confirmRefundNotMade(long refundId) {
+    return onLedger(
+        "confirm refund not made",
+        null,
+        update -> update.decide(update.refundAttempts().confirmNotMade(refundId)));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.orderingengine.internal.order.mapper;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.StoreQueries;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,16 @@ public final class ClosedMarkEncoding {
     return MARK.equals(order.openPayments());
   }
 
+  /**
+   * Returns whether a mark hides no work. Version 9 marked the orders that were refunded twice, so
+   * {@link StoreQueries#overRefundedOrders} ignores the mark.
+   */
+  public static boolean mayBeMarked(OrderFacts order, boolean isWrittenOff) {
+    return isClosed(order, isWrittenOff || order.funding().held() < -order.funding().settled());
+  }
+
   /** Returns whether an order without open payments has nothing to ship or to collect. */
-  public static boolean isClosed(OrderFacts order, boolean isWrittenOff) {
+  private static boolean isClosed(OrderFacts order, boolean isWrittenOff) {
     return order.status() != OrderStatus.PLACED
         && shipsNothing(order)
         && (isWrittenOff || order.amountDue() == 0);

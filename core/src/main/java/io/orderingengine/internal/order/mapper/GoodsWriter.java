@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the changes of an order's items, shipments and exchanges. Single-use; not thread-safe. */
@@ -51,9 +52,10 @@ final class GoodsWriter {
    * Writes the rows, and returns all items as they are then.
    *
    * @param shipmentRows the rows from which the order's shipments were decoded
-   * @param customerLimitId the customer's limit that replacements count towards, or null
+   * @param limitOf returns the customer's limit that an item's replacement counts towards, or null
    */
-  List<OrderItemRow> write(List<ShipmentItemRow> shipmentRows, @Nullable Long customerLimitId) {
+  List<OrderItemRow> write(
+      List<ShipmentItemRow> shipmentRows, Function<OrderItemRow, @Nullable Long> limitOf) {
     List<ShipmentLine> lines = order.shipments().lines();
     for (int i = 0; i < lines.size(); i++) {
       if (i < shipmentRows.size()) {
@@ -68,7 +70,7 @@ final class GoodsWriter {
     exchanges.forEach(exchange -> itemized.add(exchange.returnedItemId()));
     List<OrderItemRow> items = new ArrayList<>();
     stored.items().forEach(item -> items.add(update(item)));
-    exchanges.forEach(exchange -> items.add(insert(exchange, customerLimitId)));
+    exchanges.forEach(exchange -> items.add(insert(exchange, limitOf)));
     return items;
   }
 
@@ -114,7 +116,8 @@ final class GoodsWriter {
     return row;
   }
 
-  private OrderItemRow insert(Exchange exchange, @Nullable Long customerLimitId) {
+  private OrderItemRow insert(Exchange exchange, Function<OrderItemRow, @Nullable Long> limitOf) {
+    Long customerLimitId = limitOf.apply(context.get(Table.ORDER_ITEMS, exchange.returnedItemId()));
     Line line = after.line(exchange.replacementItemId());
     String name = context.get(Table.PRODUCT_OPTIONS, line.optionId()).itemName();
     OrderItemRow item =

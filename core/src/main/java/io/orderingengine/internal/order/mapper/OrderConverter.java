@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -151,9 +152,11 @@ public final class OrderConverter {
 
   private static Shipment shipment(List<ShipmentItemRow> rows) {
     ShipmentItemRow first = rows.get(0);
+    Map<Long, Long> units = new LinkedHashMap<>(); // an exchange can give an option several rows
+    rows.forEach(row -> units.merge(row.productDetailId(), row.quantity(), Long::sum));
     List<ShipmentItem> items =
-        rows.stream()
-            .map(row -> new ShipmentItem(ProductOptionId.of(row.productDetailId()), row.quantity()))
+        units.entrySet().stream()
+            .map(each -> new ShipmentItem(ProductOptionId.of(each.getKey()), each.getValue()))
             .toList();
     return new Shipment(
         first.shipmentId(),

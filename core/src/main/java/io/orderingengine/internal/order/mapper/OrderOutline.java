@@ -40,6 +40,10 @@ public final class OrderOutline {
     return money.entitled();
   }
 
+  public long shortfall() {
+    return money.shortfall();
+  }
+
   public long refunded() {
     return money.refunded();
   }

@@ -153,7 +153,7 @@ public final class OrderWriter {
         .forEach(effect -> coupons.write(effect, order.facts(), prefetched.claim()));
     prefetched.writeOffs().write(orderId, order.writeOffs(), context);
     var goods = new GoodsWriter(stored, order, context);
-    List<OrderItemRow> items = goods.write(shipmentRows, stock.customerLimitId());
+    List<OrderItemRow> items = goods.write(shipmentRows, stock.limitOfReplacement());
     shipment = goods.shipment();
     var journal = new OrderJournal(order.change(), order.factsBefore(), order.facts(), shipment);
     saved = new OrderRows(writeOrder(journal, openPayments, isVisible), items, writePayment());

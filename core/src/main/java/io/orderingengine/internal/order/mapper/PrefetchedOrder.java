@@ -67,7 +67,7 @@ public record PrefetchedOrder(
     StoredLedger ledger =
         payments == null ? StoredLedger.EMPTY : StoredLedger.read(rows, payments, queries);
     boolean mayBeWrittenOff =
-        (payments != null && mayBeInvoice(rows.order()))
+        (payments != null && (mayBeInvoice(rows.order()) || mayOweAfterItsEnd(rows)))
             || ledger.entries().stream().anyMatch(LedgerEntryEncoding::mayBeReversal);
     return new PrefetchedOrder(
         rows,
@@ -81,6 +81,10 @@ public record PrefetchedOrder(
         ExchangeEncoding.read(rows, queries),
         StoreCredits.among(ledger.entries(), queries),
         /* claim= */ null);
+  }
+
+  private static boolean mayOweAfterItsEnd(OrderRows rows) {
+    return rows.order().status() != OrderStatus.PLACED && new OrderOutline(rows).shortfall() > 0;
   }
 
   /** An imported order can be shipped unpaid without having been accepted. */

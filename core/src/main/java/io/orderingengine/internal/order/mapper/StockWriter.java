@@ -1,6 +1,9 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.catalog.NotForSale;
+import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.catalog.PurchaseLimits;
 import io.orderingengine.internal.command.catalog.StockEditor;
@@ -12,7 +15,10 @@ import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Rejection;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +29,11 @@ final class StockWriter {
   private final OrderRows order;
   private final @Nullable String reason;
   private final DecisionContext context;
-  private @Nullable Long customerLimitId;
+
+  /** The sales that the change has reversed. */
+  private final List<Effects.ReverseSale> reversals = new ArrayList<>();
+
+  private Function<OrderItemRow, @Nullable Long> limitOfReplacement = OrderItemRow::customerLimitId;
 
   StockWriter(OrderRows order, @Nullable String reason, DecisionContext context) {
     this.order = order;
@@ -45,10 +55,11 @@ final class StockWriter {
     } else if (effect instanceof Effects.ReverseSale reversal) {
       OrderItemRow item = context.get(Table.ORDER_ITEMS, reversal.lineId());
       PurchaseLimits.restore(item, reversal.units(), context);
+      reversals.add(reversal);
       context.countSold(
           stock(item.productDetailId()).row().productId(), -reversal.units(), item.createdAt());
     } else {
-      return sell((Effects.Sell) effect);
+      return replace((Effects.Replace) effect);
     }
     return null;
   }
@@ -57,28 +68,53 @@ final class StockWriter {
     return new StockEditor(optionId, context);
   }
 
-  private @Nullable Rejection sell(Effects.Sell sale) {
-    var item = new CheckoutItem(ProductOptionId.of(sale.optionId()), sale.units());
-    Rejection rejection =
-        StockEditor.checkAvailable(item, context.find(Table.PRODUCT_OPTIONS, sale.optionId()));
-    if (rejection != null) {
-      return rejection;
+  /** An option that is off sale can still replace its own units. */
+  private @Nullable Rejection replace(Effects.Replace sale) {
+    var id = ProductOptionId.of(sale.optionId());
+    if (context.find(Table.PRODUCT_OPTIONS, sale.optionId()) == null) {
+      return new ProductOptionNotFound(id);
     }
     ProductOptionRow option = stock(sale.optionId()).row();
-    var limits =
-        new PurchaseLimits(
-            UserId.of(order.order().userId()), List.of(item), List.of(option), context);
-    rejection = limits.check().stream().findFirst().orElse(null);
+    if (!option.onSale() && sale.optionId() != sale.oldOptionId()) {
+      return new NotForSale(id);
+    }
+    if (option.stock() < sale.units()) {
+      return new OutOfStock(id, sale.units(), option.stock());
+    }
+    Rejection rejection = countTowardsLimit(option, sale);
     if (rejection == null) {
-      customerLimitId = limits.consume().values().stream().findAny().orElse(null);
       context.update(Table.PRODUCT_OPTIONS, option, option.plus(-sale.units(), context.now()));
       context.countSold(option.productId(), sale.units(), context.now());
     }
     return rejection;
   }
 
-  /** Returns the id of the customer's limit that a sale has used, or null. */
-  @Nullable Long customerLimitId() {
-    return customerLimitId;
+  /** Under the limit of the old units, a replacement takes their place, and so needs no check. */
+  private @Nullable Rejection countTowardsLimit(ProductOptionRow option, Effects.Replace sale) {
+    ProductOptionRow old = stock(sale.oldOptionId()).row();
+    Long counter = option.limitCounterId();
+    if (counter != null && counter.equals(old.limitCounterId())) {
+      context.guard(Table.PRODUCT_OPTIONS, old);
+      reversals.forEach(
+          each ->
+              PurchaseLimits.restore(
+                  context.get(Table.ORDER_ITEMS, each.lineId()), -each.units(), context));
+      return null;
+    }
+    var item = new CheckoutItem(ProductOptionId.of(option.id()), sale.units());
+    var limits =
+        new PurchaseLimits(
+            UserId.of(order.order().userId()), List.of(item), List.of(option), context);
+    Rejection rejection = limits.check().stream().findFirst().orElse(null);
+    if (rejection == null) {
+      Long consumed = limits.consume().get(Objects.requireNonNullElse(counter, 0L));
+      limitOfReplacement = returned -> consumed;
+    }
+    return rejection;
+  }
+
+  /** Returns a function from a returned item to the customer's limit of its replacement. */
+  Function<OrderItemRow, @Nullable Long> limitOfReplacement() {
+    return limitOfReplacement;
   }
 }

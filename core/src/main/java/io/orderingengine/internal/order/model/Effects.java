@@ -29,7 +29,7 @@ public final class Effects {
   public record ReverseSale(long lineId, long units) implements OnStock {}
 
   /** Units are reserved as a replacement, if the stock and the purchase limit allow it. */
-  public record Sell(long optionId, long units) implements OnStock {}
+  public record Replace(long oldOptionId, long optionId, long units) implements OnStock {}
 
   /** An effect on an issued coupon. */
   public sealed interface OnCoupon {}

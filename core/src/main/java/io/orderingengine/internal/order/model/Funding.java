@@ -6,7 +6,7 @@ package io.orderingengine.internal.order.model;
  * @param balancePart the part of the price that the balance pays
  * @param chosenBalancePart the part that the customer had chosen before the order became paid, as
  *     of the start of the change
- * @param settled the amount that the balance has paid to cover chargebacks
+ * @param settled the amount that the balance has paid to cover chargebacks and double refunds
  * @param held the net amount of the provider payments, after all pending refunds are sent
  * @param sharesRefunds whether refunds go to the balance and the provider proportionally
  */

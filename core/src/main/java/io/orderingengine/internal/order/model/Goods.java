@@ -61,6 +61,11 @@ public record Goods(List<Line> lines, List<Exchange> exchanges, @Nullable Instan
     return sum(line -> line.units().toShip());
   }
 
+  boolean shipsOnlyReplacements() {
+    return lines.stream()
+        .allMatch(line -> line.units().toShip() == 0 || indexOfExchange(exchanges, line.id()) >= 0);
+  }
+
   /** Returns the units to ship by option id. An option may have several lines. */
   Map<Long, Long> toShipByOption() {
     return lines.stream()

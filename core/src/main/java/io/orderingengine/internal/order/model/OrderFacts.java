@@ -56,25 +56,23 @@ public record OrderFacts(
     return new OrderMoney(status(), pricing.price(), goods.refundedValue(), refunds, funding);
   }
 
-  /** Returns the {@linkplain OrderMoney shortfall}, but on a paid order at most its chargebacks. */
+  /**
+   * Returns the {@linkplain OrderMoney shortfall}, but on a paid order at most its {@link
+   * Chargebacks}.
+   */
   public long amountDue() {
     return Math.max(
         0, Math.min(money().shortfall(), chargebacks.maxDueAgain() - funding.settled()));
   }
 
+  /** A double refund alone does not count, because it has reversed no payment. */
   boolean isDueAgain() {
-    return status() == PAID && amountDue() > 0;
+    return status() == PAID && chargebacks.reversed() > 0 && amountDue() > 0;
   }
 
   /** Returns the part of an unpaid order's amount due that is its price, and not a chargeback. */
   long unpaidPrice() {
     return status() == PLACED ? Math.min(amountDue(), money().providerPart()) : 0;
-  }
-
-  /** Returns whether the order is unpaid, and has shipped or may ship. */
-  boolean isOpenInvoice() {
-    return (status() == PLACED && goods.shippedAt() != null)
-        || (lifecycle.isAcceptedUnpaid() && unitsToShip() > 0);
   }
 
   public long unitsToShip() {

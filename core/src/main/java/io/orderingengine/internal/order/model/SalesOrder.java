@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.internal.command.ledger.RefundScheduler;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.NewShipment;
@@ -28,6 +29,7 @@ import io.orderingengine.order.TooManyMetadataKeys;
 import io.orderingengine.order.TooManyShipped;
 import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.order.WrongPaymentAmount;
+import io.orderingengine.payment.NotCollectable;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.WriteOffRefused;
 import io.orderingengine.support.CanIgnoreReturnValue;
@@ -146,12 +148,36 @@ public final class SalesOrder {
     return new PaymentEventRecorder(ledger);
   }
 
-  /** Stops pursuing the amount due of an invoice or a chargeback, once nothing is left to ship. */
+  /** Takes an amount due from the balance, in any state: {@code amount}, or all if that is null. */
+  public @Nullable Rejection collect(@Nullable Money amount) {
+    long due = order.amountDue();
+    long taken = amount == null ? due : amount.amount();
+    if (due == 0 || taken > due) {
+      return new NotCollectable(id, Money.of(due));
+    }
+    long ofPrice = Math.min(taken, order.unpaidPrice());
+    Funding funding = order.funding();
+    return become(
+        order.with(
+            funding.withBalancePart(funding.balancePart() + ofPrice).settling(taken - ofPrice)),
+        change);
+  }
+
+  /** Credits a pending refund to the balance, unless the provider might still make it. */
+  public @Nullable Rejection settleAsCredit(long refundId) {
+    Rejection rejection = new RefundScheduler(id, ledger).settleAsCredit(refundId);
+    if (rejection == null) {
+      effects.add(new Effects.StoreCredit(refundId, ledger.refund(refundId).amount()));
+    }
+    return rejection;
+  }
+
+  /** Stops pursuing the amount due, once nothing is left to ship. */
   public @Nullable Rejection writeOff() {
     if (writeOffs.cover(order)) {
       return null;
     }
-    long due = order.isOpenInvoice() || ledger.chargedBack() > 0 ? order.amountDue() : 0;
+    long due = order.amountDue();
     if (due == 0 || order.unitsToShip() > 0) {
       return new WriteOffRefused(id, due == 0 ? 0 : order.unitsToShip());
     }
@@ -382,7 +408,7 @@ public final class SalesOrder {
   }
 
   /**
-   * Replaces units with as many units of another option, which inherit their value.
+   * Replaces units with as many new units, which inherit their value.
    *
    * @param ids supplies the ids of the new lines and exchanges
    */
@@ -397,7 +423,8 @@ public final class SalesOrder {
       return rejection;
     }
     Goods goods = returns.takeBack(order.goods(), effects);
-    effects.add(new Effects.Sell(replacement.value(), returned.quantity()));
+    effects.add(
+        new Effects.Replace(returned.optionId().value(), replacement.value(), returned.quantity()));
     goods =
         goods.replacing(order.goods(), returned.optionId().value(), replacement.value(), ids, now);
     return become(order.with(goods), ChangeType.EXCHANGED);

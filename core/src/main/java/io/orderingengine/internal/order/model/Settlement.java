@@ -2,6 +2,7 @@ package io.orderingengine.internal.order.model;
 
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.PendingRefundReconciler;
+import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.RepaymentReason;
 import org.jspecify.annotations.Nullable;
@@ -46,14 +47,15 @@ record Settlement(
     boolean isPartial = order.lifecycle().paymentId() == null && before.funding().held() > 0;
     var refunds = new PendingRefundReconciler(ledger, route.isTracked() || isPartial);
     RepaymentReason reason = reason(order);
+    long owed = excess;
     if (route.asCredit() && (change == ChangeType.REFUNDED || change == ChangeType.CANCELLED)) {
       long granted = before.money().entitled() - order.money().entitled();
-      refunds
-          .settleAsCredit(excess, granted, reason)
-          .forEach(entry -> effects.add(new Effects.StoreCredit(entry.id(), entry.amount())));
+      for (ProviderRefund credit : refunds.settleAsCredit(excess, granted, reason)) {
+        effects.add(new Effects.StoreCredit(credit.id(), credit.amount()));
+        owed -= credit.amount();
+      }
     }
-    refunds.settle(
-        excess - effects.storeCredit(), ledger.hasReceivedMore() ? reportedPayment : null, reason);
+    refunds.settle(owed, ledger.hasReceivedMore() ? reportedPayment : null, reason);
   }
 
   private RepaymentReason reason(OrderFacts order) {

@@ -17,11 +17,12 @@ public record WriteOffs(List<WriteOff> all) {
 
   /**
    * Returns whether the order's amount due is written off. A higher amount due or a unit to ship
-   * makes the order open work again, and so does a later reversal, except on an invoice.
+   * makes the order open work again, unless the unit is a replacement. So does a later reversal,
+   * except on an invoice.
    */
   public boolean cover(OrderFacts order) {
     boolean isInvoice = order.status() == OrderStatus.PLACED;
-    return order.unitsToShip() == 0
+    return (order.unitsToShip() == 0 || order.goods().shipsOnlyReplacements())
         && all.stream()
             .anyMatch(
                 each ->

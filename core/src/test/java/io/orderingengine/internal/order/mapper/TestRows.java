@@ -145,7 +145,7 @@ final class TestRows {
 
   private void writeGoods(SalesOrder change, List<ShipmentItemRow> shipped) {
     var context = new DecisionContext(new OnlyCups(), NOW, ids, false);
-    items = new GoodsWriter(rows(), change, context).write(shipped, null);
+    items = new GoodsWriter(rows(), change, context).write(shipped, item -> null);
     Changes changes = context.accept("written", 0).changes();
     exchangeRows.addAll(changes.inserts(Table.ITEM_EXCHANGES));
     shipmentRows.addAll(changes.inserts(Table.SHIPMENT_ITEMS));

@@ -22,9 +22,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.order.model.Effects.Replace;
 import io.orderingengine.internal.order.model.Effects.Restock;
 import io.orderingengine.internal.order.model.Effects.ReverseSale;
-import io.orderingengine.internal.order.model.Effects.Sell;
 import io.orderingengine.internal.order.model.TestOrder.Pending;
 import io.orderingengine.internal.order.model.TestOrder.Verb;
 import io.orderingengine.order.AmbiguousReturn;
@@ -56,7 +56,9 @@ class ExchangesTest {
     assertThat(order.change()).isEqualTo(ChangeType.EXCHANGED);
     assertThat(order.onStock())
         .containsExactly(
-            new Restock(MUG.value(), 2, 2), new ReverseSale(MUG_LINE, 2), new Sell(CUP.value(), 2));
+            new Restock(MUG.value(), 2, 2),
+            new ReverseSale(MUG_LINE, 2),
+            new Replace(MUG.value(), CUP.value(), 2));
     assertThat(order.facts().goods().line(NEW_LINE))
         .isEqualTo(
             new Line(NEW_LINE, CUP.value(), new Line.Price(0, 0, 0, 0), new Units(2, 0, 0, 0, 0)));

@@ -99,13 +99,22 @@ class WaiversAndWriteOffsTest {
   }
 
   @Test
-  void unitToShipSuspendsWriteOff() {
+  void replacementToShipLeavesWriteOffInEffect() {
     var ids = new AtomicLong(1_000);
     TestOrder order =
         invoiceWith20Due()
             .accepts(SalesOrder::writeOff)
             .accepts(o -> o.exchange(toStock(MUG, 1), CUP, ids::getAndIncrement));
-    assertThat(isWrittenOff(order)).isFalse();
+    assertThat(isWrittenOff(order)).isTrue();
+  }
+
+  /** Version 8 voided a shipment without ending the write-off. */
+  @Test
+  void orderedUnitToShipSuspendsWriteOff() {
+    WriteOffs writeOffs = invoiceWith20Due().accepts(SalesOrder::writeOff).writeOffs();
+    TestOrder unshipped = placed().invoiced().receives(CARD, 2_980);
+    assertThat(writeOffs.cover(unshipped.facts())).isFalse();
+    assertThat(writeOffs.cover(unshipped.cancelled().facts())).isTrue();
   }
 
   @Test
@@ -127,19 +136,16 @@ class WaiversAndWriteOffsTest {
   }
 
   @Test
-  void writeOffNeedsInvoiceOrChargeback() {
+  void writeOffNeedsAnAmountDue() {
     var rejection = new WriteOffRefused(ID, 0);
-    placed().rejects(SalesOrder::writeOff, rejection);
+    placed().rejects(SalesOrder::writeOff, new WriteOffRefused(ID, 3));
     placed().paidByCard().rejects(SalesOrder::writeOff, rejection);
     placed()
         .paidByCard()
         .shipped()
         .refundedInDashboard(300)
         .rejects(SalesOrder::writeOff, rejection);
-    placedWithFee(500, mugs(3))
-        .invoiced()
-        .takesBack(toStock(MUG, 3))
-        .rejects(SalesOrder::writeOff, rejection);
+    placedWithFee(500, mugs(3)).invoiced().takesBack(toStock(MUG, 3)).accepts(SalesOrder::writeOff);
   }
 
   @Test

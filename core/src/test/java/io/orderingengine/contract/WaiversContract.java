@@ -1,0 +1,54 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import io.orderingengine.order.OrderId;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the reports of waived amounts. */
+@Tag("storage")
+public abstract class WaiversContract extends AbstractInvoiceContract {
+  private static final LocalDate FIRST = LocalDate.ofInstant(START, ZoneOffset.UTC);
+
+  @Test
+  void waiversCountPerOrderAndOnTheirOwnDay() {
+    OrderId abandoned = order;
+    engine.orders().waive(abandoned, Money.of(70), "a").orElseThrow();
+    cancel();
+    accept(cart(ada, mug, 3));
+    takeBackOne();
+    refund(100);
+    clock.advance(Duration.ofHours(14).minusNanos(START.getNano())); // midnight
+    received("c", 600);
+    refund(350); // 300 are deducted, and 50 are refunded
+    refund(10);
+
+    OrderId unknown = OrderId.of(999_999);
+    assertThat(engine.reports().waived(List.of(order, unknown, abandoned)))
+        .containsExactly(
+            entry(order, Money.of(400)),
+            entry(unknown, Money.ZERO),
+            entry(abandoned, Money.of(70)));
+    assertThat(engine.reports().waived(abandoned)).isEqualTo(Money.of(70));
+    assertThat(engine.reports().waived(FIRST, FIRST.plusDays(2), ZoneOffset.UTC))
+        .containsExactly(
+            entry(FIRST, Money.of(170)),
+            entry(FIRST.plusDays(1), Money.of(300)),
+            entry(FIRST.plusDays(2), Money.ZERO));
+    assertThat(engine.reports().waived(FIRST, FIRST, ZoneOffset.UTC))
+        .containsExactly(entry(FIRST, Money.of(170)));
+    assertThat(engine.reports().waived(FIRST, FIRST, ZoneOffset.ofHours(-1)))
+        .containsExactly(entry(FIRST, Money.of(470)));
+    assertBadArgument(
+        () -> engine.reports().waived(FIRST, FIRST.minusDays(1), ZoneOffset.UTC),
+        "last",
+        "1 to 366 days");
+  }
+}
