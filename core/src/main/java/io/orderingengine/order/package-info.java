@@ -10,7 +10,7 @@
  * <pre>{@code
  * Checkout cart = Checkout.by(userId).item(optionId, 2).addFee(Money.of(500));
  * Order order = engine.orders().checkout(cart, "cart-17").orElseThrow();
- * engine.orders().ship(order.id()).orElseThrow();
+ * engine.orders().ship(order.id(), NewShipment.ofRest(), parcelId).orElseThrow();
  *
  * // The customer returns one unit.
  * List<ReturnedItem> returned = List.of(ReturnedItem.toStock(optionId, 1));

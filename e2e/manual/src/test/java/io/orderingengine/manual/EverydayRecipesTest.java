@@ -5,17 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
-import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
-import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.order.Shipment;
-import io.orderingengine.order.ShipmentItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.Totals;
@@ -25,7 +21,6 @@ import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import io.orderingengine.value.RejectedException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -34,8 +29,6 @@ import java.util.stream.IntStream;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the recipes for a maximum balance, guests, untracked stock and lost parcels. */
 final class EverydayRecipesTest {
@@ -168,50 +161,6 @@ final class EverydayRecipesTest {
     assertTotals(9, 9);
   }
 
-  // tag::resend[]
-  /** Takes the replacements from the stock, and stores the new tracking number. */
-  void resend(Shipment lost, List<ShipmentItem> replacements, String tracking) {
-    Catalog catalog = engine.catalog().withReason("resent for order " + lost.orderId());
-    jdbi.useTransaction(
-        handle -> {
-          for (ShipmentItem item : replacements) {
-            String key = lost.orderId() + "/" + lost.id() + "/" + tracking + "/" + item.optionId();
-            Outcome<?> taken = catalog.adjustStock(item.optionId(), -item.quantity(), key);
-            taken.orElseThrow();
-            if (taken.wasReplayed()) {
-              return; // a late retry must not overwrite a newer tracking number
-            }
-          }
-          engine
-              .orders()
-              .changeShipmentReference(lost.orderId(), lost.id(), tracking)
-              .orElseThrow();
-        });
-  }
-
-  // end::resend[]
-
-  private void resend(Shipment lost, String tracking) {
-    resend(lost, lost.items(), tracking);
-  }
-
-  @Test
-  void soldOutUnitIsRefundedInsteadOfResent() {
-    ProductOption cup = shop.product("Cup", 30, 1);
-    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 2).item(cup.id(), 1);
-    Order order = engine.orders().checkout(cart).orElseThrow();
-    Shipment lost = engine.orders().ship(order.id(), NewShipment.ofRest(), "k").orElseThrow();
-
-    engine
-        .orders()
-        .refundItems(order.id(), List.of(ReturnedItem.discarded(cup.id(), 1)))
-        .orElseThrow();
-    resend(lost, List.of(new ShipmentItem(mug.id(), 2)), "1Z-2");
-
-    assertThat(List.of(shop.stock(mug), shop.stock(cup), shop.balance(ada)))
-        .containsExactly(1L, 0L, 80L);
-  }
-
   @Test
   void lostUnitsLeaveTheOtherUnitsOfACancelledOrderInStock() {
     ProductOption cup = shop.product("Cup", 30, 2);
@@ -232,87 +181,8 @@ final class EverydayRecipesTest {
     assertThat(engine.reports().openWork().shortages()).isZero();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void resendingTakesStockOnceAndNoMoney(boolean hadTrackingNumber) {
-    Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 2)).orElseThrow();
-    if (hadTrackingNumber) {
-      engine.orders().ship(order.id(), NewShipment.ofRest().reference("1Z-1"), "p").orElseThrow();
-    } else {
-      engine.orders().ship(order.id()).orElseThrow();
-    }
-    Shipment lost = engine.orders().shipments(order.id()).get(0);
-
-    resend(lost, "1Z-2");
-    resend(lost, "1Z-2");
-    assertThatThrownBy(() -> resend(lost, "1Z-3")).isInstanceOf(RejectedException.class);
-
-    assertThat(engine.orders().shipments(order.id()))
-        .extracting(Shipment::reference)
-        .containsExactly("1Z-2");
-    assertThat(shop.stock(mug)).isOne();
-    assertThat(shop.balance(ada)).isEqualTo(80);
-  }
-
-  @Test
-  void lateDuplicateKeepsTheNewerTrackingNumber() {
-    Shipment lost = shipOneMug(buyMugs(1), "1Z-1");
-    resend(lost, "1Z-2");
-    resend(lost, "1Z-3");
-
-    resend(lost, "1Z-2");
-
-    assertThat(engine.orders().shipments(lost.orderId()))
-        .extracting(Shipment::reference)
-        .containsExactly("1Z-3");
-    assertThat(shop.stock(mug)).isEqualTo(2);
-  }
-
-  @Test
-  void twoShipmentsResentInOneParcelBothTakeStock() {
-    Order order = buyMugs(2);
-
-    resend(shipOneMug(order, "1Z-1"), "1Z-3");
-    resend(shipOneMug(order, "1Z-2"), "1Z-3");
-
-    assertThat(shop.stock(mug)).isOne();
-  }
-
-  @Test
-  void resendingTakesNoStockIfItsLastStepFails() {
-    Shipment lost = shipOneMug(buyMugs(1), "1Z-1");
-    Shipment unknown =
-        new Shipment(lost.id() + 1, lost.orderId(), lost.items(), null, lost.createdAt(), null);
-
-    assertThatThrownBy(() -> resend(unknown, "1Z-2")).isInstanceOf(RejectedException.class);
-
-    assertThat(shop.stock(mug)).isEqualTo(4);
-  }
-
-  @Test
-  void resentUnitIsSoldAndRefundedOnce() {
-    Order order = buyMugs(1);
-    resend(shipOneMug(order, "1Z-1"), "1Z-2");
-    List<ReturnedItem> returned = List.of(ReturnedItem.toStock(mug.id(), 1));
-
-    assertThatThrownBy(engine.orders().cancel(order.id())::orElseThrow)
-        .isInstanceOf(RejectedException.class);
-    engine.orders().refundItems(order.id(), returned).orElseThrow();
-    assertThatThrownBy(engine.orders().refundItems(order.id(), returned)::orElseThrow)
-        .isInstanceOf(RejectedException.class);
-
-    assertThat(shop.stock(mug)).isEqualTo(4);
-    assertThat(shop.balance(ada)).isEqualTo(100);
-    assertTotals(10, 10);
-  }
-
   private Order buyMugs(int quantity) {
     return engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), quantity)).orElseThrow();
-  }
-
-  private Shipment shipOneMug(Order order, String tracking) {
-    NewShipment parcel = NewShipment.of(mug.id(), 1).reference(tracking);
-    return engine.orders().ship(order.id(), parcel, tracking).orElseThrow();
   }
 
   private void assertTotals(long sales, long refunds) {

@@ -11,6 +11,7 @@ import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.NewUser;
@@ -124,6 +125,13 @@ final class KeyScopesTest {
       case "refundItems" -> orders.refundItems(paid, List.of(returned), KEY);
       case "exchange" -> orders.exchange(paid, returned, shop.product("Cup", 200, 5).id(), KEY);
       case "waive" -> orders.waive(unpaid, AMOUNT, KEY);
+      case "collect" -> engine.payments().collect(unpaid, KEY);
+      case "settleAsStoreCredit" -> {
+        var excess = PaymentEvent.received("pi_" + paid, AMOUNT);
+        engine.payments().record(paid, excess).orElseThrow();
+        long refund = engine.payments().pendingRefunds(paid).get(0).id();
+        yield engine.payments().settleAsStoreCredit(refund, KEY);
+      }
       case "register" -> engine.users().register(NewUser.named("Friend of " + user), KEY);
       case "adjustStock" -> engine.catalog().adjustStock(mug, 1, KEY);
       default -> throw new AssertionError("no test for " + command);

@@ -253,7 +253,8 @@ final class OrdersPageTest {
     Instant countedAt = shop.clock().instant();
     shop.clock().advance(Duration.ofHours(1));
     // tag::late[]
-    engine.orders().ship(order.id()).orElseThrow(); // 4 units leave after the shelf was counted
+    // 4 units leave after the shelf was counted
+    engine.orders().ship(order.id(), NewShipment.ofRest(), "parcel-7").orElseThrow();
     StockLevel level = engine.catalog().setStockOnHand(mug.id(), 9, countedAt).orElseThrow();
     long onHand = level.onHand(); // 5
     // end::late[]

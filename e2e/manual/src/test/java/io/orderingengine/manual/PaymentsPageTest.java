@@ -9,6 +9,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
@@ -260,7 +261,7 @@ final class PaymentsPageTest {
     OrderId order = placeOrder().id();
     // tag::accept[]
     engine.orders().acceptUnpaid(order).orElseThrow(); // now AWAITING_SHIPMENT
-    engine.orders().ship(order).orElseThrow();
+    engine.orders().ship(order, NewShipment.ofRest(), order + "/parcel-1").orElseThrow();
     // end::accept[]
     assertEquals(Money.of(7_000), engine.orders().find(order).orElseThrow().toPay());
     Order refused = engine.orders().returnUnpaid(order).orElseThrow();

@@ -1,0 +1,218 @@
+package io.orderingengine.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.UnknownPaymentException;
+import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.Totals;
+import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.User;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Follows the manual's advice on store credit, replacements and amounts due to its end. */
+@ExtendWith(OrderingEngineExtension.class)
+final class AmountsDuePageTest {
+  private static final Money PRICE = Money.of(1_000);
+
+  private final TestShop shop;
+  private final OrderingEngine engine;
+  private final Orders orders;
+  private final Payments payments;
+  private final User ada;
+  private final ProductOption mug;
+  private OrderId order;
+
+  AmountsDuePageTest(TestShop shop) {
+    this.shop = shop;
+    engine = shop.engine();
+    orders = engine.orders();
+    payments = engine.payments();
+    ada = shop.user("Ada", 0);
+    mug = shop.product("Mug", 1_000, 3);
+    RefundHandler cardsOnly =
+        request -> {
+          throw new UnknownPaymentException(request.paymentId());
+        };
+    MaintenanceSettings.of(engine.maintenance()).refundHandler(cardsOnly);
+  }
+
+  private void ship(long mugs, boolean isPaid) {
+    order = orders.place(Checkout.by(ada.id()).item(mug.id(), mugs)).orElseThrow().id();
+    if (isPaid) {
+      receive(order, "pi_1", 1_000 * mugs);
+    }
+    orders.acceptUnpaid(order).orElseThrow();
+    orders.ship(order).orElseThrow();
+  }
+
+  private void receive(OrderId id, String payment, long amount) {
+    payments.record(id, PaymentEvent.received(payment, Money.of(amount))).orElseThrow();
+  }
+
+  private List<ReturnedItem> oneMug() {
+    return List.of(ReturnedItem.toStock(mug.id(), 1));
+  }
+
+  private void assertEnd(long refunds, long net) {
+    LocalDate today = LocalDate.ofInstant(shop.clock().instant(), ZoneOffset.UTC);
+    Totals totals = engine.reports().totals(today.minusDays(30), today, ZoneOffset.UTC).total();
+    assertThat(totals.refunds().total()).isEqualTo(Money.of(refunds));
+    assertThat(totals.net().total()).isEqualTo(Money.of(net));
+    assertThat(shop.balance(ada)).isZero();
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0));
+    assertThat(engine.reports().unpaidInvoices(PageRequest.oldestFirst(1)).items()).isEmpty();
+    assertThat(engine.audit().drifts()).isEmpty();
+  }
+
+  // tag::collect[]
+  /** Takes as much of the amount due as the balance holds. */
+  Order collectWhatIsThere(Order order, String key) {
+    Money balance = engine.balances().find(order.userId()).orElseThrow().amount();
+    Money amount = balance.compareTo(order.toPay()) < 0 ? balance : order.toPay();
+    return amount.isPositive() ? payments.collect(order.id(), amount, key).orElseThrow() : order;
+  }
+
+  // end::collect[]
+
+  @Test
+  void spentCreditIsCollectedAsFarAsPossibleAndTheRestWrittenOff() {
+    ship(1, true);
+    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+    engine.balances().withdraw(ada.id(), Money.of(400), "spent").orElseThrow();
+    Order owing = payments.record(order, PaymentEvent.reversed("pi_1", "dp", PRICE)).orElseThrow();
+
+    Order rest = collectWhatIsThere(collectWhatIsThere(owing, "first"), "second");
+    assertThat(rest.toPay()).isEqualTo(Money.of(400));
+    payments.writeOff(order).orElseThrow();
+    assertEnd(1_000, -400);
+  }
+
+  @Test
+  void creditOfAFullyRefundedOrderMovesToTheCard() {
+    ship(1, true);
+    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+    PaymentEvent webhook = PaymentEvent.refunded("pi_1", "re_1", PRICE);
+    // tag::creditToCard[]
+    payments.record(order, webhook).orElseThrow(); // the dashboard refund: 1,000 are now due
+    payments.collect(order, order + "/credit-to-card").orElseThrow();
+    // end::creditToCard[]
+    assertEnd(1_000, 0);
+  }
+
+  @Test
+  void creditOfAPartlyRefundedOrderIsPaidOutAndALaterReturnIsRefundedInFull() {
+    ship(2, true);
+    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+    engine.balances().withdraw(ada.id(), PRICE, "bank transfer").orElseThrow();
+    assertEnd(1_000, 1_000);
+    orders.refundItems(order, oneMug()).orElseThrow();
+    assertThat(payments.pendingRefunds(order)).map(PendingRefund::amount).containsExactly(PRICE);
+  }
+
+  @Test
+  void failingRefundBecomesCredit() {
+    ship(1, true);
+    orders.refundItems(order, oneMug()).orElseThrow();
+    assertThat(engine.maintenance().runOnce().failures()).hasSize(1);
+    // tag::settleAsCredit[]
+    PendingRefund stuck = payments.pendingRefunds(order).get(0);
+    payments.settleAsStoreCredit(stuck.id(), "credit-" + stuck.id()).orElseThrow();
+    // end::settleAsCredit[]
+    engine.balances().withdraw(ada.id(), PRICE, "spent").orElseThrow();
+    assertEnd(1_000, 0);
+  }
+
+  @Test
+  void brokenMugIsReplaced() {
+    ship(1, true);
+    // tag::replace[]
+    ReturnedItem broken = ReturnedItem.discarded(mug.id(), 1).fromCustomer();
+    orders.exchange(order, broken, mug.id(), order + "/replacement-1").orElseThrow();
+    // end::replace[]
+    orders.ship(order, NewShipment.ofRest().reference("1Z-2"), "parcel-2").orElseThrow();
+    assertThat(shop.stock(mug)).isOne();
+    assertEnd(0, 1_000);
+  }
+
+  // tag::otherPrice[]
+  /** Takes the old units back, and orders the new ones with the same way of paying. */
+  Order exchangeAtNewPrice(OrderId old, List<ReturnedItem> returned, Checkout cart, String key) {
+    Refund refund = orders.asStoreCredit().refundItems(old, returned, key).orElseThrow();
+    Order next = orders.place(cart.fromBalance(refund.toBalance()), key).orElseThrow();
+    boolean wasInvoice = refund.deducted().isPositive();
+    return wasInvoice ? orders.acceptUnpaid(next.id()).orElseThrow() : next;
+  }
+
+  // end::otherPrice[]
+
+  private Order exchangeForPot(long price) {
+    Checkout pot = Checkout.by(ada.id()).item(shop.product("Pot", price, 1).id(), 1);
+    Order next = exchangeAtNewPrice(order, oneMug(), pot, "swap");
+    assertThat(exchangeAtNewPrice(order, oneMug(), pot, "swap")).isEqualTo(next);
+    return next;
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {700, 1_500})
+  void paidOrderIsExchangedAtAnotherPrice(long price) {
+    ship(1, true);
+    Order next = exchangeForPot(price);
+    assertThat(next.toPay()).isEqualTo(Money.of(Math.max(0, price - 1_000)));
+    if (price > 1_000) {
+      receive(next.id(), "pi_2", 500);
+    } else {
+      engine.balances().withdraw(ada.id(), Money.of(300), "the difference").orElseThrow();
+    }
+    orders.ship(next.id()).orElseThrow();
+    assertEnd(1_000, price);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, 1000", "2, 0, 2000", "1, 400, 600", "2, 1400, 600", "1, 0, 0"})
+  void invoiceIsExchangedAtAnotherPriceWhileItsTransferIsOnTheWay(
+      long mugs, long instalment, long lateTransfer) {
+    ship(mugs, false);
+    receive(order, "first transfer", instalment);
+    Order next = exchangeForPot(1_500);
+    orders.ship(next.id()).orElseThrow();
+    shop.clock().advance(Duration.ofDays(3));
+    receive(order, "late transfer", lateTransfer);
+    engine.maintenance().runOnce();
+
+    for (PendingRefund excess : payments.pendingRefunds(order)) {
+      payments.settleAsStoreCredit(excess.id(), "credit-" + excess.id()).orElseThrow();
+    }
+    Order rest = collectWhatIsThere(orders.find(next.id()).orElseThrow(), "excess");
+    long cost = 1_000 * (mugs - 1) + 1_500;
+    assertThat(rest.toPay()).isEqualTo(Money.of(cost - instalment - lateTransfer));
+    receive(next.id(), "last transfer", rest.toPay().amount());
+    assertThat(orders.find(next.id()).orElseThrow().state()).isEqualTo(OrderState.SHIPPED);
+    assertEnd(Math.max(0, instalment - 1_000 * (mugs - 1)), cost);
+  }
+}
