@@ -98,20 +98,27 @@ public interface StoreQueries {
    * The default implementation scans the whole table.
    */
   default <R extends Row> List<R> searchByExternalId(Table<R> table, String text) {
-    return new TableScans(this).withId(table, table.keyColumns().get(0)::get, text).toList();
+    return new TableScans(this)
+        .withText(table, table.keyColumns().get(0)::get, SearchText::foldId, text)
+        .toList();
   }
 
   /**
    * Returns the ids of the orders with a {@code shipment_item} whose reference equals {@code text}
-   * after {@link SearchText#foldId}. All but the {@code limit} highest ids may be omitted. An
-   * implementation may read several snapshots. The default implementation scans that table.
+   * after {@link SearchText#foldReference}. All but the {@code limit} highest ids may be omitted.
+   * An implementation may read several snapshots. The default implementation scans that table.
    */
   default RowIds ordersByShipmentReference(String text, int limit) {
     Table<ShipmentItemRow> table = Table.SHIPMENT_ITEMS;
     var scans = new TableScans(this);
     return RowIds.of(
         OptionalTables.read(
-            table, this, () -> scans.withId(table, ShipmentItemRow::reference, text).toList()),
+            table,
+            this,
+            () ->
+                scans
+                    .withText(table, ShipmentItemRow::reference, SearchText::foldReference, text)
+                    .toList()),
         ShipmentItemRow::orderId);
   }
 

@@ -2,7 +2,6 @@ package io.orderingengine.spi;
 
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
-import io.orderingengine.value.SearchText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +22,15 @@ record TableScans(StoreQueries queries) {
     return chunks(after -> queries.chunk(table, after, CHUNK), Row::id);
   }
 
-  <R extends Row> Stream<R> withId(
-      Table<R> table, Function<R, @Nullable Object> column, String text) {
-    String wanted = SearchText.foldId(text);
+  /** Returns the rows whose column equals the text after both are folded. */
+  <R extends Row> Stream<R> withText(
+      Table<R> table,
+      Function<R, @Nullable Object> column,
+      UnaryOperator<String> fold,
+      String text) {
+    String wanted = fold.apply(text);
     return all(table)
-        .filter(
-            row -> column.apply(row) instanceof String id && SearchText.foldId(id).equals(wanted));
+        .filter(row -> column.apply(row) instanceof String id && fold.apply(id).equals(wanted));
   }
 
   private Stream<OrderRows> orders() {

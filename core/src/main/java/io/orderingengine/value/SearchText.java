@@ -31,6 +31,16 @@ public final class SearchText {
     return text.substring(start, end);
   }
 
+  /** Returns the form in which tracking numbers are compared: in one case, and without spaces. */
+  public static String foldReference(String text) {
+    var folded = new StringBuilder(text.length());
+    foldId(text)
+        .chars()
+        .filter(each -> !isInvisible((char) each))
+        .forEach(each -> folded.append((char) each));
+    return folded.toString();
+  }
+
   /** Returns the form in which ids are compared: {@linkplain #trim trimmed}, and in one case. */
   public static String foldId(String text) {
     var folded = new StringBuilder(text.length());

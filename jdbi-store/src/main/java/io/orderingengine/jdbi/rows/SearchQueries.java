@@ -57,7 +57,8 @@ final class SearchQueries {
                 syntax.noCacheCondition(),
                 syntax.limitClause());
     List<Long> ids = new ArrayList<>();
-    for (String reference : spellings(Table.SHIPMENT_ITEMS, "t.reference", text)) {
+    for (String reference :
+        spellings(Table.SHIPMENT_ITEMS, "t.reference", text, /* skipsSpaces= */ true)) {
       ids.addAll(
           runner.list(
               sql,
@@ -68,7 +69,7 @@ final class SearchQueries {
   }
 
   /** Returns the values of an indexed column that differ from the text only in case and padding. */
-  List<String> spellings(Table<?> table, String column, String text) {
+  List<String> spellings(Table<?> table, String column, String text, boolean skipsSpaces) {
     String sql =
         "SELECT %s FROM %s AS t WHERE %s >= %s%s ORDER BY %3$s%s"
             .formatted(
@@ -80,6 +81,7 @@ final class SearchQueries {
                 syntax.nthRowClause(1));
     return SpellingSearch.find(
         text,
+        skipsSpaces,
         from ->
             runner
                 .list(

@@ -22,23 +22,29 @@ final class SpellingSearch {
   private static final CharacterForms FORMS = new CharacterForms(SearchText::foldId);
 
   private final int[] wanted;
+  private final boolean skipsSpaces;
   private final Function<String, Optional<String>> seek;
   private final List<String> found = new ArrayList<>();
   private String lastSought = "";
   private Optional<String> lastResult = Optional.of("");
 
-  private SpellingSearch(String text, Function<String, Optional<String>> seek) {
-    wanted = SearchText.foldId(text).codePoints().toArray();
+  private SpellingSearch(
+      String text, boolean skipsSpaces, Function<String, Optional<String>> seek) {
+    String folded = skipsSpaces ? SearchText.foldReference(text) : SearchText.foldId(text);
+    wanted = folded.codePoints().toArray();
+    this.skipsSpaces = skipsSpaces;
     this.seek = seek;
   }
 
   /**
    * Returns the stored spellings of {@code text}.
    *
+   * @param skipsSpaces whether to follow {@link SearchText#foldReference} instead
    * @param seek returns the first stored value at or after its argument, in binary order
    */
-  static List<String> find(String text, Function<String, Optional<String>> seek) {
-    var search = new SpellingSearch(text, seek);
+  static List<String> find(
+      String text, boolean skipsSpaces, Function<String, Optional<String>> seek) {
+    var search = new SpellingSearch(text, skipsSpaces, seek);
     search.extend("", 0);
     return search.found;
   }
@@ -59,7 +65,7 @@ final class SpellingSearch {
   /** Maps each character that may come next to the number of characters matched after it. */
   private SortedMap<String, Integer> steps(int matched) {
     SortedMap<String, Integer> steps = new TreeMap<>();
-    if (matched == 0 || matched == wanted.length) {
+    if (skipsSpaces || matched == 0 || matched == wanted.length) {
       FORMS.removed().forEach(space -> steps.put(space, matched));
     }
     if (matched < wanted.length) {

@@ -154,7 +154,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public <R extends Row> List<R> searchByExternalId(Table<R> table, String text) {
-    return searches.spellings(table, "t.external_id", text).stream()
+    return searches.spellings(table, "t.external_id", text, /* skipsSpaces= */ false).stream()
         .flatMap(id -> Stream.ofNullable(find(table.key(id))))
         .toList();
   }

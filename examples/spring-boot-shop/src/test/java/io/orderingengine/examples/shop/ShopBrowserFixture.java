@@ -8,8 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
@@ -143,7 +146,11 @@ final class ShopBrowserFixture implements AutoCloseable {
     until(
         text + " is pressed",
         () -> {
-          browser.findElement(control).click();
+          WebElement element = browser.findElement(control);
+          if (!element.isDisplayed()) {
+            find(".heading summary").click(); // an order's further actions
+          }
+          element.click();
           return true;
         });
   }
@@ -181,6 +188,26 @@ final class ShopBrowserFixture implements AutoCloseable {
     browser.executeCdpCommand(
         "Emulation.setEmulatedMedia",
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colorScheme))));
+  }
+
+  /** Makes the browser ask for pages in a language. */
+  void emulateLanguage(String language) {
+    browser.executeCdpCommand(
+        "Emulation.setUserAgentOverride", Map.of("userAgent", "test", "acceptLanguage", language));
+  }
+
+  /** Saves a picture of the whole page in {@code target}. */
+  void screenshotOfPage(String name) throws IOException {
+    Object size =
+        browser.executeCdpCommand("Page.getLayoutMetrics", Map.of()).get("cssContentSize");
+    Map<Object, Object> clip = new HashMap<>((Map<?, ?>) Objects.requireNonNull(size));
+    clip.put("scale", 1);
+    Object picture =
+        browser
+            .executeCdpCommand(
+                "Page.captureScreenshot", Map.of("captureBeyondViewport", true, "clip", clip))
+            .get("data");
+    Files.write(Path.of("target", name + ".png"), Base64.getDecoder().decode("" + picture));
   }
 
   /** Saves a screenshot in {@code target} for manual review. */

@@ -44,14 +44,19 @@ final class ActionDispatcher implements FormPage {
     add("take-back", Message.RETURN_UNPAID, orders::returnUnpaid);
     add("take-back-all", Message.RETURN_ALL, orders::returnAllUnpaid);
     add("accept", Message.ACCEPT_UNPAID, orders::acceptUnpaid);
-    add("waive", Message.WAIVE, orders::waive);
+    Function<PageContext, OrderForm> form = context -> OrderForm.read(engine, context);
+    var due = form.andThen(AmountDueActions::new);
+    add("waive", Message.WAIVE, due.andThen(AmountDueActions::waive));
+    add("collect", Message.COLLECT, due.andThen(AmountDueActions::collect));
+    add("write-off", Message.WRITE_OFF, due.andThen(AmountDueActions::writeOff));
+    add(
+        "metadata",
+        Message.EDIT_METADATA,
+        form.andThen(order -> new MetadataAction(order).prepare()));
     var refunds = new RefundActions(engine);
     add("refund", Message.REFUND_ORDER, refunds::refund);
     add("refund-items", Message.REFUND_ITEMS, refunds::refundItems);
-    add(
-        "exchange",
-        Message.EXCHANGE,
-        context -> new ExchangeAction(OrderForm.read(engine, context)).prepare());
+    add("exchange", Message.EXCHANGE, form.andThen(order -> new ExchangeAction(order).prepare()));
     var credit = new CreditActions(engine);
     add("add-credit", Message.ADD_CREDIT, credit::add);
     add("take-credit", Message.TAKE_CREDIT, credit::takeBack);
@@ -60,11 +65,19 @@ final class ActionDispatcher implements FormPage {
     add("already-left", Message.RECORD_LEFT, shipments::recordLeft);
     add("void-shipment", Message.VOID_SHIPMENT, shipments::voidShipment);
     add("tracking", Message.CHANGE_TRACKING, shipments::changeTracking);
-    var payments = new PaymentActions(engine, attempts);
-    add("confirm", Message.RECORD_PAYMENT, payments::recordPayment);
-    add("write-off", Message.WRITE_OFF, payments::writeOff);
-    add("returned", Message.MARK_REFUNDED, payments::markRefunded);
-    add("try-again", Message.RETRY_REFUND, payments::retryRefund);
+    add("confirm", Message.RECORD_PAYMENT, new PaymentActions(engine)::recordPayment);
+    Function<PageContext, PendingRefundActions> pending =
+        context -> PendingRefundActions.read(engine, context, attempts);
+    add("returned", Message.MARK_REFUNDED, pending.andThen(PendingRefundActions::markRefunded));
+    add("try-again", Message.RETRY_REFUND, pending.andThen(PendingRefundActions::retry));
+    add(
+        "credit-refund",
+        Message.SETTLE_AS_CREDIT,
+        pending.andThen(PendingRefundActions::settleAsCredit));
+    add(
+        "not-refunded",
+        Message.NOT_REFUNDED,
+        pending.andThen(PendingRefundActions::confirmNotRefunded));
     var events = new EventActions(engine);
     add("retry-event", Message.RETRY_ONE, events::retry);
     add("retry-events", Message.RETRY_ALL, events::retryAll);

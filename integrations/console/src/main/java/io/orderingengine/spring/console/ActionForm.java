@@ -3,6 +3,7 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.spring.console.PreparedAction.ActionTarget;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -12,7 +13,19 @@ record ActionForm(Message title, PageContext context) {
 
   static final String SEEN = "seen";
   private static final String REVIEWED = "reviewed";
+  private static final String ENTERED = "entered";
   private static final String PREVIEW = "preview";
+
+  /** The fields that the operator does not edit. */
+  private static final Set<String> CONTROL_FIELDS =
+      Set.of(
+          SEEN,
+          REVIEWED,
+          ENTERED,
+          PREVIEW,
+          PageContext.KEY,
+          PageContext.PRESSED,
+          LocalizedHtml.CONFIRMED);
 
   /** The actions whose forms show the effect of the entered values on request. */
   private static final Set<Message> WITH_PREVIEW =
@@ -37,23 +50,36 @@ record ActionForm(Message title, PageContext context) {
   }
 
   /**
-   * Returns whether the operator must confirm the form again. This is the case until the operator
-   * has seen a preview of what the entered values will change.
+   * Returns whether the operator must confirm the form again: a review is required or was shown,
+   * and the form has changed since. A script is held only to the review's text, because it need not
+   * send the same fields twice.
    */
   boolean needsReview(PreparedAction action) {
     if (!context.parameter(PREVIEW).isEmpty()) {
       return true;
     }
-    return !context.parameter(SEEN).isEmpty()
-        && !action.review().isEmpty()
-        && !context.parameter(REVIEWED).equals(action.review());
+    String shown = context.parameter(REVIEWED);
+    if (context.parameter(SEEN).isEmpty() || (shown.isEmpty() && !action.review().isRequired())) {
+      return false;
+    }
+    boolean isPressed = context.isFromBrowser() || LocalizedHtml.needsButton(title);
+    return !shown.equals(action.review().text())
+        || (isPressed && !context.parameter(ENTERED).equals(digestOfInputs()));
+  }
+
+  private String digestOfInputs() {
+    Map<String, String> inputs =
+        context.parameters(context.parameters().keySet().toArray(String[]::new));
+    inputs.keySet().removeAll(CONTROL_FIELDS);
+    return SubmissionCache.digest("", inputs).toString();
   }
 
   Html render(PreparedAction action) {
     if (action.inputs() == null) {
       return withoutForm(
           action.target(),
-          Html.note("review", context.translate(Message.NOT_POSSIBLE) + " " + action.refusal()));
+          Html.note(
+              "review", List.of(context.translate(Message.NOT_POSSIBLE), " ", action.refusal())));
     }
     var html = new LocalizedHtml(context);
     ActionTarget subject = action.target();
@@ -62,7 +88,8 @@ record ActionForm(Message title, PageContext context) {
             context.parameters(
                 "do", "id", "on", "repayment", "subject", "event", "shipment", "list"));
     fields.put(SEEN, subject.seen());
-    fields.put(REVIEWED, action.review());
+    fields.put(REVIEWED, action.review().text());
+    fields.put(ENTERED, digestOfInputs());
     Html preview =
         WITH_PREVIEW.contains(title)
             ? tag(
@@ -75,7 +102,14 @@ record ActionForm(Message title, PageContext context) {
             title, context.translate(title), preview, html.link(subject.address(), Message.BACK));
     return tag(
         "div",
-        html.section(title, html.form("act", fields, subject.facts(), action.inputs(), buttons)),
+        html.section(
+            title,
+            html.form(
+                "act",
+                fields,
+                subject.facts(),
+                tag("div", action.inputs(), action.review().render()),
+                buttons)),
         subject.history());
   }
 

@@ -135,7 +135,7 @@ record BulkAction(
                             link(order.id()),
                             OrderDetails.customer(engine, order),
                             order.state(),
-                            DisplayedItems.of(engine, order).summary(),
+                            DisplayedItems.remaining(order),
                             command.toDisplayed(order).refund()))
                 .toList());
   }

@@ -86,8 +86,7 @@ record CatalogActions(OrderingEngine engine) {
             target(context, option, option.price().amount()),
             tag(
                 "div",
-                html.field("price", Message.NEW_PRICE, context.money().plain(option.price())),
-                change.isEmpty() ? null : Html.note("review", change)),
+                html.field("price", Message.NEW_PRICE, context.money().plain(option.price()))),
             () ->
                 context.amount("price").equals(option.price())
                     ? UNCHANGED
@@ -95,7 +94,7 @@ record CatalogActions(OrderingEngine engine) {
                         .catalog()
                         .compareAndSetPrice(option.id(), option.price(), context.amount("price"))
                         .map(changed -> ActionResult.of(ActionResultType.SAVED).withDetail(change)))
-        .withReview(change);
+        .withReview(Review.required(change));
   }
 
   /**

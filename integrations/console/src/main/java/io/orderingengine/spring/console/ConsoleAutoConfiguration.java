@@ -1,7 +1,6 @@
 package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.value.Money;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -60,8 +59,7 @@ class ConsoleAutoConfiguration {
             attempts.getIfUnique(),
             clock,
             properties.zone(),
-            new ActionRules(
-                Money.of(properties.consoleCreditLimit()), properties.consoleHiddenActions()))
+            properties.rules())
         .routes();
   }
 

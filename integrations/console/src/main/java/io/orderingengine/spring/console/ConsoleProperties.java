@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console;
 
+import io.orderingengine.value.Money;
 import java.time.ZoneId;
 import java.util.Currency;
 import java.util.Set;
@@ -24,6 +25,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     the currency's smallest unit. Zero turns both actions off.
  * @param consoleHiddenActions The codes of the actions that the console neither offers nor accepts,
  *     such as exchange.
+ * @param consoleWaiveLimit The most that operators may waive of one order, in the currency's
+ *     smallest unit. Zero turns the action off. If not set, there is no limit.
  */
 @ConfigurationProperties("ordering-engine")
 record ConsoleProperties(
@@ -34,7 +37,8 @@ record ConsoleProperties(
     @DefaultValue("4") String consoleAuditHour,
     @Nullable ZoneId consoleTimeZone,
     @DefaultValue("0") long consoleCreditLimit,
-    @DefaultValue Set<String> consoleHiddenActions) {
+    @DefaultValue Set<String> consoleHiddenActions,
+    @Nullable Long consoleWaiveLimit) {
   private static final int LAST_HOUR = 23;
 
   /**
@@ -48,6 +52,10 @@ record ConsoleProperties(
       throw new IllegalArgumentException(
           "ordering-engine.console-credit-limit must be 0 or more, but was " + consoleCreditLimit);
     }
+    if (consoleWaiveLimit != null && consoleWaiveLimit < 0) {
+      throw new IllegalArgumentException(
+          "ordering-engine.console-waive-limit must be 0 or more, but was " + consoleWaiveLimit);
+    }
     if (!OFF.contains(consoleAuditHour) && !isHour(consoleAuditHour)) {
       throw new IllegalArgumentException(
           "ordering-engine.console-audit-hour must be 0 to 23, or off, but was "
@@ -58,6 +66,13 @@ record ConsoleProperties(
   /** Returns the role needed to make changes. */
   String operatorRole() {
     return consoleOperatorRole == null ? consoleRole : consoleOperatorRole;
+  }
+
+  ActionRules rules() {
+    return new ActionRules(
+        Money.of(consoleCreditLimit),
+        consoleWaiveLimit == null ? null : Money.of(consoleWaiveLimit),
+        consoleHiddenActions);
   }
 
   ZoneId zone() {

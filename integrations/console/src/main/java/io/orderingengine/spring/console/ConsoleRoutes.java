@@ -40,6 +40,7 @@ final class ConsoleRoutes {
   private final AccessPolicy access;
   private final MoneyFormat money;
   private final ActionRules rules;
+  private final ZoneId zone;
   private final Map<String, ConsolePage> pages = new HashMap<>();
   private final Map<String, Function<PageContext, CsvFile>> exports = new HashMap<>();
 
@@ -61,6 +62,7 @@ final class ConsoleRoutes {
       ZoneId zone,
       ActionRules rules) {
     this.rules = rules;
+    this.zone = zone;
     this.access = access;
     this.money = money;
     var reads = new PageReadLimiter();
@@ -68,7 +70,7 @@ final class ConsoleRoutes {
     var warnings = new OverviewWarnings(engine, nightly.audits(), attempts, clock);
     var today = new TodaysSalesSection(engine, clock, zone);
     var lists = new OpenWorkLists(engine, reads);
-    var reports = new ReportsPage(engine, reads, clock, zone);
+    var reports = new ReportsPage(engine, reads, clock);
     pages.put(
         "",
         new OverviewPage(engine, reads, today, warnings, new RecentOrderAnalyzer(engine, clock)));
@@ -82,7 +84,7 @@ final class ConsoleRoutes {
     pages.put("/products", new ProductsPage(engine, reads));
     pages.put("/coupons", new CouponsPage(engine, reads, clock));
     pages.put("/engine", new EngineActivityPage(recent));
-    exports.put("/orders.csv", new OrderExport(engine, clock, zone)::file);
+    exports.put("/orders.csv", new OrderExport(engine, clock)::file);
 
     pages.put("/find", new SearchPage(engine, reads, clock));
     pages.put("/orders", new OrdersPage(engine, reads, clock));
@@ -107,6 +109,7 @@ final class ConsoleRoutes {
     return routes
         .GET(PATH + "/", show(Objects.requireNonNull(pages.get(""))))
         .GET(PATH + "/console.css", file("console.css", "text/css;charset=UTF-8"))
+        .GET(PATH + "/order.css", file("order.css", "text/css;charset=UTF-8"))
         .GET(PATH + "/console.js", file("console.js", "text/javascript;charset=UTF-8"))
         .build();
   }
@@ -229,7 +232,7 @@ final class ConsoleRoutes {
         .attribute("_csrf")
         .ifPresent(csrf -> parameters.remove(property(csrf, "parameterName")));
     return new PageContext(
-        language(request), parameters, token, money, access.operator(request), rules);
+        language(request), parameters, token, money, access.operator(request), rules, zone, null);
   }
 
   /**

@@ -32,7 +32,8 @@ record CreditActions(OrderingEngine engine) {
   }
 
   /** Renders the links for a customer's page, or returns null if the actions are off. */
-  @Nullable Html links(LocalizedHtml html, UserId user) {
+  @Nullable Html links(LocalizedHtml html, User customer) {
+    UserId user = customer.id();
     if (!html.context().rules().creditLimit().isPositive()) {
       return null;
     }
@@ -40,8 +41,10 @@ record CreditActions(OrderingEngine engine) {
     Map<String, Object> fields = Map.of("id", user, ActionForm.SEEN, state(user, balance));
     return tag(
         "p",
-        Map.of("class", "links"),
-        html.actionLink("add-credit", Message.ADD_CREDIT, fields),
+        Map.of("class", "actions"),
+        customer.name().isEmpty()
+            ? null
+            : html.actionLink("add-credit", Message.ADD_CREDIT, fields),
         balance.isPositive() ? html.actionLink("take-credit", Message.TAKE_CREDIT, fields) : null);
   }
 
@@ -66,8 +69,11 @@ record CreditActions(OrderingEngine engine) {
             "div",
             html.hint(hint, context.format(context.rules().creditLimit())),
             html.field("amount", Message.AMOUNT, ""),
-            html.note(Message.REQUIRED_NOTE));
-    return new PreparedAction(target(html, user), inputs, () -> change(context, user.id(), type));
+            html.requiredNote());
+    return new PreparedAction(target(html, user), inputs, () -> change(context, user.id(), type))
+        .offeredIf(
+            type == ActionResultType.CREDIT_TAKEN || !user.name().isEmpty(),
+            context.translate(Message.CUSTOMER_ERASED));
   }
 
   private ActionTarget target(LocalizedHtml html, User user) {
@@ -86,12 +92,11 @@ record CreditActions(OrderingEngine engine) {
     Money amount = context.positiveAmount("amount");
     if (amount.compareTo(context.rules().creditLimit()) > 0) {
       throw new InvalidInputException(
+          "amount",
           context.translate(
               Message.ABOVE_CREDIT_LIMIT, context.format(context.rules().creditLimit())));
     }
-    if (context.note().isEmpty()) {
-      throw new InvalidInputException(context.translate(Message.NOTE_MISSING));
-    }
+    context.requireNote();
     String seen = context.parameter(ActionForm.SEEN);
     String key = seen.isEmpty() ? context.keyOrNew() : "console-credit-" + seen;
     Balances balances = engine.balances().withReason(context.reason(context.note()));

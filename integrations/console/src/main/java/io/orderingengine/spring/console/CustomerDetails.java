@@ -16,6 +16,9 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,9 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
    * scroll past the orders to the balance history.
    */
   private static final PageRequest NEWEST = PageRequest.newestFirst(8);
+
+  /** The number of a customer's orders among which amounts due are found. */
+  private static final int MAX_SCANNED = 5_000;
 
   Html of(User user) {
     String here = EntityType.CUSTOMER.url(user.id().value());
@@ -40,7 +46,8 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.EXTERNAL_ID, user.externalId(),
                 Message.BALANCE, balance(user),
                 Message.CREATED, user.createdAt()),
-            new CreditActions(engine).links(html, user.id())),
+            new CreditActions(engine).links(html, user)),
+        debts(user),
         orders(user, here + "&orders="),
         statement(user, here + "&history="),
         coupons(user, here + "&coupons="));
@@ -48,6 +55,37 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
 
   private @Nullable Money balance(User user) {
     return engine.balances().find(user.id()).map(Balance::amount).orElse(null);
+  }
+
+  /** Renders the orders for which the customer owes money, or returns null if there are none. */
+  private @Nullable Html debts(User user) {
+    List<Order> all =
+        Page.stream(
+                PageRequest.newestFirst(PageRequest.MAX_SIZE),
+                page -> engine.orders().page(OrderQuery.all().ofUser(user.id()), page))
+            .limit(MAX_SCANNED + 1)
+            .toList();
+    List<Order> debts =
+        all.stream().filter(AmountDueActions::isDebt).limit(PageRequest.MAX_SIZE).toList();
+    if (debts.isEmpty() && all.size() <= MAX_SCANNED) {
+      return null;
+    }
+    boolean hasMoney = Objects.requireNonNullElse(balance(user), Money.ZERO).isPositive();
+    return html.section(
+        Message.AMOUNTS_DUE,
+        html.table(
+            List.of(Message.ORDER, Message.STATUS, Message.AMOUNT_DUE, Message.CHANGE),
+            OrderWithAccount.read(engine, debts).map(debt -> debtRow(debt, hasMoney)).toList()),
+        all.size() > MAX_SCANNED ? html.hint(Message.NEWEST_ONLY, MAX_SCANNED) : null);
+  }
+
+  private List<@Nullable Object> debtRow(OrderWithAccount debt, boolean hasMoney) {
+    Order order = debt.order();
+    return Arrays.asList(
+        LocalizedHtml.link(EntityType.ORDER, order.id().value()),
+        OrderDetails.status(html.context(), debt),
+        order.toPay(),
+        hasMoney ? html.actionLink("collect", Message.COLLECT, order, Map.of()) : null);
   }
 
   private Html orders(User user, String more) {
@@ -97,20 +135,27 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.AMOUNT,
                 Message.BALANCE_AFTER,
                 Message.REASON),
-            lines.items().stream().map(CustomerDetails::lineRow).toList()),
+            lines.items().stream().map(this::lineRow).toList()),
         html.nextPageLink(more, lines));
   }
 
-  private static List<@Nullable Object> lineRow(StatementLine line) {
+  /** A top-up or a withdrawal whose reason the console has written is an operator's credit. */
+  private List<@Nullable Object> lineRow(StatementLine line) {
     BalanceEntry entry = line.entry();
-    return Arrays.asList(
-        entry.createdAt(),
-        entry.type(),
-        entry.amount(),
-        line.balanceAfter(),
-        entry.orderId() == null
-            ? entry.reason()
-            : LocalizedHtml.link(EntityType.ORDER, entry.orderId().value()));
+    Object type = entry.type();
+    Object details = entry.reason();
+    String[] operatorAndNote =
+        Objects.requireNonNullElse(entry.reason(), "")
+            .split(Pattern.quote(PageContext.BY_CONSOLE + ": "), 2);
+    if (entry.orderId() != null) {
+      details = LocalizedHtml.link(EntityType.ORDER, entry.orderId().value());
+    } else if (operatorAndNote.length == 2) {
+      Message label =
+          entry.amount().isPositive() ? Message.CREDIT_GIVEN_BY : Message.CREDIT_TAKEN_BY;
+      type = html.context().translate(label, operatorAndNote[0]);
+      details = operatorAndNote[1];
+    }
+    return Arrays.asList(entry.createdAt(), type, entry.amount(), line.balanceAfter(), details);
   }
 
   private Html coupons(User user, String more) {

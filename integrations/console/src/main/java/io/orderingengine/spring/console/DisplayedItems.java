@@ -8,6 +8,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes an order's items, so that an exchange looks like neither a refund nor a free item. */
@@ -31,6 +32,30 @@ record DisplayedItems(Order order, List<Exchange> exchanges) {
         .filter(item -> item.quantity() > exchangedUnits(item))
         .map(item -> (item.quantity() - exchangedUnits(item)) + " × " + OrderDetails.name(item))
         .collect(Collectors.joining(", "));
+  }
+
+  /** Lists the units that were neither refunded nor exchanged. */
+  static String remaining(Order order) {
+    return order.items().stream()
+        .filter(item -> item.quantity() > item.refunded())
+        .map(item -> (item.quantity() - item.refunded()) + " × " + OrderDetails.name(item))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Returns the item whose units a replacement stands for; empty for an item that was ordered. */
+  Optional<OrderItem> replacedBy(OrderItem item) {
+    return exchanges.stream()
+        .filter(exchange -> exchange.replacementItemId() == item.id())
+        .findAny()
+        .flatMap(exchange -> item(exchange.returnedItemId()));
+  }
+
+  String nameOf(long itemId) {
+    return item(itemId).map(OrderDetails::name).orElse("");
+  }
+
+  private Optional<OrderItem> item(long id) {
+    return order.items().stream().filter(item -> item.id() == id).findAny();
   }
 
   long exchangedUnits(OrderItem item) {
@@ -59,7 +84,7 @@ record DisplayedItems(Order order, List<Exchange> exchanges) {
   }
 
   /** Returns the unit price, or a text with the value of a replacement. */
-  Object price(OrderItem item, PageContext context) {
+  private Object price(OrderItem item, PageContext context) {
     return exchanges.stream()
         .filter(exchange -> exchange.replacementItemId() == item.id())
         .findAny()

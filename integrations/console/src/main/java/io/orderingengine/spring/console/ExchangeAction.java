@@ -4,7 +4,6 @@ import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.NotExchangeable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.ReturnedItem;
@@ -16,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Prepares the action that exchanges units for another option of the same product. */
+/** Prepares the action that replaces units with an option of the same product. */
 record ExchangeAction(OrderForm form) {
   private static final String REPLACEMENT = "replacement-";
 
@@ -39,17 +38,32 @@ record ExchangeAction(OrderForm form) {
   }
 
   private Stream<Supplier<Preview<Order>>> candidates(OptionUnits units) {
-    return otherOptions(units)
-        .filter(option -> option.forSale() && option.stock() > 0)
+    return offered(units)
+        .filter(option -> option.stock() > 0)
         .map(option -> () -> form.preview().exchange(units.returned(1, true), option.id()));
   }
 
-  private Stream<ProductOption> otherOptions(OptionUnits units) {
+  /** Offers the units' own option only after shipment, and then even if it is off sale. */
+  private Stream<ProductOption> offered(OptionUnits units) {
+    return options(units)
+        .filter(
+            option ->
+                isOwn(option, units)
+                    ? units.origin() == ReturnedItem.Origin.FROM_CUSTOMER
+                    : option.forSale());
+  }
+
+  private static boolean isOwn(ProductOption option, OptionUnits units) {
+    return option.id().equals(units.first().optionId());
+  }
+
+  private Stream<ProductOption> options(OptionUnits units) {
     Catalog catalog = form.engine().catalog();
-    ProductOptionId old = units.first().optionId();
-    return catalog.findOption(old).flatMap(option -> catalog.find(option.productId())).stream()
-        .flatMap(product -> product.options().stream())
-        .filter(option -> !option.id().equals(old));
+    return catalog
+        .findOption(units.first().optionId())
+        .flatMap(option -> catalog.find(option.productId()))
+        .stream()
+        .flatMap(product -> product.options().stream());
   }
 
   PreparedAction prepare() {
@@ -67,24 +81,44 @@ record ExchangeAction(OrderForm form) {
             html.hint(Message.EXCHANGE_HINT),
             RestockField.dropDown(html, Message.OLD_UNITS),
             html.note());
-    var action = new PreparedAction(form.target(), inputs, this::exchange).withEngineReplay();
+    var action =
+        new PreparedAction(form.target(), inputs, this::exchange)
+            .withReview(review())
+            .withEngineReplay();
     return preview()
         .map(preview -> action.offeredIf(preview, form.context()))
         .orElseGet(() -> action.refused(form.context().translate(Message.NO_REPLACEMENT)));
   }
 
+  /**
+   * Units that are replaced by their own option are usually broken, so restocking needs a review.
+   */
+  private Review review() {
+    PageContext context = form.context();
+    boolean isOwn =
+        OptionUnits.all(form.order())
+            .anyMatch(
+                units ->
+                    context.number(REPLACEMENT + units.field())
+                        == units.first().optionId().value());
+    return isOwn && !context.parameter(RestockField.FIELD).equals("false")
+        ? Review.required(context.translate(Message.RESTOCKS_SAME_OPTION))
+        : Review.NONE;
+  }
+
   private Optional<List<Object>> row(OptionUnits units) {
     PageContext context = form.context();
     Map<String, String> options = new LinkedHashMap<>(Map.of("", "–"));
-    otherOptions(units)
-        .filter(ProductOption::forSale)
+    offered(units)
         .forEach(
             option ->
                 options.put(
                     "" + option.id(),
                     context.translate(
                         Message.OPTION_WITH_STOCK,
-                        option.value(),
+                        isOwn(option, units)
+                            ? context.translate(Message.SAME_OPTION)
+                            : option.value(),
                         option.stock(),
                         context.format(option.price()))));
     String field = REPLACEMENT + units.field();
@@ -110,7 +144,7 @@ record ExchangeAction(OrderForm form) {
     OptionUnits units = rows.get(0);
     ReturnedItem returned = units.entered(context).orElseThrow();
     ProductOption replacement =
-        otherOptions(units)
+        options(units)
             .filter(option -> option.id().value() == context.number(REPLACEMENT + units.field()))
             .findAny()
             .orElseThrow(this::incomplete);

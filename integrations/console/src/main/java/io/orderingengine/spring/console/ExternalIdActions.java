@@ -81,10 +81,9 @@ record ExternalIdActions(OrderingEngine engine) {
             tag(
                 "div",
                 tag("label", context.translate(Message.NEW_EXTERNAL_ID), input),
-                html.hint(Message.EXTERNAL_ID_HINT),
-                review.isEmpty() ? null : Html.note("review", review)),
+                html.hint(Message.EXTERNAL_ID_HINT)),
             () -> review.isEmpty() ? CatalogActions.UNCHANGED : run(context, change, next, review))
-        .withReview(review);
+        .withReview(Review.required(review));
   }
 
   private static String shown(PageContext context, String externalId) {

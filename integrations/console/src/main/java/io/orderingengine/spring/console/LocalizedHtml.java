@@ -34,6 +34,7 @@ record LocalizedHtml(PageContext context) {
       Set.of(
           Message.CANCEL_ORDER,
           Message.WAIVE,
+          Message.COLLECT,
           Message.TAKE_CREDIT,
           Message.CANCEL_ORDERS,
           Message.REFUND_ORDER,
@@ -60,10 +61,14 @@ record LocalizedHtml(PageContext context) {
           Message.VOID_SHIPMENT,
           Message.EXCHANGE);
 
-  private static final String CONFIRMED = "confirmed";
+  static final String CONFIRMED = "confirmed";
+
+  static boolean needsButton(Message action) {
+    return CONFIRMED_BY_BUTTON.contains(action);
+  }
 
   static boolean isConfirmed(Message action, PageContext context) {
-    return !CONFIRMED_BY_BUTTON.contains(action) || context.parameter(CONFIRMED).equals("true");
+    return !needsButton(action) || context.parameter(CONFIRMED).equals("true");
   }
 
   /** Formats a value for a table cell or a definition list. Returns null for a null value. */
@@ -160,48 +165,72 @@ record LocalizedHtml(PageContext context) {
     return tag(
         "label",
         context.translate(label),
-        tag("input", Map.of("name", name, "value", value, "size", 12)));
+        input("input", name, Map.of("value", value, "size", 16)));
+  }
+
+  /** Renders a labelled field for a date. */
+  Html dateField(String name, Message label, String value) {
+    return tag(
+        "label",
+        context.translate(label),
+        input("input", name, Map.of("type", "date", "value", value)));
+  }
+
+  /** Renders a labelled field for several lines. Browsers drop a line break after the start tag. */
+  Html textArea(String name, String label, String defaultValue) {
+    String value = context.parameters().getOrDefault(name, defaultValue);
+    int rows = (int) Math.min(8, Math.max(2, value.lines().count()));
+    return tag(
+        "label",
+        Map.of("class", "wide"),
+        label,
+        input("textarea", name, Map.of("rows", rows), "\n" + value));
+  }
+
+  /** Renders a control, followed by the reason if its submitted value was refused. */
+  private List<Html> input(String element, String name, Object... parts) {
+    InvalidInputException problem = context.problem();
+    List<Object> all = new ArrayList<>(List.of(Map.of("name", name)));
+    all.addAll(List.of(parts));
+    if (problem == null || !problem.field.equals(name)) {
+      return List.of(tag(element, all.toArray()));
+    }
+    all.add(Map.of("aria-invalid", true, "aria-describedby", "problem", "autofocus", ""));
+    return List.of(
+        tag(element, all.toArray()),
+        tag("span", Map.of("id", "problem", "class", "problem"), problem.getMessage()));
   }
 
   /** Renders a quantity input for a table row. */
   Html units(String name, String label, long defaultValue, long max) {
     Object value = context.parameters().containsKey(name) ? context.parameter(name) : defaultValue;
     return tag(
-        "input",
-        Map.of(
-            "type",
-            "number",
-            "name",
+        "span",
+        input(
+            "input",
             name,
-            "value",
-            value,
-            "min",
-            0,
-            "max",
-            max,
-            "aria-label",
-            label));
+            Map.of("type", "number", "value", value, "min", 0, "max", max, "aria-label", label)));
   }
 
   /** Renders the input for the operator's note, which {@link PageContext#note} reads. */
   Html note() {
-    return note(Message.NOTE);
+    return note(Message.NOTE, Map.of());
   }
 
-  Html note(Message label) {
+  Html requiredNote() {
+    return note(Message.REQUIRED_NOTE, Map.of("required", ""));
+  }
+
+  private Html note(Message label, Map<String, ?> attributes) {
     return tag(
         "label",
         Map.of("class", "wide"),
         context.translate(label),
-        tag(
+        input(
             "input",
-            Map.of(
-                "name",
-                "note",
-                "value",
-                context.parameter("note"),
-                "maxlength",
-                PageContext.MAX_NOTE)));
+            "note",
+            Map.of("value", context.parameter("note"), "maxlength", PageContext.MAX_NOTE),
+            attributes));
   }
 
   /** Renders a drop-down list from a map of values to labels. */
@@ -236,23 +265,30 @@ record LocalizedHtml(PageContext context) {
    * operator.
    */
   @Nullable Html actionLink(String code, Message text, Map<String, ?> parameters) {
-    return context.mayTake(code)
-        ? tag(
-            "a",
-            Map.of("class", "act " + style(text), "href", url("act", parameters, "do", code)),
-            context.translate(text))
-        : null;
+    return context.mayTake(code) ? styledLink("act " + style(text), code, text, parameters) : null;
+  }
+
+  /** Renders a link to an action that the user may take. */
+  Html styledLink(String style, String code, Message text, Map<String, ?> parameters) {
+    return tag(
+        "a",
+        Map.of("class", style, "href", url("act", parameters, "do", code)),
+        context.translate(text));
+  }
+
+  @Nullable Html actionLink(String code, Message text, Order order, Map<String, ?> others) {
+    return actionLink(code, text, onOrder(order, others));
   }
 
   /**
-   * Renders a link to an action on an order. The link has the order's version, so that a browser
-   * cannot reload a submitted form as a new one.
+   * Returns the parameters of an action on an order. They include the order's version, so that a
+   * browser cannot reload a submitted form as a new one.
    */
-  @Nullable Html actionLink(String code, Message text, Order order, Map<String, ?> others) {
+  static Map<String, Object> onOrder(Order order, Map<String, ?> others) {
     Map<String, Object> parameters = new TreeMap<>(others);
     parameters.put("id", order.id());
     parameters.put(ActionForm.SEEN, order.version());
-    return actionLink(code, text, parameters);
+    return parameters;
   }
 
   /**
@@ -303,7 +339,10 @@ record LocalizedHtml(PageContext context) {
         tag(
             "button",
             Map.of("class", "primary " + style(action)),
-            CONFIRMED_BY_BUTTON.contains(action) ? Map.of("name", CONFIRMED, "value", true) : null,
+            action == Message.SUBMIT_AGAIN
+                ? null
+                : Map.of(
+                    "name", needsButton(action) ? CONFIRMED : PageContext.PRESSED, "value", true),
             text),
         List.of(others));
   }

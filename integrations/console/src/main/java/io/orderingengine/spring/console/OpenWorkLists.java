@@ -3,7 +3,6 @@ package io.orderingengine.spring.console;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderState;
 import io.orderingengine.report.Reports;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -137,7 +136,7 @@ record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
     if (order.toPay().isPositive()) {
       links.add(html.actionLink("confirm", Message.RECORD_PAYMENT, order, Map.of()));
     }
-    if (order.state() != OrderState.AWAITING_PAYMENT && !ShipmentActions.hasUnitsToShip(order)) {
+    if (AmountDueActions.isDebt(order) && !ShipmentActions.hasUnitsToShip(order)) {
       links.add(html.actionLink("write-off", Message.WRITE_OFF, order, Map.of()));
     } else if (ShipmentActions.hasShippedUnits(order)) {
       links.add(html.actionLink("refund-items", Message.REFUND_ITEMS, order, Map.of()));

@@ -6,14 +6,13 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
-import io.orderingengine.order.Refund;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Prepares the actions that cancel an order, accept it unpaid, or waive its amount due. */
+/** Prepares the actions that cancel an order, or accept it unpaid. */
 record OrderActions(OrderingEngine engine) {
 
   PreparedAction cancel(PageContext context) {
@@ -23,7 +22,7 @@ record OrderActions(OrderingEngine engine) {
             form,
             form.preview().cancel(),
             Html.NOTHING,
-            () -> view(context, form.keyedOrders()).cancel(id, context.keyOrNew()))
+            () -> view(form, form.keyedOrders()).cancel(id, context.keyOrNew()))
         .withEngineReplay();
   }
 
@@ -33,7 +32,7 @@ record OrderActions(OrderingEngine engine) {
         form,
         form.preview().returnUnpaid(),
         Html.NOTHING,
-        () -> view(context, form.orders()).returnUnpaid(form.order().id()));
+        () -> view(form, form.orders()).returnUnpaid(form.order().id()));
   }
 
   PreparedAction returnAllUnpaid(PageContext context) {
@@ -42,11 +41,11 @@ record OrderActions(OrderingEngine engine) {
         form,
         form.preview().returnAllUnpaid(),
         Html.note("review", context.translate(Message.RETURN_ALL_HINT)),
-        () -> view(context, form.orders()).returnAllUnpaid(form.order().id()));
+        () -> view(form, form.orders()).returnAllUnpaid(form.order().id()));
   }
 
-  private static Orders view(PageContext context, Orders orders) {
-    return RefundDestination.chosen(context).apply(RestockField.apply(context, orders));
+  private static Orders view(OrderForm form, Orders orders) {
+    return form.refundingAsChosen(RestockField.apply(form.context(), orders));
   }
 
   private PreparedAction cancellation(
@@ -77,7 +76,7 @@ record OrderActions(OrderingEngine engine) {
     Money refund = form.preview().released(after);
     Html total =
         Html.note("review", context.translate(Message.CANCEL_HINT, context.format(refund)));
-    if (!form.preview().offersStoreCredit()) {
+    if (!form.offersStoreCredit()) {
       return total;
     }
     List<Html> splits = new ArrayList<>();
@@ -113,27 +112,5 @@ record OrderActions(OrderingEngine engine) {
                     .acceptUnpaid(order.id())
                     .map(after -> ActionResult.fromVersions(order, after)))
         .offeredIf(form.preview().acceptUnpaid(), context);
-  }
-
-  PreparedAction waive(PageContext context) {
-    var form = OrderForm.read(engine, context);
-    Preview<Refund> preview = form.preview().waive();
-    Money waived = preview.result().map(Refund::deducted).orElse(form.order().toPay());
-    Html inputs =
-        tag(
-            "div",
-            form.items(),
-            Html.note("review", context.translate(Message.WAIVE_HINT, context.format(waived))),
-            form.html().hint(Message.WAIVE_OR_WRITE_OFF),
-            form.html().note());
-    return new PreparedAction(
-            form.target(),
-            inputs,
-            () ->
-                ActionResult.from(
-                    WaiverFallback.waive(form),
-                    waiver -> ActionResult.of(ActionResultType.WAIVED, waiver.deducted().amount())))
-        .offeredIf(preview, context)
-        .withEngineReplay();
   }
 }

@@ -4,8 +4,10 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Exports the orders that match the order list's filter as CSV, one order per row. */
-record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
+record OrderExport(OrderingEngine engine, Clock clock) {
   /** A format that Excel parses as a date and time in every locale. */
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
@@ -42,9 +44,11 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
           Message.CHARGEBACKS,
           Message.RECOVERED,
           Message.NET_SALES,
-          OrderHistoryType.WRITTEN_OFF);
+          OrderHistoryType.WRITTEN_OFF,
+          Message.WAIVED);
 
   CsvFile file(PageContext context) {
+    ZoneId zone = context.zone();
     return new CsvFile(
         "orders-" + LocalDate.ofInstant(clock.instant(), zone) + ".csv",
         COLUMNS.stream()
@@ -52,20 +56,28 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
                 column ->
                     context.label(column) + (column == Message.CREATED ? " (" + zone + ")" : ""))
             .toList(),
-        new OrderListFilter(engine, context, clock).batches().flatMap(this::rows));
+        new OrderListFilter(engine, context, clock).batches().flatMap(batch -> rows(batch, zone)));
   }
 
-  private Stream<List<@Nullable Object>> rows(List<Order> batch) {
+  private Stream<List<@Nullable Object>> rows(List<Order> batch, ZoneId zone) {
+    Map<OrderId, Money> waived = WaivedAmounts.of(engine, batch);
     Map<UserId, String> names = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
-        .map(each -> row(each, names.computeIfAbsent(each.order().userId(), this::name)));
+        .map(
+            each ->
+                row(
+                    each,
+                    names.computeIfAbsent(each.order().userId(), this::name),
+                    waived.get(each.order().id()),
+                    zone));
   }
 
   private String name(UserId customer) {
     return engine.users().find(customer).map(User::name).orElse("");
   }
 
-  private List<@Nullable Object> row(OrderWithAccount listed, String customer) {
+  private List<@Nullable Object> row(
+      OrderWithAccount listed, String customer, @Nullable Money waived, ZoneId zone) {
     Order order = listed.order();
     OrderAccount account = listed.account();
     return Arrays.asList(
@@ -85,6 +97,7 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
         account.chargebacks(),
         account.recovered(),
         account.net(),
-        account.writtenOff());
+        account.writtenOff(),
+        waived);
   }
 }

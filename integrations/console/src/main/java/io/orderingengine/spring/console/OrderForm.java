@@ -37,7 +37,7 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
    * Returns the order version that the form displayed, or the current version if a scripted client
    * sent no version.
    */
-  private long version() {
+  long version() {
     return isScripted() ? order.version() : context.number(ActionForm.SEEN);
   }
 
@@ -81,16 +81,39 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
    */
   ActionTarget target(String address) {
     var details = OrderDetails.of(engine, html(), order);
-    return new ActionTarget(
-        address,
-        context.translate(Message.ORDER) + " " + order.id(),
-        order.version(),
-        tag("div", details.facts(), details.openPaymentWarning()),
-        details.history());
+    return new ActionTarget(address, name(), order.version(), details.facts(), details.history());
+  }
+
+  String name() {
+    return context.translate(Message.ORDER) + " " + order.id();
+  }
+
+  /** Returns whether the customer's data was erased, so that nobody could spend store credit. */
+  boolean isCustomerErased() {
+    return engine.users().find(order.userId()).filter(user -> user.name().isEmpty()).isPresent();
+  }
+
+  /** Refuses store credit in a form that was opened before the customer was erased. */
+  void requireCustomerForCredit() {
+    if (context.isFromBrowser() && isCustomerErased()) {
+      throw new InvalidInputException(context.translate(Message.CUSTOMER_ERASED));
+    }
+  }
+
+  boolean offersStoreCredit() {
+    return preview().supportsStoreCredit() && !isCustomerErased();
+  }
+
+  /** Returns a view that sends refunds where the form says. */
+  Orders refundingAsChosen(Orders orders) {
+    if (RefundDestination.isCredit(context)) {
+      requireCustomerForCredit();
+    }
+    return RefundDestination.chosen(context).apply(orders);
   }
 
   Html items() {
-    return tag("p", DisplayedItems.of(engine, order).summary());
+    return tag("p", DisplayedItems.remaining(order));
   }
 
   /** Adds to a result how much of a refund through the provider has not been sent yet. */

@@ -15,12 +15,15 @@ import io.orderingengine.value.Position;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OrderListFilter {
   static final String[] FIELDS = {
-    "option", "product", "coupon", "state", "status", "hours", "least", "most"
+    "option", "product", "coupon", "state", "status", "hours", "least", "most", "first", "last"
   };
 
   /** The order states, sorted as in the filter's drop-down list. */
@@ -124,9 +127,15 @@ final class OrderListFilter {
       return List.of();
     }
     CouponId coupon = has("coupon") ? CouponId.of(context.id("coupon")) : null;
-    Instant since =
-        hours() == UNLIMITED_HOURS ? null : clock.instant().minus(Duration.ofHours(hours()));
-    var query = new OrderQuery(states, null, null, coupon, since, null);
+    Instant since = since();
+    Instant before = has("last") ? startOf(date("last").plusDays(1)) : null;
+    if (has("first") && has("last") && date("first").isAfter(date("last"))) {
+      throw new InvalidInputException(context.translate(Message.INVALID_DATES));
+    }
+    if (since != null && before != null && !since.isBefore(before)) {
+      return List.of();
+    }
+    var query = new OrderQuery(states, null, null, coupon, since, before);
     if (has("product")) {
       return engine.catalog().find(ProductId.of(context.id("product"))).stream()
           .flatMap(product -> product.options().stream())
@@ -135,6 +144,39 @@ final class OrderListFilter {
     }
     return List.of(
         has("option") ? query.withOption(ProductOptionId.of(context.id("option"))) : query);
+  }
+
+  private @Nullable Instant since() {
+    return Stream.of(
+            hours() == UNLIMITED_HOURS ? null : clock.instant().minus(Duration.ofHours(hours())),
+            has("first") ? startOf(date("first")) : null)
+        .filter(Objects::nonNull)
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  private LocalDate date(String field) {
+    return ReportPeriod.date(context.parameter(field))
+        .filter(date -> date.getYear() > 1970 && date.getYear() < 9999)
+        .orElseThrow(() -> new InvalidInputException(context.translate(Message.INVALID_DATES)));
+  }
+
+  private Instant startOf(LocalDate date) {
+    return date.atStartOfDay(context.zone()).toInstant();
+  }
+
+  /** Renders links that set the dates to this month or the last, and keep the other conditions. */
+  List<Html> months(LocalizedHtml html) {
+    YearMonth now = YearMonth.from(clock.instant().atZone(context.zone()));
+    return List.of(
+        html.link(urlOf(now), Message.THIS_MONTH),
+        html.link(urlOf(now.minusMonths(1)), Message.PREVIOUS_MONTH));
+  }
+
+  private String urlOf(YearMonth month) {
+    Map<String, Object> parameters = new TreeMap<>(context.without("hours").parameters(FIELDS));
+    parameters.putAll(Map.of("first", month.atDay(1), "last", month.atEndOfMonth()));
+    return LocalizedHtml.url("orders", parameters);
   }
 
   /** Returns a predicate for the filter conditions that {@link OrderQuery} does not support. */
@@ -253,6 +295,8 @@ final class OrderListFilter {
         html.dropDown("state", Message.STATUS, states, state()),
         status(html),
         html.dropDown("hours", Message.CREATED, periods(), "" + hours()),
+        html.dateField("first", Message.FIRST_DAY, context.parameter("first")),
+        html.dateField("last", Message.LAST_DATE, context.parameter("last")),
         html.field("least", Message.MIN_TOTAL, ""),
         html.field("most", Message.MAX_TOTAL, ""),
         tag("button", context.translate(Message.FILTER)));

@@ -86,7 +86,7 @@ record OrderPreview(OrderingEngine engine, Order order) {
   }
 
   /** Returns whether the order holds provider money, and the application supports store credit. */
-  boolean offersStoreCredit() {
+  boolean supportsStoreCredit() {
     return order.heldFromProviders().isPositive()
         && Preview.of(engine.orders(), orders -> orders.asStoreCredit().cancel(order.id()))
             .isKnown();

@@ -40,15 +40,4 @@ record OrderWithAccount(Order order, OrderAccount account) {
   boolean isWrittenOff() {
     return account.writtenOff().isPositive();
   }
-
-  /**
-   * Returns the refunds without units, or null unless they are certain to be a part of the
-   * account's refunds. The order's own figure includes waivers and refunds that were never sent.
-   */
-  @Nullable Money refundedWithoutUnits() {
-    return account.deducted().isPositive()
-            || account.refunds().compareTo(order.refundedAmount()) < 0
-        ? null
-        : OrderDetails.nullIfZero(order.otherRefunds());
-  }
 }

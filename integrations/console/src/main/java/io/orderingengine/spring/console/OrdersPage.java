@@ -54,6 +54,7 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         tag(
             "p",
             Map.of("class", "links"),
+            filter.months(html),
             Stream.of(BulkCommand.CANCEL, BulkCommand.REFUND)
                 .filter(command -> filter.isNarrow())
                 .map(command -> html.actionLink(command.code, command.title, parameters))

@@ -2,12 +2,16 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
+import io.orderingengine.order.NotWaivable;
 import io.orderingengine.order.TooMuchRefunded;
+import io.orderingengine.payment.NotCollectable;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import io.orderingengine.value.SearchText;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param csrfField the hidden form field with the application's CSRF token
  * @param money the format for displaying and parsing amounts
  * @param operator the user's name, or null if the user has read-only access
+ * @param zone the time zone in which the shop's days begin
+ * @param problem why the submitted form is shown again, or null
  */
 record PageContext(
     Locale language,
@@ -31,12 +37,19 @@ record PageContext(
     Html csrfField,
     MoneyFormat money,
     @Nullable String operator,
-    ActionRules rules) {
+    ActionRules rules,
+    ZoneId zone,
+    @Nullable InvalidInputException problem) {
   private static final Money EXAMPLE = Money.of(120_000);
   private static final int MAX_NAME = 200;
   private static final int MAX_REASON = 255;
+
+  /** Follows the operator's name in each reason. */
+  static final String BY_CONSOLE = " (console)";
+
   static final int MAX_NOTE = 200;
   static final String KEY = "key";
+  static final String PRESSED = "pressed";
 
   PageContext(
       Locale language,
@@ -44,7 +57,15 @@ record PageContext(
       Html csrfField,
       MoneyFormat money,
       @Nullable String operator) {
-    this(language, parameters, csrfField, money, operator, ActionRules.DEFAULT);
+    this(
+        language,
+        parameters,
+        csrfField,
+        money,
+        operator,
+        ActionRules.DEFAULT,
+        ZoneOffset.UTC,
+        null);
   }
 
   boolean mayAct() {
@@ -99,13 +120,14 @@ record PageContext(
         .orElseThrow(
             () ->
                 new InvalidInputException(
+                    name,
                     translate(Message.INVALID_AMOUNT, parameter(name), money.plain(EXAMPLE))));
   }
 
   Money positiveAmount(String name) {
     Money amount = amount(name);
     if (!amount.isPositive()) {
-      throw new InvalidInputException(translate(Message.ZERO_AMOUNT));
+      throw new InvalidInputException(name, translate(Message.ZERO_AMOUNT));
     }
     return amount;
   }
@@ -115,7 +137,9 @@ record PageContext(
     return new MoneyFormat(null)
         .parse(parameter(name))
         .orElseThrow(
-            () -> new InvalidInputException(translate(Message.INVALID_QUANTITY, parameter(name))))
+            () ->
+                new InvalidInputException(
+                    name, translate(Message.INVALID_QUANTITY, parameter(name))))
         .amount();
   }
 
@@ -138,9 +162,15 @@ record PageContext(
   /** Returns the operator's note, which may be empty. */
   String note() {
     if (parameter("note").length() > MAX_NOTE) {
-      throw new InvalidInputException(translate(Message.NOTE_TOO_LONG, MAX_NOTE));
+      throw new InvalidInputException("note", translate(Message.NOTE_TOO_LONG, MAX_NOTE));
     }
     return parameter("note");
+  }
+
+  void requireNote() {
+    if (note().isEmpty()) {
+      throw new InvalidInputException("note", translate(Message.NOTE_MISSING));
+    }
   }
 
   /**
@@ -157,7 +187,7 @@ record PageContext(
 
   String reason(String scope, String note) {
     String name = Objects.requireNonNull(operator);
-    String rest = " (console)" + scope + (note.isEmpty() ? "" : ": " + note);
+    String rest = BY_CONSOLE + scope + (note.isEmpty() ? "" : ": " + note);
     int length = Math.min(name.length(), Math.min(MAX_NAME, MAX_REASON - rest.length()));
     return (name.substring(0, length) + rest).replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
   }
@@ -166,7 +196,19 @@ record PageContext(
   PageContext without(String name) {
     Map<String, String> others = new HashMap<>(parameters);
     others.remove(name);
-    return new PageContext(language, others, csrfField, money, operator, rules);
+    return new PageContext(language, others, csrfField, money, operator, rules, zone, problem);
+  }
+
+  PageContext with(InvalidInputException invalid) {
+    return new PageContext(language, parameters, csrfField, money, operator, rules, zone, invalid);
+  }
+
+  /**
+   * Returns whether a browser has submitted the form. Only the submit button sends this field, so
+   * released scripts are exempt from the rules that were added for operators.
+   */
+  boolean isFromBrowser() {
+    return !parameter(PRESSED).isEmpty();
   }
 
   /**
@@ -187,6 +229,12 @@ record PageContext(
     if (rejection instanceof TooMuchRefunded refund) {
       return translate(
           Message.TOO_MUCH_REFUNDED, format(refund.requested()), format(refund.refundable()));
+    }
+    if (rejection instanceof NotCollectable debt && debt.amountDue().isPositive()) {
+      return translate(Message.ABOVE_DUE, format(debt.amountDue()));
+    }
+    if (rejection instanceof NotWaivable debt && debt.waivable().isPositive()) {
+      return translate(Message.ABOVE_DUE, format(debt.waivable()));
     }
     if (rejection instanceof ExternalIdTaken taken) {
       return translate(Message.EXTERNAL_ID_HOLDER, taken.externalId(), "" + taken.takenBy());

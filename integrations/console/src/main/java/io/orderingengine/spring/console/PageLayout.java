@@ -5,6 +5,7 @@ import static io.orderingengine.spring.console.Html.tag;
 import java.security.Principal;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import org.springframework.web.servlet.function.ServerRequest;
@@ -33,6 +34,9 @@ record PageLayout(
           "/repayments",
           Message.REFUNDS);
 
+  /** The pages that can show the details of an order. */
+  private static final Set<String> WITH_ORDERS = Set.of("/find", "/act");
+
   static PageLayout of(ServerRequest request, PageContext context) {
     String path = request.uri().getRawPath();
     return new PageLayout(
@@ -57,6 +61,9 @@ record PageLayout(
             title(content),
             tag("link", Map.of("rel", "icon", "href", "data:,")),
             tag("link", Map.of("rel", "stylesheet", "href", "console.css")),
+            WITH_ORDERS.contains(path.substring(base.length()))
+                ? tag("link", Map.of("rel", "stylesheet", "href", "order.css"))
+                : null,
             tag("script", Map.of("type", "module", "src", "console.js"))),
         tag(
             "body",

@@ -7,10 +7,7 @@ import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.Payments;
-import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
-import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.ArrayList;
@@ -19,14 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Prepares the actions that record a provider payment, write off a debt, or resolve a pending
- * refund.
- */
-record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts) {
+/** Prepares the action that records a provider payment. */
+record PaymentActions(OrderingEngine engine) {
 
   /**
    * Prepares the action that records a provider payment. If the amount differs from the amount due,
@@ -52,9 +44,9 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
     ActionResult repeat = ActionResult.of(ActionResultType.PAYMENT_KNOWN, alreadyRecorded.amount());
     return new PreparedAction(
             form.target(),
-            paymentInputs(form, earlier, isTracked, difference),
+            paymentInputs(form, earlier, isTracked),
             () -> record(form, isTracked, repeat))
-        .withReview(difference)
+        .withReview(difference.isEmpty() ? plainReview(form) : Review.required(difference))
         .withReplay(
             () ->
                 typed
@@ -62,6 +54,17 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
                     .map(
                         amount ->
                             ActionResult.of(ActionResultType.PAYMENT_REPEATED, amount.amount())));
+  }
+
+  /** Returns what a form shows that the operator has edited back to the amount due. */
+  private static Review plainReview(OrderForm form) {
+    PageContext context = form.context();
+    try {
+      Money amount = context.positiveAmount("amount");
+      return Review.optional(context.translate(Message.PAYMENT_RECORDS, context.format(amount)));
+    } catch (InvalidInputException invalid) {
+      return Review.failed(invalid);
+    }
   }
 
   /**
@@ -77,8 +80,7 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
     return totals;
   }
 
-  private static Html paymentInputs(
-      OrderForm form, Map<String, Money> earlier, boolean isTracked, String difference) {
+  private static Html paymentInputs(OrderForm form, Map<String, Money> earlier, boolean isTracked) {
     PageContext context = form.context();
     Money due = form.order().toPay();
     List<Html> notes = new ArrayList<>();
@@ -95,8 +97,7 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
         form.html().field("reference", Message.REFERENCE, ""),
         form.html()
             .field("amount", Message.AMOUNT, due.isPositive() ? context.money().plain(due) : ""),
-        form.html().note(),
-        difference.isEmpty() ? null : Html.note("review", difference));
+        form.html().note());
   }
 
   /**
@@ -153,7 +154,7 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
     Money amount = context.positiveAmount("amount");
     String reference = context.parameter("reference");
     if (reference.isEmpty()) {
-      throw new InvalidInputException(context.translate(Message.REFERENCE_MISSING));
+      throw new InvalidInputException("reference", context.translate(Message.REFERENCE_MISSING));
     }
     if (!isTracked && (order.status() != OrderStatus.PLACED || !amount.equals(order.toPay()))) {
       throw new InvalidInputException(context.translate(Message.EXACT_PAYMENT_ONLY));
@@ -166,86 +167,5 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
     ActionResult recorded = ActionResult.of(ActionResultType.PAYMENT_RECORDED, amount.amount());
     return outcome.map(
         after -> (after.version() == order.version() ? repeat : recorded).withDetail(reference));
-  }
-
-  PreparedAction writeOff(PageContext context) {
-    var form = OrderForm.read(engine, context);
-    Order order = form.order();
-    String due = context.format(order.toPay());
-    Message hint =
-        order.status() == OrderStatus.PLACED
-            ? Message.WRITE_OFF_INVOICE_HINT
-            : Message.WRITE_OFF_HINT;
-    return new PreparedAction(
-            form.target(),
-            tag("div", Html.note("review", context.translate(hint, due)), form.html().note()),
-            () ->
-                form.payments()
-                    .writeOff(order.id())
-                    .map(after -> ActionResult.fromVersions(order, after).withDetail(due)))
-        .offeredIf(form.preview().writeOff(), context);
-  }
-
-  PreparedAction markRefunded(PageContext context) {
-    return onRefund(
-        context, Message.MARK_REFUNDED_HINT, ActionResultType.SAVED, Payments::recordManualRefund);
-  }
-
-  PreparedAction retryRefund(PageContext context) {
-    return onRefund(
-        context,
-        Message.RETRY_REFUND_HINT,
-        ActionResultType.RETRY_SCHEDULED,
-        (payments, id) -> {
-          Outcome<Order> outcome = payments.retryRefund(id);
-          if (attempts != null && outcome.isAccepted()) {
-            // The result is ignored: if the refund job does not run in this process, another
-            // process sends the refund.
-            var unused = attempts.retry(id);
-          }
-          return outcome;
-        });
-  }
-
-  /**
-   * Prepares an action on a pending refund. The action is rejected if the order's version has
-   * changed. Every attempt to send the refund changes that version, so the operator cannot overlook
-   * an attempt that may have moved money.
-   */
-  private PreparedAction onRefund(
-      PageContext context,
-      Message hint,
-      ActionResultType result,
-      BiFunction<Payments, Long, Outcome<Order>> command) {
-    var form = OrderForm.read(engine, context);
-    Order order = form.order();
-    PendingRefund refund =
-        RefundsPage.pending(engine, order).stream()
-            .filter(each -> each.id() == context.number("repayment"))
-            .findAny()
-            .orElseThrow(
-                () ->
-                    new InvalidInputException(context.translate(Message.NOT_PENDING, order.id())));
-    var html = new LocalizedHtml(context);
-    String error = RefundsPage.lastError(refund, attempts);
-    Html facts =
-        html.definitionList(
-            Message.ORDER, LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-            Message.AMOUNT, refund.amount(),
-            Message.REFERENCE, refund.paymentId(),
-            Message.STATUS, refund.status(),
-            Message.LAST_ERROR, error);
-    String name = context.translate(Message.ORDER) + " " + order.id();
-    ActionResult done =
-        ActionResult.of(result)
-            .withDetail(context.format(refund.amount()) + ", " + refund.paymentId());
-    return new PreparedAction(
-        new ActionTarget("repayments", name, order.version(), facts, Html.NOTHING),
-        tag(
-            "div",
-            error == null ? null : Html.note("review", context.translate(Message.CHECK_PROVIDER)),
-            tag("p", context.translate(hint, context.format(refund.amount()))),
-            html.note()),
-        () -> command.apply(form.payments(), refund.id()).map(changed -> done));
   }
 }

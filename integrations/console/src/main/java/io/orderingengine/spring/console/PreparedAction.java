@@ -16,19 +16,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inputs the input fields and the description of the action's effect, or null if the action
  *     is not available
- * @param review the effect of the entered values, which the operator must see before the command
- *     runs; empty if the action has no review step
+ * @param review the effect of the entered values, which the form shows below the inputs
  * @param command makes the change, provided that the entity has not changed since it was displayed
  * @param replay looks up the result of an earlier submission of a stale form, without changing data
- * @param refusal why the action is not available
+ * @param refusal why the action is not available, as text or markup
  */
 record PreparedAction(
     ActionTarget target,
     @Nullable Html inputs,
-    String review,
+    Review review,
     Supplier<Outcome<ActionResult>> command,
     Supplier<Optional<ActionResult>> replay,
-    String refusal) {
+    Object refusal) {
 
   /**
    * The entity that an action changes.
@@ -48,10 +47,10 @@ record PreparedAction(
 
   PreparedAction(
       ActionTarget subject, @Nullable Html inputs, Supplier<Outcome<ActionResult>> command) {
-    this(subject, inputs, "", command, Optional::empty, "");
+    this(subject, inputs, Review.NONE, command, Optional::empty, "");
   }
 
-  PreparedAction withReview(String values) {
+  PreparedAction withReview(Review values) {
     return new PreparedAction(target, inputs, values, command, replay, refusal);
   }
 
@@ -60,8 +59,8 @@ record PreparedAction(
   }
 
   /** Returns a copy that shows a reason instead of the form. */
-  PreparedAction refused(String reason) {
-    return new PreparedAction(target, null, "", command, replay, reason);
+  PreparedAction refused(Object reason) {
+    return new PreparedAction(target, null, Review.NONE, command, replay, reason);
   }
 
   PreparedAction offeredIf(boolean isOffered, String reason) {

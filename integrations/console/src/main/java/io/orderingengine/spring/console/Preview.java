@@ -3,6 +3,7 @@ package io.orderingengine.spring.console;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Rejection;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,6 +40,10 @@ record Preview<T>(@Nullable Outcome<T> outcome, boolean isOffered) {
 
   boolean isKnown() {
     return outcome != null;
+  }
+
+  boolean isRejectedWith(Class<? extends Rejection> type) {
+    return outcome != null && outcome.rejection().filter(type::isInstance).isPresent();
   }
 
   /** Offers a plausible action whose outcome is unknown. The engine then decides on submission. */

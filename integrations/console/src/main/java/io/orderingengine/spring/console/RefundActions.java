@@ -12,6 +12,7 @@ import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +41,18 @@ record RefundActions(OrderingEngine engine) {
             warning(form),
             form.html().hint(Message.REFUND_HINT));
     return confirmation(
-            form,
-            inputs,
-            orders ->
-                orders.refund(order.id(), context.positiveAmount("amount"), context.keyOrNew()))
+            form, inputs, orders -> orders.refund(order.id(), amount(form), context.keyOrNew()))
         .offeredIf(offersRefund(order), context.translate(Message.NOTHING_TO_REFUND));
+  }
+
+  /** A script can refund an invoice, which waives the amount. */
+  private static Money amount(OrderForm form) {
+    Money amount = form.context().positiveAmount("amount");
+    if (form.order().status() == OrderStatus.PLACED) {
+      new AmountDueActions(form)
+          .requireWithinLimit(Collections.min(List.of(amount, form.order().toPay())));
+    }
+    return amount;
   }
 
   PreparedAction refundItems(PageContext context) {
@@ -91,15 +99,13 @@ record RefundActions(OrderingEngine engine) {
       OrderForm form, Html inputs, Function<Orders, Outcome<Refund>> command) {
     PageContext context = form.context();
     Function<Orders, Outcome<Refund>> chosen =
-        orders -> command.apply(RefundDestination.chosen(context).apply(orders));
-    String preview = preview(context, chosen);
+        orders -> command.apply(form.refundingAsChosen(orders));
     Html fields =
         tag(
             "div",
             inputs,
-            form.preview().offersStoreCredit() ? RefundDestination.render(form.html()) : null,
-            form.html().note(),
-            preview.isEmpty() ? null : Html.note("review", preview));
+            form.offersStoreCredit() ? RefundDestination.render(form.html()) : null,
+            form.html().note());
     boolean tracksRefunds = engine.payments().tracksRefunds();
     return new PreparedAction(
             form.target(),
@@ -110,25 +116,26 @@ record RefundActions(OrderingEngine engine) {
                     refund ->
                         form.withPending(
                             result(form.order(), refund, tracksRefunds), throughProvider(refund))))
-        .withReview(RefundDestination.isCredit(context) ? preview : "")
+        .withReview(review(context, chosen))
         .withEngineReplay();
   }
 
-  /**
-   * Describes where the entered refund goes, or why it is rejected. Returns "" without valid input.
-   */
-  private String preview(PageContext context, Function<Orders, Outcome<Refund>> command) {
+  /** Describes where the entered refund goes, or why it is not possible. */
+  private Review review(PageContext context, Function<Orders, Outcome<Refund>> command) {
     try {
-      Outcome<Refund> outcome = Preview.of(engine.orders(), command).outcome();
-      return outcome == null
-          ? ""
-          : outcome.fold(
-              refund ->
-                  RefundDestination.chosen(context)
-                      .describe(context, refund.toBalance(), throughProvider(refund)),
-              context::describe);
-    } catch (InvalidInputException | InvalidArgumentException reportedOnSubmit) {
-      return "";
+      Preview<Refund> preview = Preview.of(engine.orders(), command);
+      Refund refund =
+          preview
+              .result()
+              .orElseThrow(() -> new InvalidInputException("amount", preview.refusal(context)));
+      String text =
+          RefundDestination.chosen(context)
+              .describe(context, refund.toBalance(), throughProvider(refund));
+      return RefundDestination.isCredit(context) ? Review.required(text) : Review.optional(text);
+    } catch (InvalidInputException invalid) {
+      return Review.failed(invalid);
+    } catch (InvalidArgumentException invalid) {
+      return Review.failed(new InvalidInputException(context.describe(invalid)));
     }
   }
 

@@ -103,11 +103,8 @@ record RefundsPage(
                 markRefunded(html, order, refund, error != null),
                 error == null
                     ? null
-                    : html.actionLink(
-                        "try-again",
-                        Message.RETRY_REFUND,
-                        order,
-                        Map.of("repayment", refund.id()))));
+                    : PendingRefundActions.links(
+                        new OrderForm(engine, html.context(), order), refund)));
   }
 
   /**

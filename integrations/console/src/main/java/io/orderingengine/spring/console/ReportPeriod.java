@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The date range of a report. Both ends are inclusive. */
@@ -23,13 +24,17 @@ record ReportPeriod(LocalDate first, LocalDate last) {
 
   private static LocalDate date(PageContext context, String name, LocalDate defaultValue) {
     String given = context.parameter(name);
-    if (given.length() > "2026-03-31".length()) {
-      throw invalid(context);
-    }
+    return given.isEmpty() ? defaultValue : date(given).orElseThrow(() -> invalid(context));
+  }
+
+  /** Parses a date as a browser's date field sends it. */
+  static Optional<LocalDate> date(String text) {
     try {
-      return given.isEmpty() ? defaultValue : LocalDate.parse(given);
+      return Optional.of(text)
+          .filter(given -> given.length() <= "2026-03-31".length())
+          .map(LocalDate::parse);
     } catch (DateTimeParseException unreadable) {
-      throw invalid(context);
+      return Optional.empty();
     }
   }
 

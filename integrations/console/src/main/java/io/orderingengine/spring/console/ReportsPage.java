@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows and exports the totals of a period. */
-record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, ZoneId zone)
+record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     implements ConsolePage {
   private static final List<TotalsColumn> FIGURES = List.of(TotalsColumn.values());
   private static final List<Message> PARTS = List.of(Message.BALANCE, Message.PROVIDERS);
@@ -48,17 +48,17 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Zo
     }
     Html form = form(period.parameters(), html);
     return reads.read(
-        () -> report(totals(period), form, html),
+        () -> report(period, form, html),
         problem -> html.section(Message.REPORTS, form, problem),
         PageReadLimiter.SCAN_TIMEOUT,
         context);
   }
 
   private ReportPeriod period(PageContext context) {
-    return ReportPeriod.of(context, LocalDate.ofInstant(clock.instant(), zone));
+    return ReportPeriod.of(context, LocalDate.ofInstant(clock.instant(), context.zone()));
   }
 
-  private PeriodTotals totals(ReportPeriod period) {
+  private PeriodTotals totals(ReportPeriod period, ZoneId zone) {
     return engine.reports().totals(period.first(), period.last(), zone);
   }
 
@@ -67,32 +67,31 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Zo
     return tag(
         "form",
         Map.of("action", "reports", "class", "filter"),
-        dateField("first", context.translate(Message.FIRST_DAY), days),
-        dateField("last", context.translate(Message.LAST_DATE), days),
+        html.dateField("first", Message.FIRST_DAY, days.getOrDefault("first", "")),
+        html.dateField("last", Message.LAST_DATE, days.getOrDefault("last", "")),
         tag("button", context.translate(Message.SHOW)),
         tag("button", Map.of("formaction", "reports.csv"), context.translate(Message.EXPORT)));
   }
 
-  private static Html dateField(String name, String label, Map<String, String> days) {
-    return tag(
-        "label",
-        label,
-        tag("input", Map.of("type", "date", "name", name, "value", days.getOrDefault(name, ""))));
-  }
-
-  private Html report(PeriodTotals totals, Html form, LocalizedHtml html) {
+  private Html report(ReportPeriod period, Html form, LocalizedHtml html) {
     PageContext context = html.context();
+    PeriodTotals totals = totals(period, context.zone());
+    Map<LocalDate, Money> waived = WaivedAmounts.of(engine, period, context.zone());
+    Money allWaived = waived.values().stream().reduce(Money::plus).orElse(null);
+    List<DashboardTile> tiles = new ArrayList<>(tiles(totals.total(), context));
+    if (allWaived != null) {
+      tiles.add(DashboardTile.of(context, Message.WAIVED, allWaived));
+    }
     return tag(
         "div",
         html.section(
             Message.REPORTS,
             form,
-            DashboardTile.row(
-                tiles(totals.total(), context).stream().map(DashboardTile::html).toList()),
+            DashboardTile.row(tiles.stream().map(DashboardTile::html).toList()),
             totals.days().size() == 1 ? null : DailySalesChart.of(totals.days(), context),
             split(totals.total(), html),
-            html.hint(Message.REPORT_HINT, zone)),
-        html.section(Message.BY_DAY, byDay(totals, html)));
+            html.hint(Message.REPORT_HINT, context.zone())),
+        html.section(Message.BY_DAY, byDay(totals, waived, allWaived, html)));
   }
 
   /**
@@ -112,16 +111,29 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Zo
   }
 
   /** Renders a table with the period's total, followed by one row per day, newest first. */
-  private static Html byDay(PeriodTotals totals, LocalizedHtml html) {
-    List<List<Object>> rows = new ArrayList<>();
-    totals.days().forEach(day -> rows.add(row(day.date(), day.totals())));
-    rows.add(row(tag("b", html.context().translate(Message.ALL)), totals.total()));
+  private static Html byDay(
+      PeriodTotals totals,
+      Map<LocalDate, Money> waived,
+      @Nullable Money allWaived,
+      LocalizedHtml html) {
+    List<List<@Nullable Object>> rows = new ArrayList<>();
+    totals.days().forEach(day -> rows.add(row(day.date(), day.totals(), waived.get(day.date()))));
+    rows.add(row(tag("b", html.context().translate(Message.ALL)), totals.total(), allWaived));
     Collections.reverse(rows);
-    return wide(html.table(join(Message.DATE, FIGURES.stream().map(figure -> figure.title)), rows));
+    return wide(
+        html.table(
+            join(
+                Message.DATE,
+                Stream.concat(
+                    FIGURES.stream().map(figure -> figure.title), Stream.of(Message.WAIVED))),
+            rows));
   }
 
-  private static List<Object> row(Object title, Totals totals) {
-    return join(title, FIGURES.stream().map(figure -> figure.of(totals)));
+  private static List<@Nullable Object> row(Object title, Totals totals, @Nullable Money waived) {
+    List<@Nullable Object> cells =
+        new ArrayList<>(join(title, FIGURES.stream().map(figure -> figure.of(totals))));
+    cells.add(waived);
+    return cells;
   }
 
   /**
@@ -139,6 +151,7 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Zo
   /** Exports one row per day. There is no row of totals, so that each column can be summed. */
   CsvFile file(PageContext context) {
     ReportPeriod period = period(context);
+    ZoneId zone = context.zone();
     List<String> columns =
         new ArrayList<>(List.of(context.translate(Message.DATE) + " (" + zone + ")"));
     for (TotalsColumn figure : FIGURES) {
@@ -148,19 +161,22 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Zo
         PARTS.forEach(part -> columns.add(title + " (" + context.translate(part) + ")"));
       }
     }
+    columns.add(context.translate(Message.WAIVED));
+    Map<LocalDate, Money> waived = WaivedAmounts.of(engine, period, zone);
     return new CsvFile(
         "totals-" + period.first() + "-" + period.last() + ".csv",
         columns,
-        totals(period).days().stream().map(ReportsPage::exported));
+        totals(period, zone).days().stream().map(day -> exported(day, waived.get(day.date()))));
   }
 
-  private static List<@Nullable Object> exported(DayTotals day) {
+  private static List<@Nullable Object> exported(DayTotals day, @Nullable Money waived) {
     List<@Nullable Object> cells = new ArrayList<>();
     cells.add(day.date());
     for (TotalsColumn figure : FIGURES) {
       cells.add(figure.of(day.totals()));
       cells.addAll(figure.parts(day.totals()));
     }
+    cells.add(waived);
     return cells;
   }
 }

@@ -15,7 +15,6 @@ import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
-import io.orderingengine.value.SearchText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -93,7 +92,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
 
   private Html byName(String query, PageContext context, EntityDetails details) {
     int limit = context.parameter("all").isEmpty() ? DEFAULT_LIMIT : EXTENDED_LIMIT;
-    List<User> users = engine.users().search(query, limit);
+    List<User> users = NameSearch.of(query).customers(engine.users(), limit);
     List<Product> products = named(query, engine.catalog()::page, EntityDetails::name);
     List<Coupon> coupons = named(query, engine.coupons()::page, EntityDetails::name);
     int all = users.size() + products.size() + coupons.size();
@@ -122,13 +121,13 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
             title, tag("span", Map.of("class", "links"), found.stream().map(link).toList()));
   }
 
-  /** Returns the newest entities whose name contains the search text, ignoring case and accents. */
+  /** Returns the newest entities whose name contains all the words of the search text. */
   private static <T> List<T> named(
       String query, Function<PageRequest, Page<T>> list, Function<T, String> name) {
-    String text = SearchText.foldName(query);
+    var search = NameSearch.of(query);
     return Page.stream(PageRequest.newestFirst(PageRequest.MAX_SIZE), list)
         .limit(MAX_SCANNED)
-        .filter(each -> SearchText.foldName(name.apply(each)).contains(text))
+        .filter(each -> search.matches(name.apply(each)))
         .limit(DEFAULT_LIMIT)
         .toList();
   }

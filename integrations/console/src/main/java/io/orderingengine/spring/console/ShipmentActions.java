@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the actions that ship an order or correct a shipment. */
 record ShipmentActions(OrderingEngine engine) {
 
   private static final String UNITS = "units-";
+  private static final String TRACKING = "tracking";
 
   /** Lets two tracking numbers fit into a note of {@link PageContext#MAX_NOTE} characters. */
   private static final int MAX_NOTED_TRACKING = 90;
@@ -74,7 +76,9 @@ record ShipmentActions(OrderingEngine engine) {
                 OptionUnits.toShip(order).map(units -> row(html, units)).toList()),
             hasLeft
                 ? Html.note("review", context.translate(Message.RECORD_LEFT_HINT))
-                : html.hint(Message.SHIP_HINT));
+                : html.hint(Message.SHIP_HINT),
+            new MetadataAction(form).list(),
+            html.field(TRACKING, Message.OPTIONAL_TRACKING, ""));
     boolean isPossible = hasLeft ? canRecordLeft(order) : canShip(order);
     return new PreparedAction(
             context.parameter("list").isEmpty() ? form.target() : form.target(ShippingList.URL),
@@ -111,6 +115,8 @@ record ShipmentActions(OrderingEngine engine) {
         && context.parameters().keySet().stream().anyMatch(name -> name.startsWith(UNITS))) {
       throw new InvalidInputException(context.translate(Message.NO_UNITS));
     }
+    String tracking = context.parameter(TRACKING);
+    shipment = tracking.isEmpty() ? shipment : shipment.reference(tracking);
     return hasLeft ? shipment.alreadyLeft() : shipment;
   }
 
@@ -135,13 +141,13 @@ record ShipmentActions(OrderingEngine engine) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
     Shipment shipment = shipment(form);
-    String typed = context.parameter("tracking");
+    String typed = context.parameter(TRACKING);
     // A removed number is not kept, because removing it is part of erasing personal data.
     String change = typed.isEmpty() ? "" : noted(shipment.reference()) + " → " + noted(typed);
     Html field =
         form.html()
             .field(
-                "tracking",
+                TRACKING,
                 Message.TRACKING_NUMBER,
                 Objects.requireNonNullElse(shipment.reference(), ""));
     return new PreparedAction(
@@ -172,11 +178,14 @@ record ShipmentActions(OrderingEngine engine) {
                 .findAny());
   }
 
-  static String items(Order order, Shipment shipment) {
+  private static String items(Order order, Shipment shipment) {
+    return lines(order, shipment).collect(Collectors.joining(", "));
+  }
+
+  static Stream<String> lines(Order order, Shipment shipment) {
     Map<ProductOptionId, String> names = new HashMap<>();
     order.items().forEach(item -> names.put(item.optionId(), OrderDetails.name(item)));
     return shipment.items().stream()
-        .map(item -> item.quantity() + " × " + names.get(item.optionId()))
-        .collect(Collectors.joining(", "));
+        .map(item -> item.quantity() + " × " + names.get(item.optionId()));
   }
 }

@@ -80,10 +80,13 @@ record SingleAction(
       return stale(form, action, submission);
     }
     if (form.isMissingButtonClick() || form.needsReview(action)) {
-      return PageResponse.page(
-          HttpStatus.OK,
-          Html.alert("notice", context.translate(Message.REVIEW)),
-          form.render(action));
+      InvalidInputException problem = action.review().problem();
+      return problem != null
+          ? invalid(context, problem)
+          : PageResponse.page(
+              HttpStatus.OK,
+              Html.alert("notice", context.translate(Message.REVIEW)),
+              form.render(action));
     }
     try {
       return run(context, action, submission)
@@ -91,10 +94,19 @@ record SingleAction(
               done -> done(context, action.target(), done, submission),
               rejection -> rejected(form, rejection, submission));
     } catch (InvalidInputException | InvalidArgumentException invalid) {
-      String reason = context.translate(Message.NOT_CHANGED, context.describe(invalid));
-      return PageResponse.page(
-          HttpStatus.BAD_REQUEST, Html.alert("problem", reason), form.render(action));
+      return invalid(context, invalid);
     }
+  }
+
+  /** Shows the form again with the reason, which also stands at the field that it concerns. */
+  private PageResponse invalid(PageContext context, RuntimeException invalid) {
+    PageContext marked =
+        invalid instanceof InvalidInputException input ? context.with(input) : context;
+    var form = new ActionForm(title, marked);
+    return PageResponse.page(
+        HttpStatus.BAD_REQUEST,
+        Html.alert("problem", context.translate(Message.NOT_CHANGED, context.describe(invalid))),
+        form.render(read(marked)));
   }
 
   /**

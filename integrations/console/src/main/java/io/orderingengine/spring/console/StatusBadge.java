@@ -50,9 +50,10 @@ enum StatusBadge {
   }
 
   Html of(Enum<?> status, PageContext context) {
-    return tag(
-        "span",
-        Map.of("class", "badge is-" + name().toLowerCase(Locale.ROOT)),
-        context.label(status));
+    return of(context.label(status));
+  }
+
+  Html of(String text) {
+    return tag("span", Map.of("class", "badge is-" + name().toLowerCase(Locale.ROOT)), text);
   }
 }

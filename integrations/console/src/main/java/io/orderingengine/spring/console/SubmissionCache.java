@@ -40,16 +40,19 @@ final class SubmissionCache {
     if (context.key().isEmpty()) {
       return new Submission();
     }
-    Submission submission = byDigest.computeIfAbsent(digest(context), digest -> new Submission());
+    Submission submission =
+        byDigest.computeIfAbsent(
+            digest(String.valueOf(context.operator()), context.parameters()),
+            digest -> new Submission());
     if (byDigest.size() > MAX_ENTRIES) {
       byDigest.remove(byDigest.keySet().iterator().next());
     }
     return submission;
   }
 
-  private static UUID digest(PageContext context) {
-    var request = new StringBuilder(String.valueOf(context.operator()));
-    new TreeMap<>(context.parameters())
+  static UUID digest(String prefix, Map<String, String> fields) {
+    var request = new StringBuilder(prefix);
+    new TreeMap<>(fields)
         .forEach((name, value) -> request.append('\0').append(name).append('\0').append(value));
     return UUID.nameUUIDFromBytes(request.toString().getBytes(StandardCharsets.UTF_8));
   }

@@ -4,7 +4,9 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the released Waive action working through a decorator that does not forward {@link
@@ -19,12 +21,16 @@ final class WaiverFallback {
         && !order.heldFromProviders().isNegative();
   }
 
-  static Outcome<Refund> waive(OrderForm form) {
+  /** Waives an amount, or all that is due if it is null. The fallback waives only all of it. */
+  static Outcome<Refund> waive(OrderForm form, @Nullable Money amount) {
     Order order = form.order();
     try {
-      return form.keyedOrders().waive(order.id(), form.context().keyOrNew());
+      String key = form.context().keyOrNew();
+      return amount == null
+          ? form.keyedOrders().waive(order.id(), key)
+          : form.keyedOrders().waive(order.id(), amount, key);
     } catch (UnsupportedOperationException notForwarded) {
-      if (!appliesTo(order)) {
+      if (!appliesTo(order) || (amount != null && !amount.equals(order.toPay()))) {
         throw notForwarded;
       }
       return form.orders().acceptUnpaid(order.id()).map(accepted -> refundDue(form, accepted));

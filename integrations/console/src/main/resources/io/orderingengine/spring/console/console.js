@@ -87,6 +87,9 @@ main.addEventListener('submit', event => {
   }
 });
 
+// The server asks for a new review after an edit; until then, the old one must not look valid.
+main.addEventListener('input', () => main.querySelector('.effect')?.classList.add('is-outdated'));
+
 /** Adds a form's state to an address that lacks it, so that going back cannot load a new form. */
 function pinForm() {
   const url = new URL(location.href);

@@ -162,7 +162,7 @@ final class ConsoleFixture {
   }
 
   static ConsoleFixture withCreditLimit(OrderingStore store, long limit) {
-    return withRules(store, new ActionRules(Money.of(limit), Set.of()));
+    return withRules(store, new ActionRules(Money.of(limit), null, Set.of()));
   }
 
   static ConsoleFixture withRules(OrderingStore store, ActionRules rules) {
@@ -336,6 +336,9 @@ final class ConsoleFixture {
         .forEach(input -> fields.put(attribute("name", input), attribute("value", input)));
     if (main.contains("name=\"confirmed\"")) {
       fields.put("confirmed", "true"); // sent by the submit button
+    }
+    if (main.contains("name=\"pressed\"")) {
+      fields.put("pressed", "true");
     }
     for (int i = 0; i < typed.length; i += 2) {
       fields.put(typed[i], typed[i + 1]);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the setting {@code console-hidden-actions}. */
 final class HiddenActionsTest {
   private static ConsoleFixture hiding(InMemoryStore store, String... codes) {
-    return ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, Set.of(codes)));
+    return ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, null, Set.of(codes)));
   }
 
   @Test

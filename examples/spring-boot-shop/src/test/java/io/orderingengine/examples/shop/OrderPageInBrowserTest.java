@@ -1,0 +1,196 @@
+package io.orderingengine.examples.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+/** Tests the layout of the console's order page, and saves its pictures in {@code target}. */
+@Tag("everything")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class OrderPageInBrowserTest {
+  private ShopBrowserFixture visit;
+  private OrderingEngine engine;
+  private UserId customer;
+  private ProductOptionId medium;
+  private ProductOptionId large;
+  private ProductOptionId mug;
+
+  @BeforeAll
+  void start() {
+    visit =
+        new ShopBrowserFixture(
+            "/ordering-engine/actions",
+            List.of("--spring.datasource.url=jdbc:h2:mem:receipts"),
+            ShopApplication.class);
+    engine = visit.engine();
+    NewUser jose = NewUser.named("José García").openingBalance(Money.of(50_000));
+    customer = engine.users().register(jose).orElseThrow().id();
+    NewProduct shirt =
+        NewProduct.named("Linen shirt")
+            .option("M", Money.of(4_200), 99)
+            .option("L", Money.of(4_200), 99);
+    List<ProductOption> sizes = engine.catalog().add(shirt).orElseThrow().options();
+    medium = withSku(sizes.get(0), "SHIRT-M");
+    large = withSku(sizes.get(1), "SHIRT-L");
+    NewProduct cup = NewProduct.named("Stoneware mug", Money.of(1_850), 99);
+    mug = withSku(engine.catalog().add(cup).orElseThrow().onlyOption(), "MUG-01");
+  }
+
+  private ProductOptionId withSku(ProductOption option, String sku) {
+    return engine.catalog().changeOptionExternalId(option.id(), sku).orElseThrow().id();
+  }
+
+  @AfterAll
+  void stop() {
+    if (visit != null) {
+      visit.close();
+    }
+  }
+
+  private OrderId place(UnaryOperator<Checkout> more) {
+    Checkout cart =
+        Checkout.by(customer)
+            .item(medium, 1)
+            .item(mug, 2)
+            .addFee(Money.of(495))
+            .metadata("address", "José García\n12 Mill Road\nLeeds LS1 4AB");
+    return engine.orders().place(more.apply(cart)).orElseThrow().id();
+  }
+
+  private OrderId paid(UnaryOperator<Checkout> more) {
+    OrderId id = place(more);
+    Money due = engine.orders().find(id).orElseThrow().toPay();
+    engine.payments().record(id, PaymentEvent.received("pi_3Qx" + id, due)).orElseThrow();
+    return id;
+  }
+
+  private void ship(OrderId id, String tracking) {
+    engine.orders().ship(id, NewShipment.ofRest().reference(tracking), id + tracking).orElseThrow();
+  }
+
+  private OrderId invoice() {
+    OrderId id = place(cart -> cart);
+    engine.orders().acceptUnpaid(id).orElseThrow();
+    ship(id, "1Z999AA10123456784");
+    engine
+        .payments()
+        .record(id, PaymentEvent.received("bank-" + id, Money.of(3_000)))
+        .orElseThrow();
+    return id;
+  }
+
+  private OrderId exchangedAndCredited() {
+    OrderId id = paid(cart -> cart.addDiscount(Money.of(790)).fromBalance(Money.of(1_000)));
+    ship(id, "1Z999AA10123456791");
+    Orders byKim = engine.orders().withReason("kim (console): ticket 4711");
+    byKim.exchange(id, ReturnedItem.toStock(medium, 1), large, id + "/size").orElseThrow();
+    byKim.asStoreCredit().refundItems(id, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    return id;
+  }
+
+  private void open(OrderId id) {
+    visit.until(
+        "the page loads within the console's time limit",
+        () -> {
+          visit.open("/ordering-engine/find?of=order&q=" + id);
+          return visit.evaluate("document.querySelector('.receipt') !== null");
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"simple, ship", "invoice, confirm", "exchange, ship"})
+  void pageLeadsWithOneActionAndTheGoods(String kind, String mainAction) throws IOException {
+    OrderId id =
+        switch (kind) {
+          case "simple" -> paid(cart -> cart);
+          case "invoice" -> invoice();
+          default -> exchangedAndCredited();
+        };
+    for (String language : List.of("ko", "en")) {
+      visit.emulateLanguage(language);
+      for (int width : List.of(1_280, 375)) {
+        visit.emulateScreen(width, "light");
+        open(id);
+        visit.screenshotOfPage("order-%s-%s-%s".formatted(kind, language, width));
+        assertThat(visit.browser.findElements(By.cssSelector(".main")))
+            .singleElement()
+            .satisfies(link -> assertThat(link.getAttribute("href")).contains("do=" + mainAction));
+        assertThat(visit.find(".items li").getRect().getY()).as("the first item").isLessThan(700);
+        assertThat(visit.evaluate("document.documentElement.scrollWidth <= " + width)).isTrue();
+      }
+      visit.browser.findElements(By.cssSelector("summary")).forEach(WebElement::click);
+      assertThat(visit.browser.findElements(By.cssSelector(".act")))
+          .hasSizeGreaterThan(3)
+          .allSatisfy(link -> assertThat(link.getRect().getHeight()).isGreaterThanOrEqualTo(44));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void amountThatIsEditedAfterItsPreviewIsReviewedAgain(boolean hasJavaScript) {
+    OrderId id = paid(cart -> cart);
+    visit.emulateLanguage("en");
+    visit.browser.executeCdpCommand(
+        "Emulation.setScriptExecutionDisabled", Map.of("value", !hasJavaScript));
+    try {
+      visit.open("/ordering-engine/act?do=refund&id=" + id);
+      visit.fill("amount", "5");
+      visit.press("Preview");
+      visit.awaitText("$5.00 through the provider");
+      WebElement amount = visit.fill("amount", "50");
+      assertThat(visit.find(".effect").getAttribute("class").contains("is-outdated"))
+          .isEqualTo(hasJavaScript);
+      amount.sendKeys(Keys.ENTER);
+      visit.awaitText("$50.00 through the provider");
+      assertThat(engine.orders().find(id).orElseThrow().refundedAmount()).isEqualTo(Money.ZERO);
+
+      visit.click("button.primary");
+      visit.awaitText("Granted a refund of $50.00");
+    } finally {
+      visit.browser.executeCdpCommand(
+          "Emulation.setScriptExecutionDisabled", Map.of("value", false));
+    }
+  }
+
+  @Test
+  void correctedAddressKeepsItsLinesAndLeavesOtherFieldsAlone() {
+    String untouched = "\n <b>Happy</b>\r\nbirthday! ";
+    OrderId id = paid(cart -> cart.metadata("gift \"note\"", untouched));
+    visit.emulateLanguage("en");
+    open(id);
+    visit.follow("Edit details");
+    visit.fill("value-address", "21 Mill Road\nLeeds");
+    visit.navigate(() -> visit.click("button.primary"));
+
+    assertThat(engine.orders().metadata(id))
+        .isEqualTo(Map.of("address", "21 Mill Road\nLeeds", "gift \"note\"", untouched));
+    assertThat(visit.text()).contains("21 Mill Road\nLeeds", "<b>Happy</b>");
+  }
+}

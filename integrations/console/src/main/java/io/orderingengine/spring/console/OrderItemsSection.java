@@ -1,0 +1,129 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Renders an order's items with what has happened to their units, and then its shipments. */
+record OrderItemsSection(OrderForm form, DisplayedItems items) {
+  Html render() {
+    List<Shipment> shipments = form.engine().orders().shipments(form.order().id());
+    return tag(
+        "section",
+        Map.of("class", "items"),
+        tag("h2", translate(Message.ITEMS)),
+        tag("ul", form.order().items().stream().map(this::item).toList()),
+        shipments.isEmpty() ? null : tag("h3", translate(Message.SHIPMENTS)),
+        shipments.isEmpty() ? null : tag("ul", shipments.stream().map(this::shipment).toList()));
+  }
+
+  private String translate(Message message, Object... values) {
+    return form.context().translate(message, values);
+  }
+
+  private Html item(OrderItem item) {
+    PageContext context = form.context();
+    String sku =
+        form.engine()
+            .catalog()
+            .findOption(item.optionId())
+            .map(ProductOption::externalId)
+            .orElse(null);
+    Optional<OrderItem> replaced = items.replacedBy(item);
+    String price =
+        replaced
+            .map(old -> translate(Message.REPLACEMENT_FOR, OrderDetails.name(old)))
+            .orElseGet(() -> translate(Message.EACH, context.format(item.unitPrice())));
+    Money amount = Money.of(item.unitPrice().amount() * item.quantity());
+    return tag(
+        "li",
+        tag(
+            "div",
+            tag(
+                "b",
+                item.quantity() + " × ",
+                LocalizedHtml.link(
+                    EntityType.OPTION, item.optionId().value(), OrderDetails.name(item))),
+            tag("small", sku == null ? null : translate(Message.SKU, sku) + " · ", price),
+            tag("div", Map.of("class", "marks"), marks(item))),
+        replaced.isPresent()
+            ? null
+            : tag("span", Map.of("class", "number"), context.format(amount)));
+  }
+
+  /** Returns where the item's units are now. The numbers add up to its quantity. */
+  private List<Html> marks(OrderItem item) {
+    List<Html> marks = new ArrayList<>();
+    long remaining = item.quantity() - item.refunded();
+    long refunded = item.refunded() - items.exchangedUnits(item);
+    boolean isCancelled = form.order().status() == OrderStatus.CANCELLED;
+    boolean wereAllShipped = item.shipped() + item.toShip() == item.quantity();
+    boolean mayShip = ShipmentActions.canShip(form.order());
+    mark(
+        marks,
+        mayShip ? StatusBadge.OPEN : StatusBadge.CLOSED,
+        mayShip ? Message.MARK_TO_SHIP : Message.MARK_RESERVED,
+        item.toShip());
+    mark(
+        marks,
+        isCancelled ? StatusBadge.CLOSED : StatusBadge.GOOD,
+        isCancelled ? Message.MARK_CANCELLED : Message.MARK_SHIPPED,
+        remaining - item.toShip());
+    mark(
+        marks,
+        StatusBadge.CLOSED,
+        wereAllShipped ? Message.MARK_RETURNED : Message.MARK_TAKEN_OFF,
+        refunded);
+    items.exchanges().stream()
+        .filter(exchange -> exchange.returnedItemId() == item.id())
+        .map(
+            exchange ->
+                translate(
+                    Message.MARK_EXCHANGED,
+                    exchange.quantity(),
+                    items.nameOf(exchange.replacementItemId())))
+        .forEach(text -> marks.add(StatusBadge.CLOSED.of(text)));
+    return marks;
+  }
+
+  private void mark(List<Html> marks, StatusBadge color, Message text, long units) {
+    if (units > 0) {
+      marks.add(color.of(translate(text, units)));
+    }
+  }
+
+  private Html shipment(Shipment shipment) {
+    String reference = shipment.reference();
+    return tag(
+        "li",
+        tag(
+            "div",
+            ShipmentActions.lines(form.order(), shipment).map(line -> tag("div", line)).toList(),
+            shipment.voidedAt() == null ? null : StatusBadge.CLOSED.of(translate(Message.VOIDED)),
+            tag(
+                "small",
+                LocalizedHtml.time(shipment.createdAt()),
+                reference == null ? null : " · " + translate(Message.TRACKING, reference)),
+            ShipmentActions.isActive(form.order(), shipment) ? corrections(shipment) : null));
+  }
+
+  private Html corrections(Shipment shipment) {
+    Map<String, Object> ids = Map.of("shipment", shipment.id());
+    LocalizedHtml html = form.html();
+    return tag(
+        "p",
+        Map.of("class", "actions minor"),
+        html.actionLink("tracking", Message.CHANGE_TRACKING, form.order(), ids),
+        form.preview().voidShipment(shipment).isOffered()
+            ? html.actionLink("void-shipment", Message.VOID_SHIPMENT, form.order(), ids)
+            : null);
+  }
+}

@@ -1,0 +1,170 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders an order's sum: its price, what paid it, where refunds went, and what is due. The
+ * payments and refunds add up to the money that the order holds.
+ */
+record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry> history) {
+  Html section() {
+    List<PendingRefund> pending = RefundsPage.pending(form.engine(), form.order());
+    return tag(
+        "section",
+        Map.of("class", "receipt"),
+        tag("h2", form.context().translate(Message.PAYMENT)),
+        tag("dl", price()),
+        tag("dl", payments(pending)),
+        tag("dl", due()),
+        pending.stream().map(this::failure).toList());
+  }
+
+  private List<@Nullable Html> price() {
+    Order order = form.order();
+    Money charges = order.items().stream().map(OrderItem::charge).reduce(Money.ZERO, Money::plus);
+    Money waived =
+        account.deducted().isPositive()
+            ? WaivedAmounts.of(form.engine(), List.of(order)).getOrDefault(order.id(), Money.ZERO)
+            : Money.ZERO;
+    return Arrays.asList(
+        line("", Message.GOODS, null, order.totalAmount().minus(charges).minus(order.feeAmount())),
+        minus(Message.DISCOUNT, coupon(), order.discountAmount()),
+        plus(Message.CHARGES, null, charges),
+        plus(Message.FEES, null, order.feeAmount()),
+        line("sum", Message.TOTAL, null, order.paymentAmount()),
+        minus(Message.WAIVED, null, waived),
+        minus(Message.DUE_REDUCED, null, account.deducted().minus(waived)));
+  }
+
+  private @Nullable Html coupon() {
+    return Optional.ofNullable(form.order().issuedCouponId())
+        .flatMap(form.engine().coupons()::findIssued)
+        .flatMap(issued -> form.engine().coupons().find(issued.couponId()))
+        .map(LocalizedHtml::link)
+        .orElse(null);
+  }
+
+  /**
+   * The provider's refunds are what the other lines leave, because imported and untracked refunds
+   * have no entries of their own.
+   */
+  private List<@Nullable Html> payments(List<PendingRefund> pending) {
+    Order order = form.order();
+    Map<String, Money> received = received();
+    Money fromBalance =
+        sum(history.stream().map(OrderHistoryEntry::balanceChange).filter(Money::isPositive));
+    Money manual =
+        sum(
+            history.stream()
+                .filter(entry -> entry.type() == OrderHistoryType.REFUND_PAID_MANUALLY)
+                .map(OrderHistoryEntry::amount));
+    Money owed = sum(pending.stream().map(PendingRefund::amount));
+    Money sent =
+        sum(received.values().stream())
+            .minus(sum(Stream.of(account.chargebacks(), account.storeCredit(), manual, owed)))
+            .minus(order.heldFromProviders());
+
+    List<@Nullable Html> lines = new ArrayList<>();
+    lines.add(plus(Message.PAID_FROM_BALANCE, null, fromBalance));
+    received.forEach((id, amount) -> lines.add(plus(Message.PAID_BY_PROVIDER, id, amount)));
+    lines.add(minus(Message.REFUNDED_TO_BALANCE, null, fromBalance.minus(order.heldFromBalance())));
+    lines.add(minus(OrderHistoryType.STORE_CREDIT, null, account.storeCredit()));
+    lines.add(minus(OrderHistoryType.REFUND_SENT, null, sent));
+    lines.add(minus(OrderHistoryType.REFUND_PAID_MANUALLY, null, manual));
+    pending.forEach(
+        refund -> lines.add(minus(Message.REFUND_PENDING, status(refund), refund.amount())));
+    lines.add(minus(Message.CHARGEBACKS, null, account.chargebacks()));
+    if (lines.stream().filter(Objects::nonNull).count() > 1) {
+      lines.add(line("sum", Message.NET_PAID, null, OrderPreview.held(order)));
+    }
+    return lines;
+  }
+
+  private Map<String, Money> received() {
+    Map<String, Money> received = new LinkedHashMap<>();
+    for (OrderHistoryEntry entry : history) {
+      boolean isPayment =
+          entry.type() == OrderHistoryType.PAID
+              || entry.type() == OrderHistoryType.PAYMENT_RECEIVED;
+      if (isPayment && entry.paymentId() != null) {
+        received.merge(entry.paymentId(), entry.amount(), Money::plus);
+      }
+    }
+    return received;
+  }
+
+  private Html status(PendingRefund refund) {
+    return tag("a", Map.of("href", "repayments"), form.context().label(refund.status()));
+  }
+
+  private List<@Nullable Html> due() {
+    return Arrays.asList(
+        plus(OrderHistoryType.WRITTEN_OFF, null, account.writtenOff()),
+        line(
+            account.outstanding().isPositive() ? "sum due" : "sum",
+            Message.AMOUNT_DUE,
+            null,
+            account.outstanding()));
+  }
+
+  private @Nullable Html failure(PendingRefund refund) {
+    return refund.lastError() == null
+        ? null
+        : tag(
+            "div",
+            Html.note(
+                "problem",
+                form.context()
+                    .translate(
+                        Message.REFUND_ERROR,
+                        form.context().format(refund.amount()),
+                        refund.lastError())),
+            tag(
+                "p",
+                Map.of("class", "actions"),
+                PendingRefundActions.links(form, refund),
+                form.html()
+                    .actionLink(
+                        "returned",
+                        Message.MARK_REFUNDED,
+                        form.order(),
+                        Map.of("repayment", refund.id()))));
+  }
+
+  private static Money sum(Stream<Money> amounts) {
+    return amounts.reduce(Money.ZERO, Money::plus);
+  }
+
+  private @Nullable Html minus(Enum<?> label, @Nullable Object detail, Money amount) {
+    return plus(label, detail, Money.ZERO.minus(amount));
+  }
+
+  private @Nullable Html plus(Enum<?> label, @Nullable Object detail, Money amount) {
+    return amount.equals(Money.ZERO) && detail == null ? null : line("", label, detail, amount);
+  }
+
+  private Html line(String style, Enum<?> label, @Nullable Object detail, Money amount) {
+    return tag(
+        "div",
+        style.isEmpty() ? null : Map.of("class", style),
+        tag("dt", form.context().label(label), detail == null ? null : tag("small", detail)),
+        tag("dd", form.context().format(amount)));
+  }
+}
