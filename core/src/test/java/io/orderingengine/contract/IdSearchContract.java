@@ -45,6 +45,16 @@ public abstract class IdSearchContract extends StoreContract {
   }
 
   @Test
+  void spacesWithinATrackingNumberDoNotMatter() {
+    OrderId spaced = shipped("a", "1Z 999\u00a0AA1");
+    OrderId plain = shipped("b", "1z999aa1");
+    shipped("c", "1Z 999 AA10", "1Z 999");
+    for (String typed : List.of("1Z999AA1", "1z 99 9a a1")) {
+      assertThat(tracked(typed, 9)).containsExactly(plain, spaced);
+    }
+  }
+
+  @Test
   void everySpellingFindsAllOthers() {
     List<List<String>> groups =
         List.of(

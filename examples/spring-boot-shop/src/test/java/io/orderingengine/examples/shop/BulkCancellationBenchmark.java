@@ -1,5 +1,14 @@
 package io.orderingengine.examples.shop;
 
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.NewShipment;
+import java.util.Arrays;
+import io.orderingengine.order.Orders;
+import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -31,7 +40,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Measures a bulk cancellation through the console in Chromium. It cancels the 20,000 orders that
- * used one coupon, in a database with a million other orders. See benchmarks/README.md for the
+ * used one coupon, in a database with a million other orders. It also times an order's page. See benchmarks/README.md for the
  * command.
  */
 @EnabledIfSystemProperty(named = "postgresql.url", matches = ".+")
@@ -77,6 +86,8 @@ final class BulkCancellationBenchmark {
       sql.execute(OTHERS.replace("$user", "" + other).replace("$option", "" + mug));
       sql.execute("ANALYZE");
 
+      timePages(visit, other);
+
       long start = System.nanoTime();
       visit.open("/ordering-engine/act?do=cancel-orders&coupon=" + coupon);
       long shown = System.nanoTime();
@@ -98,6 +109,36 @@ final class BulkCancellationBenchmark {
                   .next())
           .as("a customer who was not refunded")
           .isFalse();
+    }
+  }
+
+  /** Times the pages of a card order with a return, and of its customer, who has a million more. */
+  private static void timePages(ShopBrowserFixture visit, UserId customer)
+      throws Exception {
+    OrderingEngine engine = visit.engine();
+    Orders orders = engine.orders();
+    NewProduct cup = NewProduct.named("Cup", Money.of(1_000), 9);
+    ProductOptionId option = engine.catalog().add(cup).orElseThrow().onlyOption().id();
+    Checkout cart = Checkout.by(customer).item(option, 3).metadata("address", "12 Mill Road");
+    OrderId id = orders.place(cart).orElseThrow().id();
+    engine.payments().record(id, PaymentEvent.received("pi_1", Money.of(3_000))).orElseThrow();
+    orders.ship(id, NewShipment.ofRest(), "parcel").orElseThrow();
+    orders.exchange(id, ReturnedItem.discarded(option, 1), option, "broken").orElseThrow();
+    var returned = List.of(ReturnedItem.toStock(option, 1).fromCustomer());
+    orders.asStoreCredit().refundItems(id, returned).orElseThrow();
+
+    for (String page : List.of("of=order&q=" + id, "of=customer&q=" + customer)) {
+      URI address = URI.create("http://localhost:" + visit.port() + "/ordering-engine/find?" + page);
+      long[] nanos = new long[300];
+      for (int i = 0; i < nanos.length; i++) {
+        long start = System.nanoTime();
+        try (InputStream body = address.toURL().openStream()) {
+          assertThat(new String(body.readAllBytes(), StandardCharsets.UTF_8)).contains("Ada");
+        }
+        nanos[i] = System.nanoTime() - start;
+      }
+      Arrays.sort(nanos, 200, 300);
+      System.out.printf("%s: median %.0f ms after 200 requests%n", page, nanos[250] / 1e6);
     }
   }
 

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders the actions that an order's state allows, and highlights the usual next step. */
 record OrderActionLinks(OrderForm form, OrderWithAccount books) {
-  /** With more actions than this, all but the first ones are folded away. */
-  private static final int MAX_SHOWN = 4;
+  /** The number of actions that are not folded away. */
+  private static final int MAX_SHOWN = 3;
 
   Html render() {
     Map<String, Message> offered = offered();
@@ -35,11 +35,11 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
 
   private List<Object> folded(List<Html> links) {
     return List.of(
-        links.subList(0, MAX_SHOWN - 1),
+        links.subList(0, MAX_SHOWN),
         tag(
             "details",
             tag("summary", Map.of("class", "act"), form.context().translate(Message.MORE_ACTIONS)),
-            tag("div", Map.of("class", "actions"), links.subList(MAX_SHOWN - 1, links.size()))));
+            tag("div", Map.of("class", "actions"), links.subList(MAX_SHOWN, links.size()))));
   }
 
   private Html link(String style, String code, Map<String, Message> offered) {

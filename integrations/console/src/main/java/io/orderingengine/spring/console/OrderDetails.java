@@ -3,12 +3,14 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.Balance;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import java.util.List;
@@ -74,8 +76,14 @@ record OrderDetails(
         order().externalId(),
         dueLabel(),
         nullIfZero(order().toPay()),
+        Message.CUSTOMER_BALANCE,
+        AmountDueActions.isDebt(order()) ? balance() : null,
         Message.EXPIRES,
         expires ? order().expiresAt() : null);
+  }
+
+  private @Nullable Money balance() {
+    return engine.balances().find(order().userId()).map(Balance::amount).orElse(null);
   }
 
   private Enum<?> dueLabel() {
@@ -97,7 +105,7 @@ record OrderDetails(
             status(html.context(), books),
             Message.CUSTOMER,
             customer(engine, order()),
-            Message.TOTAL,
+            Message.ORDER_TOTAL,
             order().paymentAmount(),
             Message.REFUNDED,
             books.nonZero(OrderAccount::refunds),
@@ -119,6 +127,9 @@ record OrderDetails(
     Object state = StatusBadge.orLabel(order.state(), context);
     if (!order.toPay().isPositive()) {
       return state;
+    }
+    if (order.status() == OrderStatus.PLACED && OrderPreview.held(order).isPositive()) {
+      return tag("span", state, " ", StatusBadge.NOTICE.of(Message.PARTLY_PAID, context));
     }
     return switch (order.state()) {
       case AWAITING_PAYMENT, SHIPPED_UNPAID, PAYMENT_REVERSED -> state;

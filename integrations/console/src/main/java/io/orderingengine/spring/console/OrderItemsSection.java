@@ -3,6 +3,7 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Shipment;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Renders an order's items with what has happened to their units, and then its shipments. */
 record OrderItemsSection(OrderForm form, DisplayedItems items) {
@@ -20,9 +23,24 @@ record OrderItemsSection(OrderForm form, DisplayedItems items) {
         "section",
         Map.of("class", "items"),
         tag("h2", translate(Message.ITEMS)),
+        toPack(),
         tag("ul", form.order().items().stream().map(this::item).toList()),
         shipments.isEmpty() ? null : tag("h3", translate(Message.SHIPMENTS)),
         shipments.isEmpty() ? null : tag("ul", shipments.stream().map(this::shipment).toList()));
+  }
+
+  /** Lists what to pack if that is not simply the whole order. */
+  private @Nullable Html toPack() {
+    Order order = form.order();
+    if (!ShipmentActions.canShip(order)
+        || order.items().stream().allMatch(item -> item.toShip() == item.quantity())) {
+      return null;
+    }
+    String units =
+        OptionUnits.toShip(order)
+            .map(each -> each.count() + " × " + each.name())
+            .collect(Collectors.joining("; "));
+    return Html.note("review", translate(Message.TO_PACK, units));
   }
 
   private String translate(Message message, Object... values) {
@@ -42,6 +60,10 @@ record OrderItemsSection(OrderForm form, DisplayedItems items) {
         replaced
             .map(old -> translate(Message.REPLACEMENT_FOR, OrderDetails.name(old)))
             .orElseGet(() -> translate(Message.EACH, context.format(item.unitPrice())));
+    String worth =
+        item.refundedAmount().isPositive() && item.discountShare().isPositive()
+            ? " · " + translate(Message.WORTH_REFUNDED, context.format(item.refundedAmount()))
+            : null;
     Money amount = Money.of(item.unitPrice().amount() * item.quantity());
     return tag(
         "li",
@@ -52,14 +74,14 @@ record OrderItemsSection(OrderForm form, DisplayedItems items) {
                 item.quantity() + " × ",
                 LocalizedHtml.link(
                     EntityType.OPTION, item.optionId().value(), OrderDetails.name(item))),
-            tag("small", sku == null ? null : translate(Message.SKU, sku) + " · ", price),
+            tag("small", sku == null ? null : translate(Message.SKU, sku) + " · ", price, worth),
             tag("div", Map.of("class", "marks"), marks(item))),
         replaced.isPresent()
             ? null
             : tag("span", Map.of("class", "number"), context.format(amount)));
   }
 
-  /** Returns where the item's units are now. The numbers add up to its quantity. */
+  /** Returns what has happened to the item's units. */
   private List<Html> marks(OrderItem item) {
     List<Html> marks = new ArrayList<>();
     long remaining = item.quantity() - item.refunded();
@@ -72,11 +94,8 @@ record OrderItemsSection(OrderForm form, DisplayedItems items) {
         mayShip ? StatusBadge.OPEN : StatusBadge.CLOSED,
         mayShip ? Message.MARK_TO_SHIP : Message.MARK_RESERVED,
         item.toShip());
-    mark(
-        marks,
-        isCancelled ? StatusBadge.CLOSED : StatusBadge.GOOD,
-        isCancelled ? Message.MARK_CANCELLED : Message.MARK_SHIPPED,
-        remaining - item.toShip());
+    mark(marks, StatusBadge.GOOD, Message.MARK_SHIPPED, item.shipped());
+    mark(marks, StatusBadge.CLOSED, Message.MARK_CANCELLED, isCancelled ? remaining : 0);
     mark(
         marks,
         StatusBadge.CLOSED,

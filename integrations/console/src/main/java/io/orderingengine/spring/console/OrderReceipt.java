@@ -48,7 +48,7 @@ record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry
         minus(Message.DISCOUNT, coupon(), order.discountAmount()),
         plus(Message.CHARGES, null, charges),
         plus(Message.FEES, null, order.feeAmount()),
-        line("sum", Message.TOTAL, null, order.paymentAmount()),
+        line("sum", Message.ORDER_TOTAL, null, order.paymentAmount()),
         minus(Message.WAIVED, null, waived),
         minus(Message.DUE_REDUCED, null, account.deducted().minus(waived)));
   }

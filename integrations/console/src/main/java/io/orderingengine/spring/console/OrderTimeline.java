@@ -8,6 +8,7 @@ import io.orderingengine.event.Events;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderItem;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -132,7 +133,7 @@ final class OrderTimeline {
       case SHIPMENT_VOIDED -> withReference(Message.STEP_VOIDED, units(entry), entry.reference());
       case REFUNDED ->
           entry.units() > 0
-              ? context.translate(Message.STEP_TOOK_BACK, units(entry))
+              ? context.translate(Message.STEP_TOOK_BACK, returned(entry))
               : context.translate(
                   isWaiver(entry) ? Message.STEP_WAIVED : Message.STEP_REFUNDED, amount);
       case REFUND_SENT ->
@@ -186,6 +187,17 @@ final class OrderTimeline {
           case SHIPMENT_REFERENCE -> Message.TRACKING_CHANGED;
           case REFUND_RETRY -> Message.REFUND_RETRY_REQUESTED;
         });
+  }
+
+  /** A refund does not store its items, so they are named only if a single item has come back. */
+  private String returned(OrderHistoryEntry refund) {
+    List<OrderItem> returned =
+        items.order().items().stream()
+            .filter(item -> item.refunded() > items.exchangedUnits(item))
+            .toList();
+    return returned.size() == 1
+        ? refund.units() + " × " + OrderDetails.name(returned.get(0))
+        : units(refund);
   }
 
   private String units(OrderHistoryEntry entry) {

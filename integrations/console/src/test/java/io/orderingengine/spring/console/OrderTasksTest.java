@@ -90,7 +90,7 @@ final class OrderTasksTest {
 
     String form = console.submitForm(warning, replacement, "" + mug, "restock", "false");
     assertThat(textOf(console.submitForm(form, replacement, "" + mug, "restock", "false")))
-        .contains("|1 exchanged for Mug|", "|Replaces Mug|1 to ship|");
+        .contains("|1 exchanged for Mug|", "|Replaces Mug, at no charge|1 to ship|");
     assertThat(engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(996);
   }
 
