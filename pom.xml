@@ -39,6 +39,7 @@
     <module>jdbi-store</module>
     <module>integrations/shop-import</module>
     <module>integrations/console</module>
+    <module>integrations/jackson</module>
     <module>integrations/spring-boot-starter</module>
     <module>integrations/stripe</module>
     <module>examples</module>
@@ -230,6 +231,11 @@
       <dependency>
         <groupId>io.orderingengine</groupId>
         <artifactId>ordering-engine-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orderingengine</groupId>
+        <artifactId>ordering-engine-jackson</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

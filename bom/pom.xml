@@ -50,6 +50,11 @@
       </dependency>
       <dependency>
         <groupId>io.orderingengine</groupId>
+        <artifactId>ordering-engine-jackson</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orderingengine</groupId>
         <artifactId>ordering-engine-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

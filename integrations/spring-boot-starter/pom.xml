@@ -31,6 +31,10 @@
       <groupId>io.orderingengine</groupId>
       <artifactId>ordering-engine-console</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.orderingengine</groupId>
+      <artifactId>ordering-engine-jackson</artifactId>
+    </dependency>
 
     <!-- The application supplies its own version of Spring Boot. -->
     <dependency>

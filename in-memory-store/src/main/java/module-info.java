@@ -6,6 +6,7 @@ module io.orderingengine.memory {
   requires transitive io.orderingengine.core;
   requires static transitive org.jspecify;
   requires static org.junit.jupiter.api;
+  requires static org.assertj.core;
 
   exports io.orderingengine.memory;
   exports io.orderingengine.testing;

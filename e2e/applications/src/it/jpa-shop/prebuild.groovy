@@ -1,6 +1,6 @@
 /* Adds the dependencies from the documentation, and the sources shared by all Spring Boot versions. */
 def root = new File(basedir, '../../../../..')
-def dependencies = ['spring-boot.md', 'testing.md'].sum { page ->
+def dependencies = ['integrations/spring-boot.md', 'guide/testing.md'].sum { page ->
   (new File(root, "docs/$page").text =~ /(?ms)^```xml\n(.*?)^```$/)[0][1]
 }
 def pom = new File(basedir, 'pom.xml')

@@ -1,8 +1,8 @@
-/* Copies the pom of docs/maven-and-gradle.md, and the README's program and test. */
+/* Copies the pom of docs/integrations/maven-and-gradle.md, and the README's program and test. */
 def snippets = { String page, String language ->
   (new File(basedir, "../../../../../$page").text =~ /(?ms)^```$language\n(.*?)^```$/).collect { it[1] }
 }
-def page = 'docs/maven-and-gradle.md'
+def page = 'docs/integrations/maven-and-gradle.md'
 def pom = snippets(page, 'xml')[0]
 new File(basedir, 'pom.xml').text = pom
 
@@ -18,7 +18,8 @@ def root = new File(basedir, '../../../../..')
 def version = (new File(root, 'pom.xml').text =~ /<version>(.*?)</)[0][1]
 def modules = [root, new File(root, 'integrations')].collectMany { it.listFiles() as List }.collect { new File(it, 'pom.xml') }.findAll { it.exists() }
     .collect { (it.text =~ /(?s)<\/parent>.*?<artifactId>(.*?)</)[0][1] }
-def pages = new File(root, 'docs').listFiles().findAll { it.name.endsWith('.md') } + new File(root, 'README.md')
+def pages = [new File(root, 'README.md')]
+new File(root, 'docs').eachFileRecurse { if (it.name.endsWith('.md')) pages << it }
 def shown = pages.collectMany { file ->
   (file.text =~ /io\.orderingengine(?::|<\/groupId>\s*<artifactId>)([\w-]+)(?::|<\/artifactId>\s*<version>)([\w.-]+)/)
       .collect { [file.name, it[1], it[2]] }

@@ -5,12 +5,12 @@ def snippets = { String page, String language ->
 }
 
 def pom = new File(basedir, 'pom.xml')
-def dependencies = snippets('spring-boot.md', 'xml')[0] + snippets('testing.md', 'xml')[0]
+def dependencies = snippets('integrations/spring-boot.md', 'xml')[0] + snippets('guide/testing.md', 'xml')[0]
 pom.text = pom.text.replaceFirst('(?=  </dependencies>)', java.util.regex.Matcher.quoteReplacement(dependencies))
 
 def sources = new File(basedir, 'src/main/java/com/example/shop')
 sources.mkdirs()
-snippets('spring-boot.md', 'java').each { code ->
+snippets('integrations/spring-boot.md', 'java').each { code ->
   def name = (code =~ /(?m)^(?:public )?class (\w+)/)[0][1]
   new File(sources, "${name}.java").text = code
 }

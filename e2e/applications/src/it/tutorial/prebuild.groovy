@@ -1,5 +1,5 @@
-/* Creates the files of docs/tutorial.md word for word, and checks that invoker.properties runs its commands. */
-def page = new File(basedir, '../../../../../docs/tutorial.md').getText('UTF-8')
+/* Creates the files of docs/guide/tutorial.md word for word, and checks that invoker.properties runs its commands. */
+def page = new File(basedir, '../../../../../docs/guide/tutorial.md').getText('UTF-8')
 def files = (page =~ /(?ms)^Create `([^`]+)`[^\n]*\n\n```\w+\n(.*?)^```$/).collect { it }
 assert files.size() == (page =~ /(?m)^```(java|xml)$/).count
 files.each { all, name, content ->

@@ -24,6 +24,9 @@ public interface Balances {
   /**
    * Adds money like {@link #topUp(UserId, Money)}, with an idempotency key. Can also return the
    * rejection {@link KeyReused}, which takes precedence over the other rejections.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
    */
   Outcome<Balance> topUp(UserId userId, Money amount, String key);
 
@@ -36,7 +39,12 @@ public interface Balances {
    */
   Outcome<Balance> withdraw(UserId userId, Money amount);
 
-  /** Withdraws money like {@link #withdraw(UserId, Money)}, with an idempotency key. */
+  /**
+   * Withdraws money like {@link #withdraw(UserId, Money)}, with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
+   */
   Outcome<Balance> withdraw(UserId userId, Money amount, String key);
 
   /**
@@ -48,7 +56,7 @@ public interface Balances {
    *
    * @param to a user other than {@code from}
    * @param amount above zero
-   * @param key an idempotency key, scoped to the sender
+   * @param key an idempotency key, scoped to the sender; for a note, use {@link #withReason}
    */
   default Outcome<Balance> transfer(UserId from, UserId to, Money amount, String key) {
     throw new UnsupportedOperationException("these balances have no transfers");

@@ -32,7 +32,12 @@ public interface Catalog {
    */
   Outcome<Product> add(NewProduct product);
 
-  /** Adds a product like {@link #add(NewProduct)}, with an idempotency key. */
+  /**
+   * Adds a product like {@link #add(NewProduct)}, with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
+   */
   Outcome<Product> add(NewProduct product, String key);
 
   /**
@@ -95,6 +100,9 @@ public interface Catalog {
 
   /**
    * Adds an option like {@link #addOption(ProductId, NewProductOption)}, with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
    */
   Outcome<ProductOption> addOption(ProductId productId, NewProductOption option, String key);
 
@@ -142,6 +150,9 @@ public interface Catalog {
 
   /**
    * Adjusts the stock like {@link #adjustStock(ProductOptionId, long)}, with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
    */
   Outcome<ProductOption> adjustStock(ProductOptionId id, long units, String key);
 

@@ -26,7 +26,12 @@ public interface Coupons {
   /** Creates a coupon that can then be issued to users. Rejections: {@link ExternalIdTaken}. */
   Outcome<Coupon> create(NewCoupon coupon);
 
-  /** Creates a coupon like {@link #create(NewCoupon)}, with an idempotency key. */
+  /**
+   * Creates a coupon like {@link #create(NewCoupon)}, with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once. It is not a note; orders,
+   *     payments, balances and the catalog store notes through {@code withReason}
+   */
   Outcome<Coupon> create(NewCoupon coupon, String key);
 
   /**
@@ -37,7 +42,12 @@ public interface Coupons {
    */
   Outcome<IssuedCoupon> issue(CouponId couponId, UserId userId);
 
-  /** Issues a coupon like {@link #issue(CouponId, UserId)}, with an idempotency key. */
+  /**
+   * Issues a coupon like {@link #issue(CouponId, UserId)}, with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once. It is not a note; orders,
+   *     payments, balances and the catalog store notes through {@code withReason}
+   */
   Outcome<IssuedCoupon> issue(CouponId couponId, UserId userId, String key);
 
   /**
@@ -50,7 +60,12 @@ public interface Coupons {
    */
   CompletionStage<Outcome<IssuedCoupon>> issueAsync(CouponId couponId, UserId userId);
 
-  /** Issues a coupon like {@link #issueAsync(CouponId, UserId)}, with an idempotency key. */
+  /**
+   * Issues a coupon like {@link #issueAsync(CouponId, UserId)}, with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once. It is not a note; orders,
+   *     payments, balances and the catalog store notes through {@code withReason}
+   */
   CompletionStage<Outcome<IssuedCoupon>> issueAsync(CouponId couponId, UserId userId, String key);
 
   /**
@@ -63,7 +78,12 @@ public interface Coupons {
    */
   Outcome<Coupon> addQuantity(CouponId id, long coupons);
 
-  /** Changes the quantity like {@link #addQuantity(CouponId, long)}, with an idempotency key. */
+  /**
+   * Changes the quantity like {@link #addQuantity(CouponId, long)}, with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once. It is not a note; orders,
+   *     payments, balances and the catalog store notes through {@code withReason}
+   */
   Outcome<Coupon> addQuantity(CouponId id, long coupons, String key);
 
   /**

@@ -94,7 +94,10 @@ public final class Checkout {
    * for the same option add up both the quantities and the charges.
    *
    * @param charge the total charge for these units, zero or more
+   * @deprecated The amount looks like a unit price. Use {@link #item(ProductOptionId, long)}, and
+   *     then {@link #addCharge}.
    */
+  @Deprecated
   public Checkout item(ProductOptionId optionId, long quantity, Money charge) {
     return item(optionId, quantity).addCharge(optionId, charge);
   }

@@ -60,7 +60,12 @@ public interface Orders {
    */
   Outcome<Order> checkout(Checkout checkout);
 
-  /** Runs {@link #checkout(Checkout)} with an idempotency key. */
+  /**
+   * Runs {@link #checkout(Checkout)} with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
+   */
   Outcome<Order> checkout(Checkout checkout, String key);
 
   /**
@@ -76,7 +81,12 @@ public interface Orders {
    */
   CompletionStage<Outcome<Order>> checkoutAsync(Checkout checkout);
 
-  /** Runs {@link #checkoutAsync(Checkout)} with an idempotency key. */
+  /**
+   * Runs {@link #checkoutAsync(Checkout)} with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
+   */
   CompletionStage<Outcome<Order>> checkoutAsync(Checkout checkout, String key);
 
   /**
@@ -92,6 +102,9 @@ public interface Orders {
   /**
    * Runs {@link #place(Checkout)} with an idempotency key. The key must not have been used for a
    * call to {@link #checkout(Checkout, String)}.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
    */
   Outcome<Order> place(Checkout checkout, String key);
 
@@ -112,7 +125,12 @@ public interface Orders {
    */
   Outcome<Order> pay(OrderId orderId);
 
-  /** Runs {@link #pay(OrderId)} with an idempotency key. */
+  /**
+   * Runs {@link #pay(OrderId)} with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
+   */
   Outcome<Order> pay(OrderId orderId, String key);
 
   /**
@@ -190,6 +208,9 @@ public interface Orders {
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * KeyReused}; {@link NotPayable}, if the order is paid, cancelled or overdue; those of {@link
    * #applyCoupon}; {@link InsufficientBalance}.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
    */
   default Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key) {
     throw new UnsupportedOperationException("these orders cannot pay with a coupon");
@@ -201,6 +222,9 @@ public interface Orders {
    *
    * <p>Further rejections, after {@link NotPayable}: {@link CouponNotFound}, {@link CouponNotOpen},
    * {@link CouponSoldOut}.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
    */
   default Outcome<Order> payWithCoupon(OrderId orderId, CouponId coupon, String key) {
     throw new UnsupportedOperationException("these orders cannot pay with a coupon");
@@ -368,6 +392,9 @@ public interface Orders {
    * Runs {@link #refundItems(OrderId, List)} with an idempotency key. Always use a key if the
    * application sends provider refunds itself, so that a retry after a crash returns the same
    * {@link Refund}.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
    */
   Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items, String key);
 
@@ -385,7 +412,12 @@ public interface Orders {
    */
   Outcome<Refund> refund(OrderId orderId, Money amount);
 
-  /** Runs {@link #refund(OrderId, Money)} with an idempotency key. */
+  /**
+   * Runs {@link #refund(OrderId, Money)} with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
+   */
   Outcome<Refund> refund(OrderId orderId, Money amount, String key);
 
   /**
@@ -409,7 +441,7 @@ public interface Orders {
    *
    * @param returned the old units, and whether they are restocked; it must keep no money
    * @param replacement the option of the new units
-   * @param key an idempotency key
+   * @param key an idempotency key; for a note, use {@link #withReason}
    * @throws UnsupportedOperationException if the store lacks the table of exchanges
    */
   default Outcome<Order> exchange(
@@ -434,7 +466,7 @@ public interface Orders {
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotWaivable}.
    *
-   * @param key an idempotency key
+   * @param key an idempotency key; for a note, use {@link #withReason}
    */
   default Outcome<Refund> waive(OrderId orderId, String key) {
     throw new UnsupportedOperationException("these orders cannot be waived");
@@ -445,6 +477,8 @@ public interface Orders {
    * keeps its deadline, and can no longer change its coupon.
    *
    * @param amount the amount to waive; must be positive
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
    */
   default Outcome<Refund> waive(OrderId orderId, Money amount, String key) {
     throw new UnsupportedOperationException("these orders cannot be waived");
@@ -464,6 +498,9 @@ public interface Orders {
    * Runs {@link #cancel(OrderId)} with an idempotency key. Always use a key if the application
    * sends provider refunds itself, so that a retry after a crash returns the cancelled order
    * instead of a rejection.
+   *
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
    */
   Outcome<Order> cancel(OrderId orderId, String key);
 
@@ -518,7 +555,8 @@ public interface Orders {
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotShippable}, {@link TooManyShipped}.
    *
-   * @param key an idempotency key, so that a retry does not ship further units
+   * @param key an idempotency key, so that a retry does not ship further units; for a note, use
+   *     {@link #withReason}
    */
   default Outcome<Shipment> ship(OrderId orderId, NewShipment shipment, String key) {
     throw new UnsupportedOperationException("these orders have no shipments");

@@ -21,7 +21,12 @@ public interface UserOrders {
   /** Pays a placed order from the user's balance; see {@link Orders#pay(OrderId)}. */
   Outcome<Order> pay(OrderId orderId);
 
-  /** Runs {@link #pay(OrderId)} with an idempotency key. */
+  /**
+   * Runs {@link #pay(OrderId)} with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; only the shop can store a
+   *     note, with {@link Orders#withReason}
+   */
   Outcome<Order> pay(OrderId orderId, String key);
 
   /**
@@ -30,7 +35,12 @@ public interface UserOrders {
    */
   CompletionStage<Outcome<Order>> payAsync(OrderId orderId);
 
-  /** Runs {@link #payAsync(OrderId)} with an idempotency key. */
+  /**
+   * Runs {@link #payAsync(OrderId)} with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; only the shop can store a
+   *     note, with {@link Orders#withReason}
+   */
   CompletionStage<Outcome<Order>> payAsync(OrderId orderId, String key);
 
   /** Sets how much of an order is paid from the balance; see {@link Orders#payFromBalance}. */
@@ -48,12 +58,20 @@ public interface UserOrders {
 
   /**
    * Applies a coupon and pays; see {@link Orders#payWithCoupon(OrderId, IssuedCouponId, String)}.
+   *
+   * @param key identifies the request, so that a retry takes effect once; only the shop can store a
+   *     note, with {@link Orders#withReason}
    */
   default Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key) {
     throw new UnsupportedOperationException("these orders cannot pay with a coupon");
   }
 
-  /** Claims a coupon and pays; see {@link Orders#payWithCoupon(OrderId, CouponId, String)}. */
+  /**
+   * Claims a coupon and pays; see {@link Orders#payWithCoupon(OrderId, CouponId, String)}.
+   *
+   * @param key identifies the request, so that a retry takes effect once; only the shop can store a
+   *     note, with {@link Orders#withReason}
+   */
   default Outcome<Order> payWithCoupon(OrderId orderId, CouponId coupon, String key) {
     throw new UnsupportedOperationException("these orders cannot pay with a coupon");
   }
@@ -88,7 +106,12 @@ public interface UserOrders {
   /** Cancels an order; see {@link Orders#cancel(OrderId)}. */
   Outcome<Order> cancel(OrderId orderId);
 
-  /** Runs {@link #cancel(OrderId)} with an idempotency key. */
+  /**
+   * Runs {@link #cancel(OrderId)} with an idempotency key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; only the shop can store a
+   *     note, with {@link Orders#withReason}
+   */
   Outcome<Order> cancel(OrderId orderId, String key);
 
   /** Returns the order with the given id, if it exists and belongs to the user. */
@@ -98,6 +121,9 @@ public interface UserOrders {
    * Returns the order that was checked out or placed with this idempotency key. An empty result
    * does not prove that the checkout failed, because its commit may still be in progress. To get a
    * definite result, retry the checkout with the same key.
+   *
+   * @param key identifies the request, so that a retry takes effect once; only the shop can store a
+   *     note, with {@link Orders#withReason}
    */
   Optional<Order> findByKey(String key);
 

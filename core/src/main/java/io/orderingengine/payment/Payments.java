@@ -222,6 +222,8 @@ public interface Payments {
    * Runs {@link #collect(OrderId, String)} for a part of the amount due. The rest stays due.
    *
    * @param amount the amount to take, in addition to what the balance has paid; must be positive
+   * @param key identifies the request, so that a retry takes effect once; for a note, use {@link
+   *     #withReason}
    */
   default Outcome<Order> collect(OrderId orderId, Money amount, String key) {
     throw new UnsupportedOperationException("these payments cannot collect");

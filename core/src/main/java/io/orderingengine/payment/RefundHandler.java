@@ -14,7 +14,8 @@ import java.util.Optional;
  * the same idempotency key, but only within the {@link #keyLifetime}, counted from the first
  * attempt. If the result is still unknown by then, the refund {@linkplain
  * PendingRefund.Status#NEEDS_OPERATOR needs an operator}. <b>A lambda implements neither method, so
- * its first exception already needs an operator.</b>
+ * after its first exception, the next run of maintenance asks for an operator instead of
+ * retrying.</b>
  *
  * <p>Every attempt that does not complete its refund counts, including one in which {@link #events}
  * fails. After ten attempts, the refund needs an operator.

@@ -22,6 +22,9 @@ public interface Users {
   /**
    * Registers a user like {@link #register(NewUser)}, with an idempotency key. May also be rejected
    * with {@link KeyReused}.
+   *
+   * @param key identifies the request, so that a retry takes effect once. It is not a note; orders,
+   *     payments, balances and the catalog store notes through {@code withReason}
    */
   Outcome<User> register(NewUser user, String key);
 
@@ -41,7 +44,7 @@ public interface Users {
    * orders are kept for accounting. Pay out the balance before erasing the user, and afterwards
    * give no store credit and make no transfer to the user: both are accepted, and strand the money
    * until you withdraw it. Texts passed to {@code withReason} and the references of shipments are
-   * kept too; the guide to orders shows how to clear them.
+   * kept too; docs/operations/personal-data.md shows how to clear them.
    *
    * <p>An erased user's orders accept no metadata until {@link #change} gives the user a name. The
    * metadata of many orders takes several commits, so repeat the call if it throws.

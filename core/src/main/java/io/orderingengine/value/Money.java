@@ -8,8 +8,8 @@ import io.orderingengine.support.Require;
  * ArithmeticException} if the result overflows a {@code long}. Immutable.
  *
  * <p>A plain Jackson 2 {@code ObjectMapper} writes {@link #isPositive} and {@link #isNegative} as
- * properties, and then fails to read them. The Spring Boot starter has Jackson modules that map an
- * amount to a number.
+ * properties, and then fails to read them. The modules of {@code ordering-engine-jackson} and of
+ * the Spring Boot starter map an amount to a number.
  *
  * @param amount the amount in minor units
  */

@@ -24,6 +24,12 @@ public sealed interface Outcome<T> {
     public Accepted {
       Require.present("value", value);
     }
+
+    /** Returns {@code Accepted[value=…]}, or {@code Replayed[value=…]} for a replay. */
+    @Override
+    public String toString() {
+      return (wasReplayed() ? "Replayed" : "Accepted") + "[value=" + value + "]";
+    }
   }
 
   /**
@@ -98,8 +104,9 @@ public sealed interface Outcome<T> {
    * boolean isNewOrder = outcome.isAccepted() && !outcome.wasReplayed();
    * }</pre>
    *
-   * <p>Recording a payment event that the ledger already has is also a replay. That is no proof of
-   * an earlier delivery: maintenance may have recorded the event before its only webhook arrived.
+   * <p>Recording a payment event that the ledger already has is also a replay. So a webhook can be
+   * a replay although you have never received it before: maintenance may have fetched the same
+   * event from the provider a moment earlier.
    *
    * <p>A replay equals the outcome of a first success with the same value. Only this instance and
    * the results of {@link #map} have the flag; a copy does not.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -25,7 +26,8 @@ public abstract class WaiversContract extends AbstractInvoiceContract {
     accept(cart(ada, mug, 3));
     takeBackOne();
     refund(100);
-    clock.advance(Duration.ofHours(14).minusNanos(START.getNano())); // midnight
+    Instant midnight = FIRST.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant();
+    clock.advance(Duration.between(START, midnight));
     received("c", 600);
     refund(350); // 300 are deducted, and 50 are refunded
     refund(10);

@@ -9,13 +9,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The result of a concurrency test such as {@link ShopFixtures#race}. A result is returned only if
- * all consistency checks pass. Immutable.
+ * The result of one of the deprecated races of {@link ShopFixtures}. Immutable.
  *
  * @param orders the accepted orders, as they were returned to the buyers
  * @param rejected the number of rejected buyers per rejection code, such as {@code OUT_OF_STOCK}
  * @param coupons the coupons returned to the buyers in {@link ShopFixtures#raceCoupons}
+ * @deprecated Use {@link ShopFixtures#race(int)}, which returns a {@link RaceReport}.
  */
+@Deprecated
 public record RaceResult(
     List<Order> orders, Map<String, Integer> rejected, List<IssuedCoupon> coupons) {
   /** Creates a result with copies of the collections. */

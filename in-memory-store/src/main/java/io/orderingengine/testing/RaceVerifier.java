@@ -75,6 +75,10 @@ record RaceVerifier(OrderingEngine engine, List<User> buyers, List<Order> return
     requireNone(engine, "coupons", Stream.concat(problems.stream(), unexpected));
   }
 
+  static void checkAudit(OrderingEngine engine) {
+    requireNone(engine, "values", Stream.empty());
+  }
+
   private static void requireNone(OrderingEngine engine, String what, Stream<String> errors) {
     List<String> problems =
         Stream.concat(engine.audit().drifts().stream().map(Drift::toString), errors).toList();

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * A {@link PurchaseRace} for a service that reports rejections by throwing exceptions. An instance
@@ -16,12 +17,15 @@ final class ServiceRace<T> {
   private static final int MAX_CAUSES = 20;
 
   private final ServiceCall<T> service;
-  private final List<Class<? extends Exception>> expected;
+
+  /** Returns the code of an exception that counts as a rejection. */
+  private final Function<Exception, Optional<String>> code;
+
   private final Map<String, Integer> rejected = new ConcurrentHashMap<>();
 
-  ServiceRace(ServiceCall<T> service, List<Class<? extends Exception>> expected) {
+  ServiceRace(ServiceCall<T> service, Function<Exception, Optional<String>> code) {
     this.service = Objects.requireNonNull(service, "service");
-    this.expected = expected;
+    this.code = code;
   }
 
   /** Returns the results of the accepted calls. */
@@ -39,22 +43,20 @@ final class ServiceRace<T> {
     try {
       result = service.call(user);
     } catch (Exception thrown) {
-      rejected.merge(code(thrown).orElseThrow(() -> thrown), 1, Integer::sum);
+      rejected.merge(code.apply(thrown).orElseThrow(() -> thrown), 1, Integer::sum);
       return Optional.empty();
     }
     return Optional.of(Objects.requireNonNull(result, "the service returned null"));
   }
 
-  private Optional<String> code(Exception thrown) {
+  /** Returns the code of the first {@link RejectedException} in the chain of causes. */
+  static Optional<String> rejectionCode(Exception thrown) {
     Throwable cause = thrown;
     for (int i = 0; cause != null && i < MAX_CAUSES; i++, cause = cause.getCause()) {
       if (cause instanceof RejectedException rejection) {
         return Optional.of(rejection.reason().code());
       }
     }
-    return expected.stream()
-        .filter(type -> type.isInstance(thrown))
-        .findFirst()
-        .map(Class::getSimpleName);
+    return Optional.empty();
   }
 }

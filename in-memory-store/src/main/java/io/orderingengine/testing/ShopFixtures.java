@@ -12,9 +12,9 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import io.orderingengine.value.RejectedException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * database, use {@link #over}. Thread-safe.
  */
 public sealed class ShopFixtures permits TestShop {
-  /** The opening balance of each buyer in a {@link #race}. */
+  /** The opening balance of each buyer in a {@linkplain #race(int) race}. */
   public static final long BUYER_BALANCE = 1_000_000_000;
 
   private final OrderingEngine engine;
@@ -77,25 +77,20 @@ public sealed class ShopFixtures permits TestShop {
   }
 
   /**
-   * Runs one purchase per buyer concurrently, and then verifies that:
+   * Returns a concurrency test of any call, for this number of new users.
    *
-   * <ul>
-   *   <li>{@link OrderingEngine#audit} finds no inconsistency;
-   *   <li>each returned order equals the stored order;
-   *   <li>the buyers have no other orders.
-   * </ul>
-   *
-   * <p>Call this method outside any transaction. If the code under test throws exceptions instead
-   * of returning an outcome, use {@link #raceOrders}. To test coupon claims, use {@link
-   * #raceCoupons}.
-   *
-   * @param buyers the number of buyers, at least 1, each on its own thread
-   * @param purchase the code under test, called once per buyer. Each buyer is a new user with a
-   *     balance of {@link #BUYER_BALANCE}
-   * @return the accepted orders and the number of rejections per code
-   * @throws AssertionError if a check fails, a purchase throws an exception, or the purchases do
-   *     not all finish within a minute
+   * @param users at least 1
    */
+  public final Race race(int users) {
+    return new Race(this, users, thrown -> Optional.empty());
+  }
+
+  /**
+   * Races a call that returns the outcome of an order, and must not throw.
+   *
+   * @deprecated Use {@code race(buyers).run(purchase)}.
+   */
+  @Deprecated
   public final RaceResult race(int buyers, Function<User, Outcome<Order>> purchase) {
     Objects.requireNonNull(purchase, "purchase");
     List<User> users = buyers(buyers);
@@ -106,20 +101,17 @@ public sealed class ShopFixtures permits TestShop {
   }
 
   /**
-   * Runs a concurrency test like {@link #race}, for a service that returns an order on success and
-   * throws an exception on failure. A {@link RejectedException}, whether thrown directly or as the
-   * cause of another exception, is counted under its rejection code.
+   * Races a call that returns an order. An exception of one of the given types counts as a
+   * rejection, under that type's simple name.
    *
-   * @param rejections the service's own exception types that count as rejections; each is counted
-   *     under its simple class name
-   * @throws AssertionError if a check fails, a call throws any other exception, or the calls do not
-   *     all finish within a minute
+   * @deprecated Use {@code race(buyers).rejecting(type, code).run(service)}.
    */
+  @Deprecated
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only copied
   public final RaceResult raceOrders(
       int buyers, ServiceCall<Order> service, Class<? extends Exception>... rejections) {
-    var race = new ServiceRace<>(service, List.of(rejections));
+    var race = new ServiceRace<>(service, bySimpleName(List.of(rejections)));
     List<User> users = buyers(buyers);
     List<Order> orders = race.run(users);
     new RaceVerifier(engine, users, orders).check();
@@ -127,27 +119,35 @@ public sealed class ShopFixtures permits TestShop {
   }
 
   /**
-   * Registers new users and concurrently runs one coupon claim for each user. Then verifies that
-   * {@link OrderingEngine#audit} finds no inconsistency, and that the users hold exactly the
-   * coupons that the claims returned. Exceptions are counted as in {@link #raceOrders}. Call this
-   * method outside any transaction.
+   * Races a call that returns an issued coupon. Exceptions count as in {@link #raceOrders}.
    *
-   * @param buyers the number of users, at least 1, each on its own thread
-   * @throws AssertionError if a check fails, a call throws an exception that is not a rejection, or
-   *     the calls do not all finish within a minute
+   * @deprecated Use {@code race(buyers).rejecting(type, code).run(service)}.
    */
+  @Deprecated
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only copied
   public final RaceResult raceCoupons(
       int buyers, ServiceCall<IssuedCoupon> service, Class<? extends Exception>... rejections) {
-    var race = new ServiceRace<>(service, List.of(rejections));
+    var race = new ServiceRace<>(service, bySimpleName(List.of(rejections)));
     List<User> users = buyers(buyers);
     List<IssuedCoupon> coupons = race.run(users);
     RaceVerifier.checkCoupons(engine, users, coupons);
     return new RaceResult(List.of(), race.rejected(), coupons);
   }
 
-  private List<User> buyers(int buyers) {
+  private static Function<Exception, Optional<String>> bySimpleName(
+      List<Class<? extends Exception>> types) {
+    return thrown ->
+        ServiceRace.rejectionCode(thrown)
+            .or(
+                () ->
+                    types.stream()
+                        .filter(type -> type.isInstance(thrown))
+                        .findFirst()
+                        .map(Class::getSimpleName));
+  }
+
+  final List<User> buyers(int buyers) {
     if (buyers < 1) {
       throw new InvalidArgumentException("buyers", buyers, "must be at least 1, but was " + buyers);
     }

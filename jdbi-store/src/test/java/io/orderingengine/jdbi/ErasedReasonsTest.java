@@ -17,11 +17,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Runs the statements with which {@code docs/orders.md} clears an erased user's reasons. */
+/**
+ * Runs the statements with which {@code docs/operations/personal-data.md} clears an erased user's
+ * reasons.
+ */
 class ErasedReasonsTest {
   @OnEachDatabase
   void documentedStatementsClearOnlyTheUsersReasons(DatabaseKind kind) throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "orders.md"));
+    String page = Files.readString(Path.of("..", "docs", "operations", "personal-data.md"));
     String script = page.substring(page.indexOf("UPDATE ordering_"), page.lastIndexOf(";"));
     try (TestDatabase database = kind.take();
         var shop = new MugShopFixture(database.open())) {

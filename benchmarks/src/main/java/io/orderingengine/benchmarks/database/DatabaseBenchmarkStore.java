@@ -15,6 +15,7 @@ import io.orderingengine.benchmarks.shop.ShopOperations;
 import io.orderingengine.benchmarks.shop.SimulatedApplicationTransaction;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.database.H2;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
 import java.io.IOException;
@@ -167,7 +168,7 @@ final class DatabaseBenchmarkStore implements BenchmarkStore {
 
   private HikariDataSource openPool(Implementation kind) {
     HikariConfig config = config(connections);
-    if (kind.isEngine() && isEngineTuned) { // as docs/databases.md recommends
+    if (kind.isEngine() && isEngineTuned) { // as docs/operations/databases.md recommends
       config.setAutoCommit(false);
       config.addDataSourceProperty("useLocalSessionState", "true");
     }

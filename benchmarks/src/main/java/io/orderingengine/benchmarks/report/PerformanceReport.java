@@ -101,14 +101,15 @@ public final class PerformanceReport {
             "too few forks: measure again with " + RESUME + " " + row.scenario().name());
       }
     }
-    Path page = repository.resolve("docs/performance.md");
+    Path page = repository.resolve("docs/operations/performance.md");
     Matcher table = TABLE.matcher(Files.readString(page));
     if (!table.find()) {
       throw new IOException(page + " has no table of scenarios");
     }
     Files.writeString(
         page, table.replaceFirst(Matcher.quoteReplacement(ReportTables.markdown(comparisons))));
-    Files.writeString(repository.resolve("docs/performance.svg"), ThroughputChart.of(comparisons));
+    Files.writeString(
+        repository.resolve("docs/operations/performance.svg"), ThroughputChart.of(comparisons));
     var kept = new ResultFolder(Files.createDirectories(repository.resolve("benchmarks/results")));
     kept.delete(Scenarios.ALL);
     for (ScenarioComparison comparison : comparisons) {

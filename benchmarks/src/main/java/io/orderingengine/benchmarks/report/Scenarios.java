@@ -3,6 +3,7 @@ package io.orderingengine.benchmarks.report;
 import io.orderingengine.benchmarks.database.StoreKind;
 import io.orderingengine.benchmarks.report.BenchmarkScenario.Setup;
 import io.orderingengine.benchmarks.report.BenchmarkScenario.Work;
+import io.orderingengine.jdbi.database.H2;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -66,7 +67,7 @@ final class Scenarios {
   static final List<BenchmarkScenario> ALL =
       Stream.concat(COMPARED.stream(), QUICK.stream()).toList();
 
-  /** The rows of docs/performance.md. */
+  /** The rows of docs/operations/performance.md. */
   static final List<BenchmarkScenario> PUBLISHED =
       named(List.of("hot-1", "hot-8", "hot", "mysql-hot-8", "mysql-hot", "memory"));
 

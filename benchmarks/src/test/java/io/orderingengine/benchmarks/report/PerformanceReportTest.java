@@ -103,8 +103,8 @@ class PerformanceReportTest {
 
   @Test
   void publishedTableAndChartFollowFromKeptJmhResults() throws Exception {
-    Path page = Path.of("../docs/performance.md");
-    Path docs = Files.createDirectory(directory.resolve("docs"));
+    Path page = Path.of("../docs/operations/performance.md");
+    Path docs = Files.createDirectories(directory.resolve("docs/operations"));
     Files.writeString(
         docs.resolve("performance.md"),
         Files.readString(page).replace("| PostgreSQL, hot SKU", "| outdated"));
@@ -115,7 +115,7 @@ class PerformanceReportTest {
         .usingCharset(StandardCharsets.UTF_8)
         .hasSameTextualContentAs(page, StandardCharsets.UTF_8);
     Path chart = docs.resolve("performance.svg");
-    assertThat(chart).hasSameTextualContentAs(Path.of("../docs/performance.svg"));
+    assertThat(chart).hasSameTextualContentAs(Path.of("../docs/operations/performance.svg"));
     var svg = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(chart.toFile());
     assertThat(svg.getElementsByTagName("circle").getLength())
         .as("3 curves of 3 points")

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 
-/** A SQL statement that {@code docs/older-upgrades.md} tells operators to run. */
+/** A SQL statement that {@code docs/operations/older-upgrades.md} tells operators to run. */
 enum DocumentedRepair {
   CLOSED_MARKS("UPDATE ordering_order SET open_payments"),
   ALREADY_RETURNED("UPDATE ordering_refund SET returned_amount");
@@ -18,7 +18,7 @@ enum DocumentedRepair {
   }
 
   void run(DataSource database) throws IOException {
-    String page = Files.readString(Path.of("../../docs/older-upgrades.md"));
+    String page = Files.readString(Path.of("../../docs/operations/older-upgrades.md"));
     int start = page.indexOf(prefix);
     TestSql.execute(database, page.substring(start, page.indexOf("```", start)));
   }

@@ -77,7 +77,7 @@ final class ExampleProgramsTest {
   @Test
   void deliveryAndTaxExampleMatchesTableInDocs() throws Exception {
     List<String> table = OutputCapture.linesOf(out -> DeliveryAndTaxMain.main(NO_ARGS));
-    assertThat(Files.readAllLines(Path.of("../../docs/payments.md"))).containsSequence(table);
+    assertThat(Files.readAllLines(Path.of("../../docs/guide/refunds.md"))).containsSequence(table);
   }
 
   /** Takes one second, which is the backoff after the failed delivery. */

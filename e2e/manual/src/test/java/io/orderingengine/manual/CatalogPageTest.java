@@ -22,12 +22,14 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the snippets of docs/catalog.md. */
+/** Runs the snippets of docs/guide/catalog.md. */
 @ExtendWith(OrderingEngineExtension.class)
 final class CatalogPageTest {
   private final OrderingEngine engine;
@@ -91,6 +93,30 @@ final class CatalogPageTest {
     assertThat(buy(small, 1).rejection()).contains(new NotForSale(small));
     engine.orders().pay(placed.id()).orElseThrow();
     engine.orders().ship(placed.id()).orElseThrow();
+  }
+
+  // tag::storefront[]
+  /** Returns up to {@code max} products that have an option on sale, newest first. */
+  List<Product> storefront(int max) {
+    return Page.stream(PageRequest.newestFirst(100), catalog::page)
+        .filter(product -> product.options().stream().anyMatch(ProductOption::forSale))
+        .limit(max)
+        .toList();
+  }
+
+  // end::storefront[]
+
+  @Test
+  void storefrontIsFullDespitePagesOfProductsOffSale(TestShop shop) {
+    for (int i = 0; i < 150; i++) {
+      catalog.setForSale(shop.product("Old " + i, 100, 1).id(), false).orElseThrow();
+    }
+    ProductOption soldOut = shop.product("Cup", 100, 0);
+    catalog.setForSale(small, false).orElseThrow();
+
+    assertThat(storefront(2)).map(Product::id).containsExactly(soldOut.productId(), shirt.id());
+    catalog.setForSale(large, false).orElseThrow();
+    assertThat(storefront(2)).hasSize(1);
   }
 
   @Test

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponSoldOut;
+import io.orderingengine.coupon.Coupons;
+import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.SearchText;
 import java.util.List;
@@ -18,8 +22,10 @@ import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the snippet for codes in docs/coupons.md. */
+/** Runs the snippet for codes in docs/guide/coupons.md. */
 @ExtendWith(OrderingEngineExtension.class)
 final class CouponCodesTest {
   private final TestShop shop;
@@ -49,11 +55,36 @@ final class CouponCodesTest {
 
   @Test
   void limitedCodeCountsOrders() {
-    List<Order> winners = shop.race(10, this::place).orders();
+    List<Order> winners = shop.race(10).run(this::place).values(Order.class);
     assertThat(winners).map(order -> order.toPay().amount()).containsExactly(800L, 800L);
     assertThat(place(shop.user("Ada", 0)).rejection()).containsInstanceOf(CouponSoldOut.class);
     engine.orders().cancel(winners.get(0).id()).orElseThrow();
-    assertThat(shop.race(10, this::place).orders()).hasSize(1);
+    assertThat(shop.race(10).run(this::place).values(Order.class)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {5, NewCoupon.UNLIMITED})
+  void endOfIssuingLeavesHeldCouponsUsable(long quantity) {
+    Coupons coupons = engine.coupons();
+    NewCoupon spring = NewCoupon.of(Money.of(100), quantity).externalId("SPRING");
+    Coupon coupon = coupons.create(spring).orElseThrow();
+    User holder = shop.user("Ada", 5_000);
+    IssuedCoupon held = coupons.issue(coupon.id(), holder.id()).orElseThrow();
+    Checkout cart = Checkout.by(shop.user("Bob", 0).id()).item(mug, 1);
+    Order unpaid = engine.orders().place(withCode(cart, "SPRING").orElseThrow()).orElseThrow();
+
+    // tag::endIssuing[]
+    coupons.addQuantity(coupon.id(), -Long.MAX_VALUE).orElseThrow(); // leaves none
+    coupons.changeExternalId(coupon.id(), null).orElseThrow(); // if it has a code
+    // end::endIssuing[]
+
+    assertThat(coupons.issue(coupon.id(), shop.user("Eve", 0).id()).rejection())
+        .containsInstanceOf(CouponSoldOut.class);
+    engine.orders().cancel(unpaid.id()).orElseThrow();
+    assertThat(withCode(cart, "SPRING")).isEmpty();
+    Checkout ofHolder = Checkout.by(holder.id()).item(mug, 1).coupon(held.id());
+    assertThat(engine.orders().checkout(ofHolder).orElseThrow().discountAmount())
+        .isEqualTo(Money.of(100));
   }
 
   @Test

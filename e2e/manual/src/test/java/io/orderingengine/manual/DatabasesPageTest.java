@@ -24,7 +24,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippets of docs/databases.md and docs/transactions.md. */
+/** Runs the snippets of docs/operations/databases.md and docs/integrations/transactions.md. */
 final class DatabasesPageTest {
   private static final ThreadLocal<Connection> CURRENT = new ThreadLocal<>();
 

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,9 @@ final class DocumentsTest {
   private static final Pattern SNIPPET = Pattern.compile("(?ms)^```java\n(.*?)^```$");
   private static final Pattern TAGGED =
       Pattern.compile("(?s)// tag::(\\w+)\\[\\]\n(.*?) *// end::\\1\\[\\]");
-  private static final Pattern LINK = Pattern.compile("\\]\\(((?!http)[^)#]+)[^)]*\\)");
+  private static final Pattern LINK = Pattern.compile("\\]\\(((?!http)[^)]+)\\)");
+  private static final Pattern CITED = Pattern.compile("\\b(docs/[\\w/.-]+\\.md(?:#[\\w-]+)?)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
   /**
    * The pages to skip. Their snippets are tested in e2e/applications or by {@link ReadmeTest}, or
@@ -28,9 +31,9 @@ final class DocumentsTest {
    */
   private static final List<Path> SKIPPED_PAGES =
       List.of(
-          Path.of("docs", "quarkus-micronaut-jakarta.md"),
-          Path.of("docs", "spring-boot.md"),
-          Path.of("docs", "tutorial.md"),
+          Path.of("docs", "integrations", "quarkus-micronaut-jakarta.md"),
+          Path.of("docs", "integrations", "spring-boot.md"),
+          Path.of("docs", "guide", "tutorial.md"),
           Path.of("README.md"),
           Path.of("ARCHITECTURE.md"));
 
@@ -81,6 +84,7 @@ final class DocumentsTest {
                 "examples/src",
                 "in-memory-store/src/test",
                 "jdbi-store/src/test",
+                "integrations/jackson/src",
                 "integrations/stripe/src",
                 "integrations/spring-boot-starter/src")
             .flatMap(folder -> files(folder, ".java"))
@@ -99,10 +103,45 @@ final class DocumentsTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void everyLinkPointsToExistingFile(Path page) {
-    Path folder = ROOT.resolve(page).getParent();
-    assertThat(found(LINK, ROOT.resolve(page)).filter(link -> !Files.exists(folder.resolve(link))))
+  void everyLinkLeadsToAFileOrAHeading(Path page) {
+    Path file = ROOT.resolve(page);
+    assertThat(
+            found(LINK, file)
+                .map(link -> link.startsWith("#") ? page.getFileName() + link : link)
+                .filter(link -> !exists(file.getParent(), link)))
         .as("links that lead nowhere")
         .isEmpty();
+  }
+
+  @Test
+  void everyPageThatAMessageOrACommentCitesExists() {
+    List<String> cited =
+        Stream.of("core", "jdbi-store", "in-memory-store", "integrations", "examples", "benchmarks")
+            .flatMap(folder -> files(folder, ".java"))
+            .flatMap(file -> found(CITED, file))
+            .toList();
+
+    assertThat(cited).contains("docs/integrations/jpa.md#ddl-auto");
+    assertThat(cited.stream().filter(link -> !exists(ROOT, link))).isEmpty();
+  }
+
+  @Test
+  void indexListsEveryPage() {
+    Path docs = ROOT.resolve("docs");
+    Path index = docs.resolve("README.md");
+    assertThat(found(LINK, index).map(docs::resolve))
+        .containsAll(files("docs", ".md").filter(page -> !page.equals(index)).toList());
+  }
+
+  private static boolean exists(Path folder, String link) {
+    String[] parts = link.split("#", 2);
+    Path file = folder.resolve(parts[0]);
+    return Files.exists(file)
+        && (parts.length == 1
+            || found(HEADING, file).map(DocumentsTest::anchor).anyMatch(parts[1]::equals));
+  }
+
+  private static String anchor(String heading) {
+    return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
   }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Runs the event snippets of docs/events.md and docs/maintenance.md. */
+/** Runs the event snippets of docs/integrations/events.md and docs/operations/maintenance.md. */
 final class EventsPageTest {
   /** A stub for an external system that receives events. */
   private static final class Warehouse {

@@ -31,7 +31,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippets of docs/existing-shop.md. */
+/** Runs the snippets of docs/integrations/existing-shop.md. */
 final class ExistingShopPageTest {
   /**
    * A legacy shop with one user and three orders: one paid by card, one on hold and one cancelled.

@@ -19,7 +19,7 @@ import io.orderingengine.value.Rejection;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the snippets of docs/guarantees.md. */
+/** Runs the snippets of docs/reference/guarantees.md. */
 @ExtendWith(OrderingEngineExtension.class)
 final class GuaranteesPageTest {
   private final OrderingEngine engine;

@@ -31,7 +31,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs each command in the key scope table of docs/guarantees.md for two users with one key. */
+/**
+ * Runs each command in the key scope table of docs/guide/concepts.md for two users with one key.
+ */
 @ExtendWith(OrderingEngineExtension.class)
 final class KeyScopesTest {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -57,7 +59,7 @@ final class KeyScopesTest {
   }
 
   private static Stream<String> commandsOf(String scope) throws IOException {
-    return Files.readAllLines(Path.of("..", "..", "docs", "guarantees.md")).stream()
+    return Files.readAllLines(Path.of("..", "..", "docs", "guide", "concepts.md")).stream()
         .filter(line -> line.startsWith("| " + scope + " |"))
         .flatMap(line -> CODE.matcher(line).results())
         .map(match -> match.group(1));

@@ -13,7 +13,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.testing.OrderingEngineExtension;
-import io.orderingengine.testing.RaceResult;
+import io.orderingengine.testing.RaceReport;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
@@ -22,7 +22,7 @@ import io.orderingengine.value.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the snippets of docs/quick-start.ko.md. */
+/** Runs the snippets of docs/guide/quick-start.ko.md. */
 @ExtendWith(OrderingEngineExtension.class)
 final class KoreanPageTest {
   /** The application code that the page's concurrency test calls. */
@@ -62,7 +62,7 @@ final class KoreanPageTest {
     ProductOption cup = shop.product("Cup", 5_000, 5);
     // tag::race[]
     var service = new OrderService(engine);
-    RaceResult race = shop.race(100, buyer -> service.order(buyer, cup));
+    RaceReport race = shop.race(100).run(buyer -> service.order(buyer, cup));
     assertEquals(5, race.accepted()); // 재고가 5개였으니 5명만 성공합니다
     // end::race[]
   }

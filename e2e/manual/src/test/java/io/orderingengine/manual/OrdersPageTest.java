@@ -46,7 +46,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the snippets of docs/orders.md, docs/coupons.md and docs/stock.md. */
+/**
+ * Runs the snippets of docs/guide/orders.md, docs/guide/coupons.md and docs/operations/stock.md.
+ */
 @ExtendWith(OrderingEngineExtension.class)
 final class OrdersPageTest {
   private final OrderingEngine engine;
@@ -162,8 +164,10 @@ final class OrdersPageTest {
     engine.coupons().rename(coupon.id(), "Long winter sale").orElseThrow();
     engine.coupons().changeEnd(coupon.id(), newYear.plus(Duration.ofDays(7))).orElseThrow();
     engine.coupons().addQuantity(coupon.id(), 100).orElseThrow();
-    engine.coupons().stop(coupon.id()).orElseThrow();
     // end::stop[]
+    // tag::endCampaign[]
+    engine.coupons().stop(coupon.id()).orElseThrow();
+    // end::endCampaign[]
     assertThat(couponPage(ada.id(), Money.of(40_000))).isEmpty();
   }
 

@@ -39,7 +39,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the snippets of docs/payments.md and docs/refunds.md that no example program has. */
+/**
+ * Runs the snippets of docs/guide/payments.md and docs/guide/refunds.md that no example program
+ * has.
+ */
 final class PaymentsPageTest {
   // tag::settings[]
   @RegisterExtension

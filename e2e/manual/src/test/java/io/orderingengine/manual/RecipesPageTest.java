@@ -26,7 +26,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the snippets of docs/recipes.md that need no database. */
+/** Runs the snippets of docs/integrations/recipes.md that need no database. */
 @ExtendWith(OrderingEngineExtension.class)
 final class RecipesPageTest {
   private final TestShop shop;

@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the snippets for a return and a chargeback in docs/refunds.md. */
+/** Runs the snippets for a return and a chargeback in docs/guide/refunds.md. */
 @ExtendWith(OrderingEngineExtension.class)
 final class RefundSnippetsTest {
   private final TestShop shop;

@@ -27,7 +27,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Follows each row and example of docs/refunds.md, and the ledger table of docs/payments.md. */
+/**
+ * Follows each row and example of docs/guide/refunds.md, and the ledger table of
+ * docs/guide/payments.md.
+ */
 @ExtendWith(OrderingEngineExtension.class)
 final class RefundsPageTest {
   private final List<RefundRequest> requests = new ArrayList<>();

@@ -17,11 +17,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the table in docs/rejections.md matches each rejection's Javadoc. Deprecated
- * rejections are skipped. Run this test with {@code -Dapi.accept} to regenerate the table.
+ * Checks that the table in docs/reference/rejections.md matches each rejection's Javadoc.
+ * Deprecated rejections are skipped. Run this test with {@code -Dapi.accept} to regenerate the
+ * table.
  */
 final class RejectionsPageTest {
-  private static final Path PAGE = Path.of("..", "..", "docs", "rejections.md");
+  private static final Path PAGE = Path.of("..", "..", "docs", "reference", "rejections.md");
   private static final Path SOURCE = Path.of("..", "..", "core", "src", "main", "java");
   private static final String HEADER = "| code | HTTP | meaning | details |\n|---|---|---|---|\n";
 

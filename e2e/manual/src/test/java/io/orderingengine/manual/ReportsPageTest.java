@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the snippets of docs/reports.md, and checks the page's example history. */
+/** Runs the snippets of docs/operations/reports.md, and checks the page's example history. */
 @ExtendWith(OrderingEngineExtension.class)
 final class ReportsPageTest {
   private final OrderingEngine engine;
@@ -75,7 +75,7 @@ final class ReportsPageTest {
     // tag::history[]
     List<OrderHistoryEntry> history = engine.orders().history(order.id());
     // end::history[]
-    assertThat(Files.readString(Path.of("..", "..", "docs", "reports.md")))
+    assertThat(Files.readString(Path.of("..", "..", "docs", "operations", "reports.md")))
         .contains(
             history.stream()
                 .map(ReportsPageTest::row)

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Compares docs/schema.md with the tables of a migrated database. */
+/** Compares docs/reference/schema.md with the tables of a migrated database. */
 final class SchemaPageTest {
   private static final Pattern TABLE = Pattern.compile("(?m)^[|-] `(\\w+)`");
   private static final Pattern BUSINESS_TABLE =
@@ -31,7 +31,7 @@ final class SchemaPageTest {
   private final JdbiShop shop;
 
   SchemaPageTest() throws IOException {
-    page = Files.readString(Path.of("..", "..", "docs", "schema.md"));
+    page = Files.readString(Path.of("..", "..", "docs", "reference", "schema.md"));
     shop = new JdbiShop();
   }
 

@@ -19,7 +19,10 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the SQL queries of docs/recipes.md verbatim, together with the related Java snippets. */
+/**
+ * Runs the SQL queries of docs/integrations/recipes.md verbatim, together with the related Java
+ * snippets.
+ */
 final class SqlRecipesTest {
   private static final Pattern QUERY = Pattern.compile("(?ms)^```sql\n(.*?)^```$");
 
@@ -36,13 +39,13 @@ final class SqlRecipesTest {
   }
 
   /**
-   * Finds the first query in docs/recipes.md that contains the text {@code marker}, runs the query,
-   * and returns its rows.
+   * Finds the first query in docs/integrations/recipes.md that contains the text {@code marker},
+   * runs the query, and returns its rows.
    */
   private List<String> rows(String marker) throws IOException {
     String query =
         QUERY
-            .matcher(Files.readString(Path.of("..", "..", "docs", "recipes.md")))
+            .matcher(Files.readString(Path.of("..", "..", "docs", "integrations", "recipes.md")))
             .results()
             .map(each -> each.group(1))
             .filter(sql -> sql.contains(marker))

@@ -1,10 +1,13 @@
 package io.orderingengine.manual;
 
+import static io.orderingengine.testing.OutcomeAssert.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.Balances;
+import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.Coupons;
@@ -17,22 +20,30 @@ import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.testing.OrderingEngineExtension;
-import io.orderingengine.testing.RaceResult;
+import io.orderingengine.testing.RaceReport;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.testing.Stall;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the snippets of docs/testing.md that are not in {@code BasketServiceTest}. */
+/** Runs the snippets of docs/guide/testing.md that are not in {@code BasketServiceTest}. */
 @ExtendWith(OrderingEngineExtension.class)
 final class TestingPageTest {
   private final TestShop shop;
@@ -111,20 +122,87 @@ final class TestingPageTest {
   @Test
   void concurrentBuyersGetOnlyAvailableStock() {
     // tag::race[]
-    RaceResult race = shop.race(100, buyer -> service.buy(buyer, mug, "request-1"));
+    RaceReport race = shop.race(100).run(buyer -> service.buy(buyer, mug, "request-1"));
     assertEquals(5, race.accepted());
     assertEquals(Map.of("OUT_OF_STOCK", 95), race.rejected());
     // end::race[]
   }
 
   @Test
-  void concurrentUsersGetOnlyAvailableCoupons() {
-    // tag::raceCoupons[]
+  void anyCallCanBeRaced() {
+    // tag::raceAnything[]
+    Balances balances = shop.engine().balances();
+    RaceReport topUps = shop.race(20).run(user -> balances.topUp(ada.id(), Money.of(100), "gift"));
+    assertEquals(19, topUps.replayed()); // one key, so one top-up
+
     Coupons coupons = shop.engine().coupons();
     CouponId sale = coupons.create(NewCoupon.of(Money.of(500), 10)).orElseThrow().id();
-    RaceResult claims = shop.raceCoupons(100, user -> coupons.issue(sale, user.id()).orElseThrow());
-    assertEquals(Map.of("COUPON_SOLD_OUT", 90), claims.rejected());
-    // end::raceCoupons[]
+    RaceReport claims = shop.race(100).run(user -> coupons.issue(sale, user.id()));
+    assertEquals(10, claims.values(IssuedCoupon.class).size());
+    // end::raceAnything[]
+  }
+
+  /** An application's own exception. */
+  private static final class ShopException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    ShopException(Rejection reason) {
+      super(reason instanceof OutOfStock ? "SOLD_OUT" : "OTHER");
+    }
+
+    String errorCode() {
+      return getMessage();
+    }
+  }
+
+  private Order buyOrThrow(User buyer) {
+    return service.buy(buyer, mug, "request-1").orElseThrow(ShopException::new);
+  }
+
+  @Test
+  void ownExceptionsAreCountedByTheirCodes() {
+    // tag::raceOwnErrors[]
+    RaceReport race =
+        shop.race(8).rejecting(ShopException.class, ShopException::errorCode).run(this::buyOrThrow);
+    assertEquals(Map.of("SOLD_OUT", 3), race.rejected());
+    // end::raceOwnErrors[]
+  }
+
+  @Test
+  void outcomesHaveAssertions() {
+    Orders orders = shop.engine().orders();
+    // tag::assertions[]
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 3);
+    Order order = assertThat(orders.checkout(cart, "request-1")).isAccepted().value();
+    assertThat(orders.checkout(cart, "request-1")).isReplayed();
+    assertThat(orders.checkout(cart, "request-2"))
+        .isRejectedWith(OutOfStock.class)
+        .returns(2L, OutOfStock::available);
+    // end::assertions[]
+    assertEquals(Money.of(12_000), order.paymentAmount());
+  }
+
+  @Test
+  void cardOrderIsPaidAndRefundedWithoutAProvider() {
+    // tag::cardTest[]
+    List<RefundRequest> sent = new ArrayList<>();
+    RefundHandler provider =
+        request -> {
+          sent.add(request);
+          return "re_" + request.key();
+        };
+    try (TestShop shop = TestShop.open(builder -> builder.refundHandler(provider))) {
+      OrderingEngine engine = shop.engine();
+      Checkout cart =
+          Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 900, 1).id(), 1);
+      OrderId id = engine.orders().place(cart).orElseThrow().id();
+      engine.payments().record(id, PaymentEvent.received("pi_1", Money.of(900))).orElseThrow();
+      engine.orders().cancel(id).orElseThrow();
+
+      shop.runMaintenance(); // calls the handler
+      assertEquals(Money.of(900), sent.get(0).amount());
+    }
+    // end::cardTest[]
   }
 
   @Test

@@ -20,7 +20,10 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippets of docs/recipes.md that execute several commands in one transaction. */
+/**
+ * Runs the snippets of docs/integrations/recipes.md that execute several commands in one
+ * transaction.
+ */
 final class TransactionRecipesTest {
   private static final String GIFT_CARDS =
       "CREATE TABLE gift_card (code VARCHAR(40) PRIMARY KEY, amount BIGINT, redeemed_by BIGINT)";

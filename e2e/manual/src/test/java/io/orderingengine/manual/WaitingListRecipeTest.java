@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the waiting list snippet of docs/recipes.md. */
+/** Runs the waiting list snippet of docs/integrations/recipes.md. */
 final class WaitingListRecipeTest {
   private final JdbiShop application = new JdbiShop();
   private final Jdbi jdbi = application.jdbi;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippets of docs/your-tables.md. */
+/** Runs the snippets of docs/integrations/your-tables.md. */
 final class YourTablesPageTest {
   private final HikariDataSource database = pool();
   private final Jdbi jdbi = Jdbi.create(database);

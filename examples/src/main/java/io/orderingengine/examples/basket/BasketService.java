@@ -8,7 +8,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Outcome;
 
-/** The example service under test in docs/testing.md. */
+/** The example service under test in docs/guide/testing.md. */
 public final class BasketService {
   private final OrderingEngine engine;
 

@@ -44,7 +44,7 @@ final class HibernateSchemaCoordinator implements BeanPostProcessor, SmartInitia
       "ddl-auto=%s empties the application's tables and restarts their ids, but the ordering engine's"
           + " tables keep their rows. A new entity can be rejected with EXTERNAL_ID_TAKEN, or get an"
           + " earlier customer's balance. Set ddl-auto=update, or call"
-          + " Schema.in(dataSource).deleteAllRows() at startup. See docs/jpa.md#ddl-auto";
+          + " Schema.in(dataSource).deleteAllRows() at startup. See docs/integrations/jpa.md#ddl-auto";
   private static final String SKIPPED =
       "Hibernate has not created %s, which the ordering engine would create with its configured"
           + " prefix. Set ordering-engine.table-prefix to the prefix of your store bean";

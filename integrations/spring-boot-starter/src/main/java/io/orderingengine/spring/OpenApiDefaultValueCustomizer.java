@@ -1,5 +1,6 @@
 package io.orderingengine.spring;
 
+import io.orderingengine.jackson.internal.JacksonMixIns;
 import io.orderingengine.value.PageRequest;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.parameters.Parameter;

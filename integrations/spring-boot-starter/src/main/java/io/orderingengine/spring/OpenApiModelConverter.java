@@ -2,6 +2,7 @@ package io.orderingengine.spring;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.orderingengine.jackson.internal.JacksonMixIns;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;

@@ -1,6 +1,7 @@
 package io.orderingengine.spring;
 
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.orderingengine.jackson.internal.JacksonMixIns;
 
 /**
  * A Jackson 2 module that defines the JSON format of the engine's types. Jackson's module discovery

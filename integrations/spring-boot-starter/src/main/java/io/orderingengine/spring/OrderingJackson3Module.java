@@ -1,5 +1,6 @@
 package io.orderingengine.spring;
 
+import io.orderingengine.jackson.internal.JacksonMixIns;
 import tools.jackson.databind.module.SimpleModule;
 
 /**

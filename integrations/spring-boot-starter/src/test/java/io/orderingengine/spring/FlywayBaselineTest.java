@@ -18,7 +18,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /**
  * Tests adding Flyway to a database that already has the engine's tables, with the settings from
- * docs/databases.md.
+ * docs/operations/databases.md.
  */
 final class FlywayBaselineTest {
   private static final Pattern SETTINGS =
@@ -27,7 +27,8 @@ final class FlywayBaselineTest {
   @Test
   void firstApplicationMigrationRunsWhenEngineTablesExist() throws IOException {
     Matcher settings =
-        SETTINGS.matcher(Files.readString(Path.of("..", "..", "docs", "databases.md")));
+        SETTINGS.matcher(
+            Files.readString(Path.of("..", "..", "docs", "operations", "databases.md")));
     assertThat(settings.find()).isTrue();
     var database = new JdbcDataSource();
     database.setUrl("jdbc:h2:mem:flyway;DB_CLOSE_DELAY=-1");

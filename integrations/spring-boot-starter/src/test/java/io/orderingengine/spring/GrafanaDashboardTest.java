@@ -43,7 +43,8 @@ class GrafanaDashboardTest {
   @Test
   void everyPanelQueriesOnlyExportedMetrics() throws Exception {
     JsonNode dashboard =
-        new ObjectMapper().readTree(Path.of("..", "..", "docs", "grafana-dashboard.json").toFile());
+        new ObjectMapper()
+            .readTree(Path.of("..", "..", "docs", "operations", "grafana-dashboard.json").toFile());
     List<String> queries = dashboard.path("panels").findValuesAsText("expr");
     assertThat(queries).hasSameSizeAs(dashboard.path("panels")).isNotEmpty();
     String metrics = metrics();

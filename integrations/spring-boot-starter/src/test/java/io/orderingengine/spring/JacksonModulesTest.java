@@ -11,6 +11,7 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.jackson.EngineJackson2Module;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
@@ -19,6 +20,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.ReturnedItem;
@@ -166,6 +168,18 @@ final class JacksonModulesTest {
         .isInstanceOf(UnrecognizedPropertyException.class);
     ObjectMapper mapper = new ObjectMapper().registerModule(new OrderingJackson2Module());
     assertThat(mapper.readValue(json, Money.class)).isEqualTo(Money.of(7));
+  }
+
+  @Test
+  void rejectionHasItsCodeOnlyWithTheSpringFreeModule() throws Exception {
+    var rejection = new OrderNotFound(OrderId.of(7));
+    for (Mapper mapper : WITH_FOUND_MODULES) {
+      assertThat(mapper.write(rejection)).isEqualTo("{\"orderId\":7}");
+    }
+    ObjectMapper both =
+        new ObjectMapper()
+            .registerModules(new OrderingJackson2Module(), new EngineJackson2Module());
+    assertThat(both.writeValueAsString(rejection)).contains("\"orderId\":7", "ORDER_NOT_FOUND");
   }
 
   @Test

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows the advice of docs/payments.md and docs/stripe.md for a payment that has failed. */
+/**
+ * Follows the advice of docs/guide/payments.md and docs/integrations/stripe.md for a payment that
+ * has failed.
+ */
 final class FailedPaymentAdviceTest extends StripeFixture {
   private final StripeClient client =
       StripeClient.builder().setApiKey(MockStripe.API_KEY).setApiBase(account.url()).build();

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Follows the advice of docs/stripe.md for an amount below Stripe's minimum, while a page for the
- * earlier amount is open.
+ * Follows the advice of docs/integrations/stripe.md for an amount below Stripe's minimum, while a
+ * page for the earlier amount is open.
  */
 final class MinimumAmountAdviceTest extends StripeFixture {
   private static final String THANKS = "https://shop.example/thanks";

@@ -7,7 +7,10 @@ import com.stripe.net.ApiResource;
 import com.stripe.param.checkout.SessionCreateParams.UiMode;
 import org.junit.jupiter.api.Test;
 
-/** Shows both symptoms that docs/maven-and-gradle.md names. {@code stripe-pinned} tests the pin. */
+/**
+ * Shows both symptoms that docs/integrations/maven-and-gradle.md names. {@code stripe-pinned} tests
+ * the pin.
+ */
 final class SdkVersionTest {
   @Test
   void hostedModeIsRenamed() {

@@ -18,7 +18,7 @@ public final class JtaDataSourceCheck {
           + " transaction is rolled back: add .joiningJta(registry::getTransactionStatus,"
           + " registry::setRollbackOnly) to JdbiStore.of(dataSource), or"
           + " .joining(() -> null) if you never call it in a transaction; see"
-          + " docs/quarkus-micronaut-jakarta.md";
+          + " docs/integrations/quarkus-micronaut-jakarta.md";
 
   private static final String AGROAL = "io.agroal.api.AgroalDataSource";
 

@@ -30,7 +30,7 @@ public final class LegacySpringJoining implements HostConnection {
   private static final System.Logger LOG = System.getLogger("io.orderingengine.jdbi");
   private static final String REMEDY =
       ": use joining(SpringTransactions.of(transactionManager)), or joiningJta with JTA."
-          + " See docs/transactions.md#with-spring";
+          + " See docs/integrations/transactions.md#with-spring";
   private static final String OVERRULED =
       "the joining function returned a connection that Spring will not commit, so the engine commits the command";
   private static final String BELIEVED =

@@ -19,7 +19,7 @@ public final class MicronautDataSourceCheck {
           "the DataSource that Micronaut injects only has connections inside of @Transactional and"
               + " @Connectable methods: inject a DataSourceResolver too, and pass"
               + " resolver.resolve(dataSource) to Schema and JdbiStore; how to join transactions is"
-              + " in docs/quarkus-micronaut-jakarta.md");
+              + " in docs/integrations/quarkus-micronaut-jakarta.md");
     }
   }
 }

@@ -28,7 +28,7 @@ final class HotRowDetector {
   private static final String WARNING =
       "commands inside your transactions keep waiting for %s, because a transaction holds its"
           + " locks until it ends. Call the engine outside the transaction, with your own texts as"
-          + " metadata: see docs/recipes.md#your-own-rows-under-high-load";
+          + " metadata: see docs/integrations/recipes.md#your-own-rows-under-high-load";
 
   private final StoreTables tables;
 

@@ -33,10 +33,11 @@ import javax.sql.DataSource;
 
 /**
  * Compares the SQL of three commands (coupon issue, checkout and refund) with the reviewed files in
- * {@code docs/statements}. To accept changes, run this test with {@code -Dstatements.accept}.
+ * {@code docs/reference/statements}. To accept changes, run this test with {@code
+ * -Dstatements.accept}.
  */
 class SentStatementsTest {
-  private static final Path DOCUMENTS = Path.of("..", "docs", "statements");
+  private static final Path DOCUMENTS = Path.of("..", "docs", "reference", "statements");
 
   /** Matches timestamps, response tokens and commit numbers, which are masked because they vary. */
   private static final Pattern VARYING =

@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Verifies each cell of the isolation level table in docs/transactions.md with a {@link
- * JoinedTransactionRace}. Application threads write their own rows and call the engine in one
- * transaction, while a second engine works on the same tables.
+ * Verifies each cell of the isolation level table in docs/integrations/transactions.md with a
+ * {@link JoinedTransactionRace}. Application threads write their own rows and call the engine in
+ * one transaction, while a second engine works on the same tables.
  */
 @Tag("everything")
 class IsolationLevelsTest {
-  private static final Path TABLE = Path.of("..", "docs", "transactions.md");
+  private static final Path TABLE = Path.of("..", "docs", "integrations", "transactions.md");
   private static final String HEAD = "| database | no transaction |";
   private static final int FIRST_LEVEL = 1;
   private static final int CELLS = 40;

@@ -180,7 +180,7 @@ class JoinedLockWaitsTest {
       assertThat(warnings.containing(table))
           .singleElement()
           .asString()
-          .contains("row " + mug.id().value() + " of " + table, "docs/recipes.md");
+          .contains("row " + mug.id().value() + " of " + table, "docs/integrations/recipes.md");
     }
   }
 }

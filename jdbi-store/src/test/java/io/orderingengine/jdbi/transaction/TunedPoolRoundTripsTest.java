@@ -16,7 +16,7 @@ import java.net.URI;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Counts round trips on MySQL, with the settings that docs/databases.md recommends. */
+/** Counts round trips on MySQL, with the settings that docs/operations/databases.md recommends. */
 @Tag("everything")
 @RequiresMySql
 class TunedPoolRoundTripsTest {

@@ -31,7 +31,7 @@ class WaiversAndWriteOffsTest {
     return order.waive(null);
   }
 
-  /** The example of "Waivers and write-offs" in docs/refunds.md. */
+  /** The example of "Waivers and write-offs" in docs/guide/refunds.md. */
   private static TestOrder invoiceWith20Due() {
     return placed(mugs(1)).invoiced().shipped().receives(CARD, 980);
   }

@@ -1,14 +1,5 @@
 package io.orderingengine.examples.shop;
 
-import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.order.OrderId;
-import io.orderingengine.order.NewShipment;
-import java.util.Arrays;
-import io.orderingengine.order.Orders;
-import java.nio.charset.StandardCharsets;
-import java.io.InputStream;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -18,15 +9,24 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -40,8 +40,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Measures a bulk cancellation through the console in Chromium. It cancels the 20,000 orders that
- * used one coupon, in a database with a million other orders. It also times an order's page. See benchmarks/README.md for the
- * command.
+ * used one coupon, in a database with a million other orders. It also times an order's page. See
+ * benchmarks/README.md for the command.
  */
 @EnabledIfSystemProperty(named = "postgresql.url", matches = ".+")
 final class BulkCancellationBenchmark {
@@ -113,8 +113,7 @@ final class BulkCancellationBenchmark {
   }
 
   /** Times the pages of a card order with a return, and of its customer, who has a million more. */
-  private static void timePages(ShopBrowserFixture visit, UserId customer)
-      throws Exception {
+  private static void timePages(ShopBrowserFixture visit, UserId customer) throws Exception {
     OrderingEngine engine = visit.engine();
     Orders orders = engine.orders();
     NewProduct cup = NewProduct.named("Cup", Money.of(1_000), 9);
@@ -128,7 +127,8 @@ final class BulkCancellationBenchmark {
     orders.asStoreCredit().refundItems(id, returned).orElseThrow();
 
     for (String page : List.of("of=order&q=" + id, "of=customer&q=" + customer)) {
-      URI address = URI.create("http://localhost:" + visit.port() + "/ordering-engine/find?" + page);
+      URI address =
+          URI.create("http://localhost:" + visit.port() + "/ordering-engine/find?" + page);
       long[] nanos = new long[300];
       for (int i = 0; i < nanos.length; i++) {
         long start = System.nanoTime();

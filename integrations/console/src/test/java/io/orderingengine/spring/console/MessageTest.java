@@ -58,7 +58,7 @@ final class MessageTest {
           .forEach(constant -> keys.add(type.getSimpleName() + "." + constant));
     }
     Pattern.compile("(?m)^\\| `([A-Z_]+)`")
-        .matcher(Files.readString(Path.of("../../docs/rejections.md")))
+        .matcher(Files.readString(Path.of("../../docs/reference/rejections.md")))
         .results()
         .forEach(code -> keys.add("Result." + code.group(1)));
 

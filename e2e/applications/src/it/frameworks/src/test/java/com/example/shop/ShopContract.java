@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The tests that every framework's example must pass. They cover the behaviour documented in
- * docs/quarkus-micronaut-jakarta.md.
+ * docs/integrations/quarkus-micronaut-jakarta.md.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class ShopContract {

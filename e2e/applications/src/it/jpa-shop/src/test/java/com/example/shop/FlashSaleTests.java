@@ -28,7 +28,8 @@ class FlashSaleTests {
     ShopFixtures shop = ShopFixtures.over(engine);
     ProductOptionId mug = shop.product("Mug", 4_000, 5).id();
 
-    var race = shop.race(40, user -> engine.orders().checkout(Checkout.by(user.id()).item(mug, 1)));
+    var race =
+        shop.race(40).run(user -> engine.orders().checkout(Checkout.by(user.id()).item(mug, 1)));
 
     assertThat(race.accepted()).isEqualTo(5);
   }

@@ -1,10 +1,15 @@
 package com.example.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -15,6 +20,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.mockito.exceptions.base.MockitoException;
 
 @ExtendWith(OrderingEngineExtension.class)
 class MockedOrdersTests {
@@ -32,5 +38,20 @@ class MockedOrdersTests {
     assertThat(orders.checkout(Checkout.by(ada).item(mug, 1), "k")).isSameAs(paid);
     assertThat(orders.checkout(Checkout.by(ada).item(mug, 2), "k")).isNull();
     verify(orders).checkout(Checkout.by(ada).item(mug, 1), "k");
+  }
+
+  @Test
+  void deepStubsNeedDoReturn() {
+    Checkout cart = Checkout.by(UserId.of(1)).item(ProductOptionId.of(2), 1);
+    // tag::deepStubs[]
+    OrderingEngine engine = mock(OrderingEngine.class, RETURNS_DEEP_STUBS);
+    Orders orders = engine.orders(); // call this before doReturn
+    Outcome<Order> soldOut = Outcome.rejected(new OutOfStock(ProductOptionId.of(2), 1, 0));
+    doReturn(soldOut).when(orders).checkout(cart, "k");
+    // end::deepStubs[]
+
+    assertThat(engine.orders().checkout(cart, "k")).isSameAs(soldOut);
+    assertThatThrownBy(() -> engine.orders().checkout(cart, "unstubbed"))
+        .isInstanceOf(MockitoException.class);
   }
 }

@@ -35,7 +35,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * A controller for the OpenAPI tests. It uses the engine's types in ways that the example
- * controller in docs/spring-boot.md does not cover.
+ * controller in docs/integrations/spring-boot.md does not cover.
  */
 @RestController
 class OpenApiSampleController {

@@ -31,8 +31,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Tests the behavior described in docs/spring-boot.md, in an application built from that page's
- * code snippets.
+ * Tests the behavior described in docs/integrations/spring-boot.md, in an application built from
+ * that page's code snippets.
  */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 class ShopApplicationTests {

@@ -46,6 +46,6 @@ final class TestingKitTest {
 
   @Test
   void concurrentBuyersCannotOversell() {
-    assertEquals(5, shop.race(20, this::buy).accepted());
+    assertEquals(5, shop.race(20).run(this::buy).accepted());
   }
 }

@@ -1,0 +1,176 @@
+package io.orderingengine.jackson.internal;
+
+import static com.fasterxml.jackson.annotation.JsonCreator.Mode.DELEGATING;
+import static com.fasterxml.jackson.annotation.JsonCreator.Mode.PROPERTIES;
+import static java.util.Map.entry;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.orderingengine.audit.AuditReport;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.event.DelayedEvents;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Position;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Jackson mix-ins that define the JSON format of the engine's types: ids and money are numbers, and
+ * a page request is a string token. Jackson 2 and Jackson 3 read the same annotations. Jackson uses
+ * only the signatures of the mix-ins' methods and constructors, never their bodies.
+ *
+ * <p>The constructors also accept the JSON that a mapper without these mix-ins writes, such as
+ * {@code {"value": 7}}.
+ */
+@SuppressWarnings("unused")
+public final class JacksonMixIns {
+  /** Maps each class to its mix-in. */
+  public static final Map<Class<?>, Class<?>> MIX_INS =
+      Map.ofEntries(
+          entry(UserId.class, IdMixIn.class),
+          entry(ProductId.class, IdMixIn.class),
+          entry(ProductOptionId.class, IdMixIn.class),
+          entry(CouponId.class, IdMixIn.class),
+          entry(IssuedCouponId.class, IdMixIn.class),
+          entry(OrderId.class, IdMixIn.class),
+          entry(Money.class, MoneyMixIn.class),
+          entry(PageRequest.class, PageRequestMixIn.class),
+          entry(AuditReport.class, DerivedPropertiesMixIn.class),
+          entry(DelayedEvents.class, DerivedPropertiesMixIn.class),
+          entry(OrderItem.class, OrderItemMixIn.class),
+          entry(RecordedPaymentEvent.class, RecordedPaymentEventMixIn.class));
+
+  /** The starter's modules omit this mix-in, because it would change their released JSON. */
+  public static final Map<Class<?>, Class<?>> REJECTIONS =
+      Map.of(Rejection.class, RejectionMixIn.class);
+
+  private JacksonMixIns() {}
+
+  /**
+   * Returns {@code Long} or {@code String} if the type is serialized as a JSON scalar, otherwise
+   * null.
+   */
+  public static @Nullable Class<?> scalar(Class<?> type) {
+    Class<?> mixIn = MIX_INS.get(type);
+    if (mixIn == IdMixIn.class || mixIn == MoneyMixIn.class) {
+      return Long.class;
+    }
+    return mixIn == PageRequestMixIn.class ? String.class : null;
+  }
+
+  private abstract static class IdMixIn {
+    @JsonCreator(mode = PROPERTIES)
+    IdMixIn(@JsonProperty("value") long value) {}
+
+    @JsonValue
+    abstract long value();
+
+    @JsonCreator(mode = DELEGATING)
+    static Object of(long value) {
+      return value;
+    }
+
+    @JsonCreator(mode = DELEGATING)
+    static Object of(String value) {
+      return value;
+    }
+  }
+
+  @JsonIgnoreProperties({"positive", "negative"})
+  private abstract static class MoneyMixIn {
+    @JsonCreator(mode = PROPERTIES)
+    MoneyMixIn(@JsonProperty("amount") long amount) {}
+
+    @JsonValue
+    abstract long amount();
+
+    @JsonCreator(mode = DELEGATING)
+    static Object of(long amount) {
+      return amount;
+    }
+
+    @JsonCreator(mode = DELEGATING)
+    static Object of(String amount) {
+      return amount;
+    }
+  }
+
+  @JsonIgnoreProperties(
+      value = {"code", "message"},
+      allowGetters = true)
+  private interface RejectionMixIn {
+    @JsonProperty("code")
+    String code();
+
+    @JsonProperty("message")
+    String message();
+  }
+
+  /** A mix-in for derived properties, which are serialized but ignored on deserialization. */
+  @JsonIgnoreProperties(
+      value = {"clean", "setAside"},
+      allowGetters = true)
+  private abstract static class DerivedPropertiesMixIn {}
+
+  /**
+   * Defaults {@code isManual} to false. JSON from earlier engine versions lacks this property, and
+   * Jackson 3 rejects a missing primitive.
+   */
+  private abstract static class RecordedPaymentEventMixIn {
+    RecordedPaymentEventMixIn(
+        PaymentEvent event,
+        Instant recordedAt,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) boolean isManual) {}
+  }
+
+  /**
+   * Defaults {@code shipped} and {@code toShip} to zero, because JSON from earlier engine versions
+   * lacks both properties.
+   */
+  private abstract static class OrderItemMixIn {
+    OrderItemMixIn(
+        long id,
+        ProductOptionId optionId,
+        Money unitPrice,
+        long quantity,
+        Money discountShare,
+        long refunded,
+        Money refundedAmount,
+        String name,
+        Money charge,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) long shipped,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) long toShip) {}
+  }
+
+  private abstract static class PageRequestMixIn {
+    @JsonCreator(mode = PROPERTIES)
+    PageRequestMixIn(
+        @JsonProperty("size") int size,
+        @JsonProperty("newestFirst") boolean newestFirst,
+        @JsonProperty("after") Position after,
+        @JsonProperty("runningTotal") Money runningTotal) {}
+
+    @JsonValue
+    abstract String token();
+
+    @JsonCreator(mode = DELEGATING)
+    static Object of(String token) {
+      return token;
+    }
+  }
+}

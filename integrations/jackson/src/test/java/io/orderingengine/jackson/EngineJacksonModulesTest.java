@@ -1,0 +1,86 @@
+package io.orderingengine.jackson;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NotCancellable;
+import io.orderingengine.order.NotRefundable;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.testing.TestShop;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Rejection;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests the modules without Spring on the class path. */
+final class EngineJacksonModulesTest {
+  // tag::jackson2[]
+  ObjectMapper jackson2 =
+      new ObjectMapper().registerModules(new EngineJackson2Module(), new JavaTimeModule());
+  // end::jackson2[]
+
+  // tag::jackson3[]
+  JsonMapper jackson3 = JsonMapper.builder().addModule(new EngineJackson3Module()).build();
+
+  // end::jackson3[]
+
+  private List<String> roundTrip(Object value) throws Exception {
+    String two = jackson2.writeValueAsString(value);
+    String three = jackson3.writeValueAsString(value);
+    assertThat(jackson2.readValue(two, value.getClass())).isEqualTo(value);
+    assertThat(jackson3.readValue(three, value.getClass())).isEqualTo(value);
+    return List.of(two, three);
+  }
+
+  @Test
+  void moneyAndOrdersAreReadBack() throws Exception {
+    assertThat(roundTrip(Money.of(7))).containsOnly("7");
+    try (TestShop shop = TestShop.open()) {
+      Checkout cart =
+          Checkout.by(shop.user("Ada", 90).id()).item(shop.product("Mug", 40, 5).id(), 2);
+      assertThat(roundTrip(shop.engine().orders().checkout(cart).orElseThrow()))
+          .allMatch(json -> json.contains("\"paymentAmount\":80"));
+    }
+  }
+
+  @Test
+  void rejectionsWithTheSameFactsDifferInTheirCode() throws Exception {
+    OrderId id = OrderId.of(7);
+    for (Rejection rejection :
+        List.of(
+            new NotRefundable(id, OrderStatus.PAID), new NotCancellable(id, OrderStatus.PAID))) {
+      for (String json : roundTrip(rejection)) {
+        assertThat(jackson2.readValue(json, Object.class))
+            .isEqualTo(
+                Map.of(
+                    "code",
+                    rejection.code(),
+                    "message",
+                    rejection.message(),
+                    "orderId",
+                    7,
+                    "status",
+                    "PAID"));
+      }
+      assertThat(
+              List.of(
+                  jackson2.writeValueAsString(Outcome.rejected(rejection)),
+                  jackson3.writeValueAsString(Outcome.rejected(rejection))))
+          .allMatch(json -> json.contains("\"code\":\"" + rejection.code()));
+    }
+  }
+
+  @Test
+  void discoveryOfModulesChangesNoJson() throws Exception {
+    OrderId id = OrderId.of(7);
+    assertThat(new ObjectMapper().findAndRegisterModules().writeValueAsString(id))
+        .isEqualTo(JsonMapper.builder().findAndAddModules().build().writeValueAsString(id))
+        .isEqualTo("{\"value\":7}");
+  }
+}
