@@ -18,6 +18,9 @@ final class Bill {
   /** The card money that went to the balance. */
   long credit;
 
+  /** The amount due of a written-off invoice. Only a higher amount is pursued again. */
+  long writtenOffInvoice;
+
   boolean isCancelled;
   boolean isWrittenOff;
   boolean wasEverWrittenOff;
@@ -48,6 +51,7 @@ final class Bill {
         hasCouponDiscount,
         goodwill,
         credit,
+        writtenOffInvoice,
         isCancelled,
         isWrittenOff,
         wasEverWrittenOff);

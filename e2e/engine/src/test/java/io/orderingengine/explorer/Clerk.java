@@ -21,6 +21,9 @@ final class Clerk {
     long units;
     long paid;
 
+    /** The part of {@link #paid} that came from the balance. */
+    long collected;
+
     Invoice(OrderId id, long units) {
       this.id = id;
       this.units = units;

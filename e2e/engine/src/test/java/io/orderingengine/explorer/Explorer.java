@@ -7,6 +7,7 @@ import static io.orderingengine.explorer.ShopAction.SHIP_ONE;
 import static io.orderingengine.explorer.ShopAction.SHIP_REST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orderingengine.explorer.WayOut.Ending;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +42,21 @@ final class Explorer {
           Path.of(Cart.CLAIMED_COUPON, ShopAction.REMOVE_COUPON),
           Path.of(Cart.CLAIMED_COUPON, PAY_BY_CARD, ShopAction.CREDIT_SOME),
           Path.of(Cart.CLAIMED_COUPON, PAY_BY_CARD, SHIP_REST, ShopAction.EXCHANGE_DELIVERED),
-          Path.of(Cart.CLAIMED_COUPON, SHIP_REST, ShopAction.EXCHANGE_DELIVERED));
+          Path.of(Cart.CLAIMED_COUPON, SHIP_REST, ShopAction.EXCHANGE_DELIVERED),
+          Path.of(Cart.CLAIMED_COUPON, SHIP_REST, ShopAction.WRITE_OFF),
+          Path.of(Cart.CLAIMED_COUPON, ShopAction.PAY_HALF_BY_CARD, ShopAction.CANCEL_AS_CREDIT),
+          Path.of(
+              Cart.CLAIMED_COUPON,
+              PAY_BY_CARD,
+              ShopAction.CREDIT_ONE,
+              SHIP_REST,
+              ShopAction.DASHBOARD_REFUND_ALL,
+              ShopAction.NEXT_DAY),
+          Path.of(
+              Cart.CARD_ONLY,
+              PAY_BY_CARD,
+              ShopAction.REFUND_SOME,
+              ShopAction.REFUND_RESPONSE_LOST));
 
   /** The greatest audited depth. An audit takes ten times as long as the rules. */
   private static final int MAX_AUDITED = 2;
@@ -50,6 +65,9 @@ final class Explorer {
 
   /** The digests of the visited states. */
   private final Set<UUID> seen = new HashSet<>();
+
+  /** The debts that a way out has collected. Many states lead to equal debts. */
+  private final Set<List<Object>> collectedDebts = new HashSet<>();
 
   /** The shortest sequence that breaks each rule. */
   private final Map<String, Path> findings = new TreeMap<>();
@@ -105,6 +123,7 @@ final class Explorer {
       return;
     }
     var shop = new SmallShop(path.cart(), store);
+    var wayOut = new WayOut(shop, Ending.WRITE_OFF);
     try (shop.engine) {
       int left = path.steps().size();
       for (Step step : path.steps()) {
@@ -120,13 +139,34 @@ final class Explorer {
             new Node(path, Step.ALL.stream().filter(step -> step.isPossible(shop)).toList()));
         shop.require(depth > MAX_AUDITED || shop.engine.audit().isClean(), "the audit is clean");
         inspect(shop);
+        wayOut.follow();
       }
     } catch (RuntimeException thrown) {
       shop.brokenRules.add(thrown.toString());
     }
+    report(shop, path, "");
+    if (!wayOut.debts().isEmpty() && collectedDebts.add(wayOut.debts())) {
+      collect(path, Ending.COLLECT_WHOLE);
+      collect(path, Ending.COLLECT_IN_PARTS);
+    }
+  }
+
+  /** Runs a sequence again, and collects what the first way out has written off. */
+  private void collect(Path path, Ending ending) {
+    var shop = new SmallShop(path.cart(), stores.get());
+    try (shop.engine) {
+      path.steps().forEach(shop::perform);
+      new WayOut(shop, ending).follow();
+    } catch (RuntimeException thrown) {
+      shop.brokenRules.add(thrown.toString());
+    }
+    report(shop, path, ", ending with " + ending);
+  }
+
+  private void report(SmallShop shop, Path path, String suffix) {
     for (String rule : shop.brokenRules) {
       if (findings.putIfAbsent(rule, path) == null) {
-        System.out.printf("broken: %s, after %s %s%n", rule, path.cart(), path.steps());
+        System.out.printf("broken: %s, after %s %s%s%n", rule, path.cart(), path.steps(), suffix);
       }
     }
   }
@@ -136,6 +176,5 @@ final class Explorer {
     shopkeeper.check();
     shopkeeper.checkDays();
     shopkeeper.checkRevenue();
-    new WayOut(shop).follow();
   }
 }

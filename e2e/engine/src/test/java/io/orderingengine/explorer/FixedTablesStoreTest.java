@@ -85,8 +85,19 @@ class FixedTablesStoreTest {
       assertThatThrownBy(call::run).isInstanceOf(UnsupportedOperationException.class);
     }
     assertThat(shop.state()).isEqualTo(before);
-    new WayOut(shop).follow();
+    new WayOut(shop, WayOut.Ending.WRITE_OFF).follow();
     assertThat(shop.brokenRules).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7, 8})
+  void olderStoreRefusesToCreditPendingRefund(int version) {
+    var shop = new SmallShop(Cart.CARD_ONLY, new FixedTablesStore(version));
+    Stream.of(PAY_BY_CARD, ShopAction.CANCEL).forEach(shop::perform);
+    String before = shop.state();
+    assertThatThrownBy(new Cashier(shop)::creditRefund)
+        .isInstanceOf(UnsupportedOperationException.class);
+    assertThat(shop.state()).isEqualTo(before);
   }
 
   @ParameterizedTest

@@ -19,13 +19,22 @@ import java.util.logging.Logger;
 
 /** The payment provider, which holds the money of the order's only payment. */
 final class Provider implements RefundHandler, PaymentCloser {
+  /** What the network loses of a refund call. */
+  enum Loss {
+    NONE,
+    REQUEST,
+    RESPONSE
+  }
+
   static final String CARD = "card";
 
   private static final RuntimeException REFUSAL = new RefundRefusedException("out of service");
+  private static final RuntimeException TIMEOUT = new IllegalStateException("timed out");
   private static final Logger LOG = Logger.getLogger("io.orderingengine.payments");
 
   static {
-    LOG.setFilter(entry -> !REFUSAL.equals(entry.getThrown()));
+    LOG.setFilter(
+        entry -> !REFUSAL.equals(entry.getThrown()) && !TIMEOUT.equals(entry.getThrown()));
   }
 
   /** The webhooks that the shop has not received yet, oldest first. */
@@ -41,6 +50,9 @@ final class Provider implements RefundHandler, PaymentCloser {
   /** The engine's last refund, or null. */
   PaymentEvent lastRefund;
 
+  /** The last refund whose response was lost, or null. */
+  private PaymentEvent unanswered;
+
   boolean wasOpened;
 
   /** The amount that the open payment can still bring. */
@@ -52,9 +64,20 @@ final class Provider implements RefundHandler, PaymentCloser {
   boolean isDown;
   int failedChecks;
 
+  /** During a loss, the provider lists no events, so the first timeout needs an operator. */
+  Loss loss = Loss.NONE;
+
+  /** Whether a refund has timed out since an operator last confirmed the provider's refunds. */
+  boolean hasTimedOut;
+
   /** Returns the balance of the provider's statement. */
   long holds() {
     return received - refunded - disputed;
+  }
+
+  /** Returns whether the provider has made a refund whose response and webhook have not arrived. */
+  boolean hasUnrecordedAttempt() {
+    return unrecorded.stream().anyMatch(event -> event.equals(unanswered));
   }
 
   void receive(long amount) {
@@ -106,16 +129,26 @@ final class Provider implements RefundHandler, PaymentCloser {
     if (isDown) {
       throw REFUSAL;
     }
+    hasTimedOut |= loss != Loss.NONE;
+    boolean isRefusalLost = loss == Loss.RESPONSE && request.amount().amount() > holds();
+    if (loss == Loss.REQUEST || isRefusalLost) {
+      throw TIMEOUT;
+    }
     refunded += request.amount().amount();
     lastRefund =
         PaymentEvent.refunded(CARD, newId(), request.amount()).withRefundKey(request.key());
     events.add(lastRefund);
+    if (loss == Loss.RESPONSE) {
+      unanswered = lastRefund;
+      unrecorded.add(lastRefund);
+      throw TIMEOUT;
+    }
     return lastRefund.id();
   }
 
   @Override
   public Optional<List<PaymentEvent>> events(String paymentId) {
-    return Optional.of(List.copyOf(events));
+    return loss == Loss.NONE ? Optional.of(List.copyOf(events)) : Optional.empty();
   }
 
   @Override
@@ -142,6 +175,7 @@ final class Provider implements RefundHandler, PaymentCloser {
         wasOpened,
         open,
         isProcessing,
-        failedChecks);
+        failedChecks,
+        hasTimedOut);
   }
 }

@@ -2,6 +2,7 @@ package io.orderingengine.explorer;
 
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.value.Money;
@@ -47,11 +48,35 @@ record ServiceDesk(SmallShop shop) {
     shop.require(money.equals(money()), "an exchange moves no money");
   }
 
+  /** Exchanges a mug for a mug. A delivered mug is broken, and does not return to the shelf. */
+  void replace(boolean isDelivered) {
+    ReturnedItem mug =
+        isDelivered
+            ? ReturnedItem.discarded(shop.mug, 1).fromCustomer()
+            : ReturnedItem.toStock(shop.mug, 1).neverShipped();
+    List<Object> money = money();
+    OrderState state = shop.order().state();
+    boolean isReplaceable =
+        isDelivered
+            ? (state == OrderState.SHIPPED || state == OrderState.SHIPPED_UNPAID)
+                && shop.stock().available() > 0
+            : state == OrderState.AWAITING_SHIPMENT;
+    boolean isAccepted = shop.orders.exchange(shop.id, mug, shop.mug, shop.newId()).isAccepted();
+    shop.require(isAccepted || !isReplaceable, "a unit can be replaced with its own option");
+    if (isAccepted && isDelivered) {
+      shop.warehouse.discardOneUnit();
+      shop.warehouse.toPack++;
+      shop.clerk.delivered--;
+    }
+    shop.require(money.equals(money()), "an exchange moves no money");
+  }
+
   private List<Object> money() {
     return List.of(
         shop.pointsSpent(),
         shop.owed(),
         shop.order().toPay(),
+        shop.outstanding(shop.id),
         shop.orders.account(shop.id).orElseThrow().net());
   }
 }

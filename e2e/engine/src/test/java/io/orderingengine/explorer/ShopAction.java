@@ -21,6 +21,7 @@ enum ShopAction {
   PAY_HALF_BY_CARD(Source.PROVIDER),
   DASHBOARD_REFUND_SOME(Source.PROVIDER),
   DASHBOARD_REFUND_ALL(Source.PROVIDER),
+  DASHBOARD_REFUND_CREDITED(Source.PROVIDER),
   DISPUTE_SOME(Source.PROVIDER),
   DISPUTE_ALL(Source.PROVIDER),
   DISPUTE_ABOVE_PRICE(Source.PROVIDER),
@@ -62,11 +63,19 @@ enum ShopAction {
   CANCEL_AS_CREDIT,
   EXCHANGE_UNSHIPPED,
   EXCHANGE_DELIVERED,
+  REPLACE_UNSHIPPED,
+  REPLACE_BROKEN,
   WAIVE_SOME,
   WAIVE_REST,
   WRITE_OFF,
+  COLLECT_SOME,
+  COLLECT_ALL,
+  CREDIT_PENDING_REFUND,
+  CONFIRM_REFUND_NOT_MADE,
   MAINTENANCE,
-  PROVIDER_REFUSES;
+  PROVIDER_REFUSES,
+  REFUND_REQUEST_LOST,
+  REFUND_RESPONSE_LOST;
 
   enum Source {
     PROVIDER,
@@ -99,6 +108,7 @@ enum ShopAction {
     return switch (this) {
       case PAY_BY_CARD -> askedAmount(shop) > 0;
       case DASHBOARD_REFUND_SOME, DASHBOARD_REFUND_ALL -> provider.holds() > 0;
+      case DASHBOARD_REFUND_CREDITED -> shop.bill.credit > 0 && shop.bill.credit < provider.holds();
       case DISPUTE_SOME, DISPUTE_ALL, DISPUTE_ABOVE_PRICE -> provider.disputed < provider.received;
       case WIN_DISPUTES -> provider.disputed > 0;
       case REFUND_FAILS -> provider.lastRefund != null;
@@ -127,6 +137,12 @@ enum ShopAction {
       case CREDIT_SOME, CREDIT_ONE, CANCEL_AS_CREDIT -> shop.cart == Cart.CLAIMED_COUPON;
       case EXCHANGE_UNSHIPPED, EXCHANGE_DELIVERED ->
           new ServiceDesk(shop).canExchange(this == EXCHANGE_DELIVERED);
+      case REPLACE_UNSHIPPED, REPLACE_BROKEN ->
+          new ServiceDesk(shop).canExchange(this == REPLACE_BROKEN);
+      case COLLECT_SOME, COLLECT_ALL -> shop.hasSchema(10) && isDue(shop);
+      case CREDIT_PENDING_REFUND, REFUND_REQUEST_LOST, REFUND_RESPONSE_LOST ->
+          shop.hasSchema(10) && shop.owed() > 0;
+      case CONFIRM_REFUND_NOT_MADE -> provider.hasTimedOut && shop.owed() > 0;
       default -> true;
     };
   }
@@ -140,6 +156,7 @@ enum ShopAction {
       case PAY_HALF_BY_CARD -> provider.receive(Cart.UNIT_PRICE);
       case DASHBOARD_REFUND_SOME -> provider.refundInDashboard(Math.min(SOME, provider.holds()));
       case DASHBOARD_REFUND_ALL -> provider.refundInDashboard(provider.holds());
+      case DASHBOARD_REFUND_CREDITED -> provider.refundInDashboard(shop.bill.credit);
       case DISPUTE_SOME -> dispute(shop, SOME);
       case DISPUTE_ALL -> dispute(shop, provider.received);
       case DISPUTE_ABOVE_PRICE -> dispute(shop, provider.received + 50);
@@ -157,7 +174,7 @@ enum ShopAction {
       case COUNT -> shop.clerk.count();
       case COUNT_FINDS_TWO_MISSING -> loseUnits(shop);
       case COUNT_ARRIVES -> shop.clerk.recordLateCount();
-      case NEXT_DAY -> shop.clock.advance(Duration.ofDays(1));
+      case NEXT_DAY -> new Shopkeeper(shop).closeDay();
       case OPEN_PAYMENT, START_BANK_DEBIT -> openPayment(shop, this == START_BANK_DEBIT);
       case PAY_WITH_POINTS -> attempt(orders.pay(shop.id));
       case APPLY_COUPON ->
@@ -179,6 +196,8 @@ enum ShopAction {
           new ServiceDesk(shop).credit(view -> drop(shop, view, ReturnedItem.toStock(shop.mug, 1)));
       case EXCHANGE_UNSHIPPED, EXCHANGE_DELIVERED ->
           new ServiceDesk(shop).exchange(this == EXCHANGE_DELIVERED);
+      case REPLACE_UNSHIPPED, REPLACE_BROKEN ->
+          new ServiceDesk(shop).replace(this == REPLACE_BROKEN);
       case CANCEL_AND_DISCARD -> cancelAndDiscard(shop);
       case DROP_ONE -> drop(shop, orders, ReturnedItem.toStock(shop.mug, 1));
       case DISCARD_ONE -> discardOne(shop);
@@ -186,7 +205,13 @@ enum ShopAction {
       case REFUND_SOME -> grant(shop, orders, SOME);
       case REFUND_ALL -> refundAll(shop);
       case WAIVE_SOME, WAIVE_REST -> waive(shop, this == WAIVE_REST);
-      case WRITE_OFF -> writeOff(shop);
+      case WRITE_OFF -> new Cashier(shop).writeOff();
+      case COLLECT_SOME -> new Cashier(shop).collect(SOME);
+      case COLLECT_ALL -> new Cashier(shop).collectAll();
+      case CREDIT_PENDING_REFUND -> new Cashier(shop).creditRefund();
+      case CONFIRM_REFUND_NOT_MADE -> new Cashier(shop).confirmRefundNotMade();
+      case REFUND_REQUEST_LOST -> new Cashier(shop).timeOut(Provider.Loss.REQUEST);
+      case REFUND_RESPONSE_LOST -> new Cashier(shop).timeOut(Provider.Loss.RESPONSE);
       case MAINTENANCE, PROVIDER_REFUSES -> runMaintenance(shop, this == PROVIDER_REFUSES);
     }
   }
@@ -234,6 +259,7 @@ enum ShopAction {
     long units = shop.warehouse.shelveLastParcel();
     shop.warehouse.toPack += units;
     shop.clerk.delivered -= units;
+    shop.bill.writtenOffInvoice = 0;
     shop.bill.isWrittenOff = false;
     shop.mustAccept(
         shop.orders.voidShipment(shop.id, lastShipment(shop).id()),
@@ -309,16 +335,6 @@ enum ShopAction {
     shop.require(waived <= (wasUnpaid ? due : 0), "only an unpaid price is waived");
     shop.require(!isWhole || !shop.clerk.isUnpaid(), "a whole waiver leaves no invoice");
     shop.require(money.equals(List.of(shop.pointsSpent(), shop.owed())), "a waiver moves no money");
-  }
-
-  private static void writeOff(SmallShop shop) {
-    List<Long> money = List.of(shop.pointsSpent(), shop.owed());
-    if (shop.payments.writeOff(shop.id).isAccepted()) {
-      shop.bill.isWrittenOff = true;
-      shop.bill.wasEverWrittenOff = true;
-    }
-    shop.require(
-        money.equals(List.of(shop.pointsSpent(), shop.owed())), "a write-off moves no money");
   }
 
   private static void runMaintenance(SmallShop shop, boolean isProviderDown) {

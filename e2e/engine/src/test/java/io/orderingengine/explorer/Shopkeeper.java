@@ -11,6 +11,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.report.Reports;
 import io.orderingengine.report.Totals;
 import io.orderingengine.value.Page;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -22,11 +23,13 @@ import java.util.List;
 record Shopkeeper(SmallShop shop) {
   void check() {
     checkCoupons();
+    checkOutstanding();
     if (shop.warehouse.unrecorded.isEmpty()) {
       checkStock();
     }
     if (shop.provider.unrecorded.isEmpty()) {
       checkMoney();
+      checkAmountDue();
       checkLists();
     }
   }
@@ -71,6 +74,34 @@ record Shopkeeper(SmallShop shop) {
         "the order agrees with the provider's statement");
   }
 
+  private void checkAmountDue() {
+    Provider provider = shop.provider;
+    long due = shop.order().toPay().amount();
+    shop.require(
+        provider.holds() + shop.pointsSpent() - shop.owed() + due >= 0,
+        "a customer who has got money twice owes it");
+    shop.require(due <= Math.max(0, -shop.surplus()), "no more is due than the shop lacks");
+    long twice = Math.max(0, provider.refunded + shop.bill.credit - provider.received);
+    shop.require(
+        due <= provider.disputed + twice || !shop.paidEvents.contains(shop.id),
+        "a dashboard refund that the shop could have granted is no debt");
+  }
+
+  void checkOutstanding() {
+    Order order = shop.order();
+    if (!order.toPay().isPositive() || shop.toShip() > 0) {
+      return;
+    }
+    boolean isOutstanding = shop.outstanding(shop.id) > 0;
+    boolean isListed =
+        reports().reversedOrders(PAGE).items().contains(order)
+            || reports().unpaidInvoices(PAGE).items().contains(order);
+    shop.require(isListed || !isOutstanding, "an outstanding amount is in a list");
+    shop.require(isOutstanding || !isListed, "a written-off amount is in no list");
+    shop.require(
+        isOutstanding || shop.bill.wasEverWrittenOff, "only the shop writes an amount off");
+  }
+
   private void checkLists() {
     Order order = shop.order();
     OrderState state = order.state();
@@ -90,7 +121,9 @@ record Shopkeeper(SmallShop shop) {
     boolean isPursued = isShort && order.toPay().isPositive() && !shop.bill.isWrittenOff;
     if (state == OrderState.SHIPPED_UNPAID) {
       shop.require(
-          !isPursued || reports().unpaidInvoices(PAGE).items().contains(order),
+          !isPursued
+              || order.toPay().amount() <= shop.bill.writtenOffInvoice
+              || reports().unpaidInvoices(PAGE).items().contains(order),
           "an unpaid invoice is in a list");
     } else {
       shop.require(
@@ -104,7 +137,22 @@ record Shopkeeper(SmallShop shop) {
         "a refund is stuck after an hour");
   }
 
+  /** Stores today's totals, and starts the next day. */
+  void closeDay() {
+    shop.closedDays.add(totals(today(), today()));
+    shop.clock.advance(Duration.ofDays(1));
+  }
+
+  void checkClosedDays() {
+    LocalDate day = SmallShop.FIRST_DAY;
+    for (Totals closed : shop.closedDays) {
+      shop.require(closed.equals(totals(day, day)), "a closed day never changes");
+      day = day.plusDays(1);
+    }
+  }
+
   void checkDays() {
+    checkClosedDays();
     Totals days =
         SmallShop.FIRST_DAY
             .datesUntil(today().plusDays(1))

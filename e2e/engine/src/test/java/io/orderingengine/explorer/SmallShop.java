@@ -16,6 +16,8 @@ import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.Totals;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
@@ -66,6 +68,9 @@ final class SmallShop {
 
   /** The order of each {@code ORDER_PAID} event. */
   final List<OrderId> paidEvents = new ArrayList<>();
+
+  /** The totals of each day that has ended, as they were reported at its end. */
+  final List<Totals> closedDays = new ArrayList<>();
 
   final Set<String> brokenRules = new TreeSet<>();
 
@@ -223,8 +228,16 @@ final class SmallShop {
     return order().items().stream().mapToLong(OrderItem::toShip).sum();
   }
 
+  /** Returns what the balance has paid for the first order, minus what it was credited. */
   long pointsSpent() {
-    return OPENING_POINTS - engine.balances().find(user).orElseThrow().amount().amount();
+    long balance = engine.balances().find(user).orElseThrow().amount().amount();
+    return OPENING_POINTS
+        - balance
+        - clerk.invoices.stream().mapToLong(each -> each.collected).sum();
+  }
+
+  long outstanding(OrderId order) {
+    return engine.orders().account(order).orElseThrow().outstanding().amount();
   }
 
   /** Returns how much more the shop has than its bill says. */
@@ -259,7 +272,7 @@ final class SmallShop {
                 .map(each -> each.reference() + " " + warehouse.countedAt.isAfter(each.createdAt()))
                 .toList(),
             engine.payments().pendingRefunds(id).stream()
-                .map(each -> each.amount() + " " + each.lastError() + isAnHourAgo(each.createdAt()))
+                .map(each -> each.amount() + " " + error(each) + isAnHourAgo(each.createdAt()))
                 .toList(),
             provider.wasOpened && engine.payments().openPayments(id).isEmpty(),
             LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).equals(FIRST_DAY),
@@ -271,6 +284,11 @@ final class SmallShop {
             clerk.state(),
             brokenRules)
         .toString();
+  }
+
+  /** Returns a refund's last error without the random idempotency key. */
+  private static String error(PendingRefund refund) {
+    return String.valueOf(refund.lastError()).replaceAll("[-0-9a-f]{36}", "");
   }
 
   boolean isAnHourAgo(Instant time) {

@@ -60,6 +60,11 @@ final class Warehouse {
 
   void shelveOneUnit() {
     shelf++;
+    discardOneUnit();
+  }
+
+  /** Takes a unit from the customer, without putting the unit on the shelf. */
+  void discardOneUnit() {
     parcels.set(0, parcels.get(0) - 1);
     parcels.removeIf(units -> units == 0);
   }

@@ -10,18 +10,42 @@ import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.Reports;
 import io.orderingengine.value.Money;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
  * Ends an order from any state, with the calls that the documents advise.
  *
- * <p>First the customer pays nothing more, and the shop must still get rid of all open work. Then
- * the shop wins its disputes and the customer pays what the engine asks for. After that, the shop
- * must have the price of the goods that the customer keeps, less what it chose to give away.
+ * <p>First the customer pays nothing more, and the shop must still get rid of all open work and of
+ * every outstanding amount, in the way that its {@link Ending} names. Then the shop wins its
+ * disputes and the customer pays what the engine asks for. After that, the shop must have the price
+ * of the goods that the customer keeps, less what it chose to give away.
  */
-record WayOut(SmallShop shop) {
+final class WayOut {
+  /** How the shop ends an outstanding amount. */
+  enum Ending {
+    WRITE_OFF,
+    COLLECT_WHOLE,
+    /** Collects a third and then the rest, after the day has closed. */
+    COLLECT_IN_PARTS
+  }
+
   private static final OpenWork NO_WORK = new OpenWork(0, 0, 0, 0, 0, 0);
+
+  private final SmallShop shop;
+  private final Ending ending;
+  private final List<Object> debts = new ArrayList<>();
+
+  WayOut(SmallShop shop, Ending ending) {
+    this.shop = shop;
+    this.ending = ending;
+  }
+
+  /** Describes the debts that {@link #follow} has met. Without any, all endings are alike. */
+  List<Object> debts() {
+    return debts;
+  }
 
   void follow() {
     recordEverything();
@@ -33,6 +57,7 @@ record WayOut(SmallShop shop) {
       checkEnd();
     }
     checkGoodsAndMoney();
+    new Shopkeeper(shop).checkClosedDays();
   }
 
   private void recordEverything() {
@@ -60,7 +85,7 @@ record WayOut(SmallShop shop) {
         "refundedUnshippedOrders",
         () -> has(reports().refundedUnshippedOrders(PAGE)),
         this::releaseUnits);
-    resolve("reversedOrders", this::isReversed, this::writeOffChargeback);
+    resolve("reversedOrders", this::isReversed, this::endReversal);
     resolve("shortages", () -> has(reports().shortages(PAGE)), this::restock);
     resolve("stuckRefunds", () -> has(reports().stuckRefunds(PAGE)), this::sendRefunds);
   }
@@ -85,9 +110,41 @@ record WayOut(SmallShop shop) {
     }
   }
 
-  private void writeOffChargeback() {
-    releaseUnits();
-    shop.perform(shop.hasSchema(8) ? ShopAction.WRITE_OFF : ShopAction.WIN_DISPUTES);
+  private void endReversal() {
+    noteDebt();
+    if (ending == Ending.WRITE_OFF) {
+      releaseUnits();
+      shop.perform(shop.hasSchema(8) ? ShopAction.WRITE_OFF : ShopAction.WIN_DISPUTES);
+    } else {
+      collect();
+    }
+  }
+
+  private void noteDebt() {
+    debts.add(
+        List.of(
+            shop.order().state(),
+            shop.orders.account(shop.id).orElseThrow(),
+            shop.toShip() > 0,
+            shop.pointsSpent(),
+            shop.provider.holds(),
+            shop.clerk.invoices.size()));
+  }
+
+  private void collect() {
+    var cashier = new Cashier(shop);
+    if (ending == Ending.COLLECT_WHOLE) {
+      shop.watch(cashier::collectAll);
+      return;
+    }
+    long part = (shop.order().toPay().amount() + 2) / 3;
+    shop.perform(ShopAction.NEXT_DAY);
+    shop.watch(() -> cashier.collect(part));
+    new Shopkeeper(shop).checkOutstanding();
+    long rest = shop.order().toPay().amount();
+    if (rest > 0) {
+      shop.watch(() -> cashier.collect(rest));
+    }
   }
 
   private void restock() {
@@ -97,6 +154,10 @@ record WayOut(SmallShop shop) {
   }
 
   private void sendRefunds() {
+    if (ShopAction.CONFIRM_REFUND_NOT_MADE.isPossible(shop)) {
+      shop.perform(ShopAction.CONFIRM_REFUND_NOT_MADE);
+      shop.perform(ShopAction.CREDIT_PENDING_REFUND);
+    }
     for (PendingRefund refund : shop.engine.payments().pendingRefunds(shop.id)) {
       shop.engine.payments().retryRefund(refund.id()).orElseThrow();
     }
@@ -152,11 +213,27 @@ record WayOut(SmallShop shop) {
     if (shop.owed() > 0 || hasOpenPayment()) {
       sendRefunds();
     }
-    resolve("reversedOrders", this::isReversed, this::writeOffChargeback);
-    if (!shop.hasSchema(8)) {
-      collectLateMoney();
-      return;
+    resolve("reversedOrders", this::isReversed, this::endReversal);
+    if (isUnpaid() || !shop.clerk.invoices.isEmpty()) {
+      noteDebt();
     }
+    if (ending != Ending.WRITE_OFF) {
+      collectInvoices();
+    } else if (shop.hasSchema(8)) {
+      writeOffInvoices();
+    } else {
+      collectLateMoney();
+    }
+  }
+
+  private void collectInvoices() {
+    if (isUnpaid()) {
+      collect();
+    }
+    shop.clerk.invoices.stream().filter(each -> each.units > 0).forEach(new Cashier(shop)::collect);
+  }
+
+  private void writeOffInvoices() {
     if (isUnpaid()) {
       shop.perform(ShopAction.WRITE_OFF);
       shop.require(shop.bill.isWrittenOff, "an invoice that is never paid can be written off");
@@ -199,6 +276,10 @@ record WayOut(SmallShop shop) {
             && shop.owed() == 0
             && !has(reports().unpaidInvoices(PAGE)),
         "the way out leaves no open work");
+    shop.require(
+        shop.outstanding(shop.id) == 0
+            && shop.clerk.invoices.stream().allMatch(each -> shop.outstanding(each.id) == 0),
+        "the way out leaves no outstanding amount");
     shop.require(shop.stock().reserved() == 0, "the way out leaves no reserved unit");
     shop.require(
         shop.provider.open == 0 && !hasOpenPayment(), "the way out leaves no open payment");
@@ -216,8 +297,7 @@ record WayOut(SmallShop shop) {
     long chosen = shop.bill.goodwill + shop.provider.refundedInDashboard;
     long goods = shop.warehouse.withCustomer() * shop.bill.unitPrice();
     shop.require(
-        shop.provider.holds() + shop.pointsSpent() + transfers
-            >= Math.max(-shop.bill.credit, goods - chosen),
+        shop.provider.holds() + shop.pointsSpent() + transfers >= Math.max(0, goods - chosen),
         "no customer ends with the goods and the money, unless the shop chose that");
     shop.require(
         shop.surplus() <= 0
