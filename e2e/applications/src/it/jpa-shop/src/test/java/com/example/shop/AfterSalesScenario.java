@@ -27,11 +27,12 @@ import java.util.stream.Stream;
 
 /**
  * Concurrent customers claim a limited code, pay all but a waived rest, exchange a shirt, and give
- * their store credit to one friend.
+ * their store credit to one friend. A later credit then covers a chargeback.
  */
 final class AfterSalesScenario {
   private static final int CODES = 10;
   private static final int STOCK = 100;
+  private static final Money DISPUTED = Money.of(50);
 
   private final OrderingEngine engine;
   private final Orders orders;
@@ -72,7 +73,7 @@ final class AfterSalesScenario {
     } finally {
       browsers.shutdown();
     }
-    assertThat(revenue).isEqualTo((customers + 1) * (1_000L - 20 - 300) - CODES * 200);
+    assertThat(revenue).isEqualTo((customers + 1) * (1_000L - 20 - 300 - 50) - CODES * 200);
     assertStored(customers + 1L, 0);
   }
 
@@ -111,12 +112,22 @@ final class AfterSalesScenario {
     PaymentEvent payment = PaymentEvent.received(key, order.toPay().minus(Money.of(20)));
     ReturnedItem tooSmall = ReturnedItem.toStock(medium.id(), 1);
     Money credit = Money.of(300);
+    PaymentEvent chargeback = PaymentEvent.reversed(key, "dispute", DISPUTED);
     return List.of(
         () -> engine.payments().record(order.id(), payment).orElseThrow(),
         () -> orders.waive(order.id(), key).orElseThrow(),
         () -> orders.exchange(order.id(), tooSmall, large.id(), key).orElseThrow(),
         () -> orders.asStoreCredit().refund(order.id(), credit, key).orElseThrow(),
-        () -> engine.balances().transfer(order.userId(), friend.id(), credit, key).orElseThrow());
+        () -> engine.balances().transfer(order.userId(), friend.id(), credit, key).orElseThrow(),
+        () -> creditPendingRefund(order, key),
+        () -> engine.payments().record(order.id(), chargeback).orElseThrow(),
+        () -> engine.payments().collect(order.id(), key).orElseThrow());
+  }
+
+  private void creditPendingRefund(Order order, String key) {
+    orders.refund(order.id(), DISPUTED, key + "/late").orElseThrow();
+    long pending = engine.payments().pendingRefunds(order.id()).get(0).id();
+    engine.payments().settleAsStoreCredit(pending, key).orElseThrow();
   }
 
   private void assertStored(long sold, long codesLeft) {
