@@ -30,7 +30,8 @@ public enum ApiVersion {
       case APPLY_COUPON, REMOVE_COUPON, CHANGE_DEADLINE, SHIP_PART, VOID_SHIPMENT -> !isVersion6();
       case REVERSED, REINSTATED, REFUND_MANUALLY -> !isVersion6() || this == LEDGER;
       case REFUNDED, REFUND_FAILED -> this != UNTRACKED;
-      case RETURN_ALL_UNPAID, WAIVE, WAIVE_PART, WRITE_OFF -> this == CURRENT;
+      case RETURN_ALL_UNPAID, WAIVE, WAIVE_PART, WRITE_OFF, COLLECT, COLLECT_PART ->
+          this == CURRENT;
       default -> true;
     };
   }

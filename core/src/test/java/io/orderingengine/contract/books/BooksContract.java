@@ -1,5 +1,7 @@
 package io.orderingengine.contract.books;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.ClosedMarkInvariant;
 import io.orderingengine.contract.ContractClock;
@@ -8,7 +10,10 @@ import io.orderingengine.spi.OrderingStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +26,9 @@ import org.junit.jupiter.api.Test;
 public abstract class BooksContract {
   private static final int STEPS = 150;
   private static final int STEPS_PER_CHECK = 75;
+
+  /** The number of seeds, from 1, in which every {@link TradeSituation} occurs. */
+  private static final int COVERING_SEEDS = 8;
 
   /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
@@ -53,21 +61,28 @@ public abstract class BooksContract {
   @Test
   void exchangesCreditAndClaimsMatchExpectedBooks() {
     long from = Long.getLong("books.from", 1);
-    for (long seed = from; seed < from + Long.getLong("books.seeds", seeds() / 2); seed++) {
-      trade(seed);
+    long seeds = Long.getLong("books.seeds", seeds() / 2);
+    Set<TradeSituation> seen = EnumSet.noneOf(TradeSituation.class);
+    for (long seed = from; seed < from + seeds; seed++) {
+      seen.addAll(trade(seed).keySet());
+    }
+    if (seeds >= (from == 1 ? COVERING_SEEDS : 100)) {
+      assertThat(seen).as("situations that occurred").contains(TradeSituation.values());
     }
   }
 
-  private void trade(long seed) {
-    var clock = new ContractClock(TradeBooks.DAY.atTime(23, 59).toInstant(ZoneOffset.UTC));
+  /** Runs one random trade, and returns how often each situation occurred. */
+  Map<TradeSituation, Integer> trade(long seed) {
+    var clock = new ContractClock(TradeBooks.DAY.atTime(9, 0).toInstant(ZoneOffset.UTC));
     try (StoreFixture fixture = newFixture()) {
       OrderingStore store = fixture.open();
       try (OrderingEngine one = OrderingEngine.builder().store(store).clock(clock).build();
           OrderingEngine other = OrderingEngine.builder().store(store).clock(clock).build()) {
-        var trade = new RandomTrade(seed, List.of(one, other), clock);
+        var trade = new TradeSession(seed, List.of(one, other), clock);
         try {
-          trade.run(STEPS);
+          new RandomTrade(trade).run(STEPS);
           ClosedMarkInvariant.assertHolds(one, store);
+          return trade.situations;
         } catch (AssertionError | RuntimeException failure) {
           throw new AssertionError(
               "-Dbooks.from=%s: %s\n%s"

@@ -74,7 +74,7 @@ public final class BooksVerifier {
           .isEqualTo(OrderHistoryInvariants.text(book.journal.entries));
     }
     OrderHistoryInvariants.assertPlausible(order, history);
-    if (activity.timing == ClockMode.FROZEN) {
+    if (activity.timing == ClockMode.FROZEN && !book.journal.isApproximate) {
       assertThat(inAnyOrder(history))
           .as("entries of order=%s,", id)
           .isEqualTo(inAnyOrder(book.journal.entries));
@@ -174,6 +174,28 @@ public final class BooksVerifier {
     }
     assertDaysAddUp(engine, first, last, activity.zone);
     assertAccountsAddUp(engine, total);
+    checkWaivers(first, last);
+  }
+
+  /** Checks the waivers, unless schema version 6 has not stored the units of some refunds. */
+  private void checkWaivers(LocalDate first, LocalDate last) {
+    if (activity.isUpgraded) {
+      return;
+    }
+    for (ExpectedOrder book : books.orders) {
+      assertThat(engine.reports().waived(OrderId.of(book.id)).amount())
+          .as("waived of order=%s,", book.id)
+          .isEqualTo(book.journal.waivers.stream().mapToLong(each -> each.amount().amount()).sum());
+    }
+    if (activity.timing != ClockMode.SKEWED) {
+      assertThat(engine.reports().waived(first, last, activity.zone).values())
+          .as("waived per day")
+          .containsExactlyElementsOf(
+              first
+                  .datesUntil(last.plusDays(1))
+                  .map(day -> books.waived(day, activity.zone))
+                  .toList());
+    }
   }
 
   private static List<?> sales(Totals totals) {

@@ -120,6 +120,8 @@ public class EngineShopFacade implements ShopFacade {
           case WAIVE -> orders.waive(id, call.reference());
           case WAIVE_PART -> orders.waive(id, amount, call.reference());
           case WRITE_OFF -> payments(call.reason()).writeOff(id);
+          case COLLECT -> payments(call.reason()).collect(id, call.reference());
+          case COLLECT_PART -> payments(call.reason()).collect(id, amount, call.reference());
         };
     return outcome.isAccepted();
   }

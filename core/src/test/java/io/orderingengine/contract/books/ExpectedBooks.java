@@ -1,6 +1,7 @@
 package io.orderingengine.contract.books;
 
 import io.orderingengine.report.Totals;
+import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -51,14 +52,18 @@ final class ExpectedBooks {
         .reduce(Totals.ZERO, Totals::plus);
   }
 
-  /** Returns the paid or cancelled orders that have an amount due after a chargeback. */
+  Money waived(LocalDate day, ZoneId zone) {
+    return orders.stream()
+        .flatMap(order -> order.journal.waivers.stream())
+        .filter(waiver -> LocalDate.ofInstant(waiver.time(), zone).equals(day))
+        .map(ExpectedOrderHistory.Waiver::amount)
+        .reduce(Money.ZERO, Money::plus);
+  }
+
+  /** Returns the paid or cancelled orders that have an amount due. */
   List<Long> reversedOrders() {
     return orders.stream()
-        .filter(
-            order ->
-                !order.isUnpaid()
-                    && order.money.due() > order.writtenOff()
-                    && order.money.hasChargeback())
+        .filter(order -> !order.isUnpaid() && order.money.due() > order.writtenOff())
         .map(order -> order.id)
         .toList();
   }

@@ -97,9 +97,9 @@ final class ExpectedOrder {
       case REFUNDED, REFUND_FAILED, REVERSED, REINSTATED, REFUND_MANUALLY -> record(call);
       case PAY -> pay(money.expected());
       case PAY_FROM_BALANCE ->
-          pay(
-              Math.min(
-                  call.amount() - money.paidFromBalance, Math.min(money.due(), money.expected())));
+          pay(Math.min(call.amount() - money.paidFromBalance, money.unpaidPrice()));
+      case COLLECT -> collect(money.due());
+      case COLLECT_PART -> collect(call.amount());
       case APPLY_COUPON, REMOVE_COUPON -> changeCoupon(coupon);
       case CHANGE_DEADLINE -> changeDeadline(Instant.ofEpochSecond(call.subject()), call.reason());
       case ACCEPT_UNPAID -> accept();
@@ -107,7 +107,7 @@ final class ExpectedOrder {
       case SHIP_PART -> ship(Map.of(invoice.item(call.subject()), call.units()), call.reference());
       case VOID_SHIPMENT -> voidShipment(parcels(call.reference()).get(0));
       case WRITE_OFF -> writeOff();
-      case WAIVE -> refund(0, () -> invoice.refund(Math.min(money.due(), money.expected())));
+      case WAIVE -> refund(0, () -> invoice.refund(money.unpaidPrice()));
       case REFUND, WAIVE_PART -> refund(0, () -> invoice.refund(call.amount()));
       case REFUND_ITEMS, REFUND_SHIPPED, REFUND_UNSHIPPED -> refundItems(call);
       case CANCEL, RETURN_UNPAID, RETURN_ALL_UNPAID -> cancel(CANCELLED);
@@ -182,12 +182,22 @@ final class ExpectedOrder {
   }
 
   private void pay(long morePoints) {
-    long due = money.due();
     if (isUnpaid()) {
       addPoints(morePoints);
-    } else if (due > 0) {
-      money.paidForChargebacks += due;
-      postPayment(due, null);
+    } else if (money.isReversed()) {
+      collect(money.due());
+    }
+  }
+
+  private void collect(long amount) {
+    long ofPrice = money.unpaidPrice();
+    addPoints(Math.min(amount, ofPrice));
+    long rest = Math.min(amount - ofPrice, money.due());
+    if (rest > 0) {
+      money.paidForChargebacks += rest;
+      postPayment(rest, null);
+      // The entries that return money collected for a provider's excess refund are unspecified.
+      journal.isApproximate |= money.paidForChargebacks > money.debts();
     }
   }
 
@@ -338,12 +348,13 @@ final class ExpectedOrder {
 
   private void refund(long units, Runnable grant) {
     long before = invoice.refunded();
-    long deductible = isUnpaid() ? Math.min(money.due(), money.expected()) : 0;
+    long deductible = money.unpaidPrice();
     grant.run();
     long amount = invoice.refunded() - before;
     money.deducted += Math.min(deductible, amount);
+    journal.waive(units == 0 ? Math.min(deductible, amount) : 0);
     money.release();
-    if (isUnpaid() && isUndone()) {
+    if (isUnpaid() && money.isUndone()) {
       undo(deductible, amount, units);
     } else if (deductible > 0 && amount > deductible) {
       journal.add(new Step(REFUNDED, deductible, units, null, null), journal.held());
@@ -353,14 +364,6 @@ final class ExpectedOrder {
     } else {
       post(REFUNDED, amount, units);
     }
-  }
-
-  /** Returns whether no unit and no price is left, and all that was received were points. */
-  private boolean isUndone() {
-    return money.api == ApiVersion.CURRENT
-        && invoice.sum(Item::left) == 0
-        && invoice.refunded() == invoice.amount()
-        && invoice.amount() - money.deducted == money.paidFromBalance;
   }
 
   private void undo(long deducted, long amount, long units) {

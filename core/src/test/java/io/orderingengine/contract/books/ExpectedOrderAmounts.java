@@ -22,7 +22,7 @@ final class ExpectedOrderAmounts {
   /** The part of the price that is paid from the balance. */
   long paidFromBalance;
 
-  /** The amount paid from the balance to cover chargebacks. */
+  /** The amount paid from the balance to cover chargebacks and double refunds. */
   long paidForChargebacks;
 
   /**
@@ -78,8 +78,21 @@ final class ExpectedOrderAmounts {
     return payments.values().stream().mapToLong(ExpectedPayment::chargebacks).sum();
   }
 
-  boolean hasChargeback() {
-    return payments.values().stream().anyMatch(ExpectedPayment::hasChargeback);
+  /** Returns the chargebacks, plus the manual refunds that the provider has made too. */
+  long debts() {
+    long manual =
+        payments.values().stream().mapToLong(each -> each.sum(Operation.REFUND_MANUALLY)).sum();
+    return chargebacks() + Math.min(manual, Math.max(0, -netPayments() - chargebacks()));
+  }
+
+  /** Returns whether a paid order has an amount due and a chargeback. */
+  boolean isReversed() {
+    return due() > 0 && (api.isVersion6() || chargebacks() > 0);
+  }
+
+  /** Returns the part of the amount due that is the unpaid price. */
+  long unpaidPrice() {
+    return wasPaid || isCancelled ? 0 : Math.min(due(), expected());
   }
 
   private long providersShareOfRefunds() {
@@ -96,6 +109,14 @@ final class ExpectedOrderAmounts {
         - paidForChargebacks;
   }
 
+  /** Returns whether no unit and no price is left, and all that was received were points. */
+  boolean isUndone() {
+    return api == ApiVersion.CURRENT
+        && invoice.sum(ExpectedInvoice.Item::left) == 0
+        && invoice.refunded() == invoice.amount()
+        && invoice.amount() - deducted == paidFromBalance;
+  }
+
   long owed() {
     return Math.max(0, netPayments() - expected());
   }
@@ -107,13 +128,13 @@ final class ExpectedOrderAmounts {
   long due() {
     long shortfall = Math.max(0, expected() - netPayments());
     return wasPaid && !api.isVersion6()
-        ? Math.min(shortfall, Math.max(0, chargebacks() - paidForChargebacks))
+        ? Math.min(shortfall, Math.max(0, debts() - paidForChargebacks))
         : shortfall;
   }
 
   /** Refunds balance payments that are no longer needed to cover a chargeback. */
   void release() {
-    long beyondChargebacks = !api.isVersion6() ? paidForChargebacks - chargebacks() : 0;
+    long beyondChargebacks = wasPaid && !api.isVersion6() ? paidForChargebacks - debts() : 0;
     paidForChargebacks -= Math.min(paidForChargebacks, Math.max(owed(), beyondChargebacks));
   }
 

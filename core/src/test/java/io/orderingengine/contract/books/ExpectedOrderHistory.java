@@ -15,11 +15,13 @@ import java.util.stream.Collectors;
 final class ExpectedOrderHistory {
   final List<OrderHistoryEntry> entries = new ArrayList<>();
   final List<Posting> postings = new ArrayList<>();
+  final List<Waiver> waivers = new ArrayList<>();
   final ExpectedRevenue revenue;
 
   /**
    * Whether the expected history is only approximate. This is the case if an entry was written
-   * under schema version 6, and that version did not store its time or its units.
+   * under schema version 6, and that version did not store its time or its units, or if the API
+   * does not specify the entries.
    */
   boolean isApproximate;
 
@@ -35,6 +37,9 @@ final class ExpectedOrderHistory {
 
   /** A change to the shop's totals at a given time. */
   record Posting(Instant time, Totals totals) {}
+
+  /** The part of a refund without units that lowered the amount due. */
+  record Waiver(Instant time, Money amount) {}
 
   /**
    * The fields of a history entry, except for the time, the reason, the balance change and the
@@ -117,6 +122,10 @@ final class ExpectedOrderHistory {
     return !unstoredTimes.isEmpty()
         && !until.isBefore(unstoredTimes.get(0))
         && !from.isAfter(unstoredTimes.get(unstoredTimes.size() - 1));
+  }
+
+  void waive(long amount) {
+    waivers.add(new Waiver(now, Money.of(amount)));
   }
 
   Amounts held() {

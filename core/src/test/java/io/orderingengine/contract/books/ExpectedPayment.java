@@ -73,15 +73,7 @@ final class ExpectedPayment {
     return Math.max(0, sum(Operation.REVERSED) - sum(Operation.REINSTATED));
   }
 
-  /**
-   * Returns whether the payment's reversals exceed its reinstatements, even if its {@code RECEIVED}
-   * event has not arrived yet.
-   */
-  boolean hasChargeback() {
-    return chargebacks() > 0 || sum(early, Operation.REVERSED) > sum(early, Operation.REINSTATED);
-  }
-
-  private long sum(Operation verb) {
+  long sum(Operation verb) {
     return sum(events, verb);
   }
 

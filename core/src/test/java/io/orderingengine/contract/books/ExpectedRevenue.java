@@ -10,6 +10,7 @@ final class ExpectedRevenue {
   private final ExpectedInvoice invoice;
   private Totals total = Totals.ZERO;
   private boolean countsReceipts;
+  private boolean isTakenBack;
   boolean hasCountedReceipts;
 
   /** The totals that the order would have if it had never counted. */
@@ -41,12 +42,14 @@ final class ExpectedRevenue {
   /** Stops counting an order that ends unpaid. */
   void takeBack() {
     sale = null;
+    isTakenBack = true;
     countsReceipts = false;
   }
 
   /** Returns what a step adds to the totals, given the money that the order holds afterwards. */
   Totals post(Step step, Amounts held) {
-    Amounts loss = new Amounts(Money.ZERO, Money.of(Math.min(0, held.provider().amount())));
+    Money collected = isTakenBack ? held.balance() : Money.ZERO;
+    Amounts loss = new Amounts(collected, Money.of(Math.min(0, held.provider().amount())));
     unsold = unsold.plus(totals(step, loss.minus(unsold.net())));
     if (countsReceipts && !held.equals(loss)) {
       raiseSaleTo(held.minus(loss));

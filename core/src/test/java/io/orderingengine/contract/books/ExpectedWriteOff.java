@@ -7,7 +7,11 @@ final class ExpectedWriteOff {
 
   /** Returns the amount due if it is written off, and otherwise zero. */
   long covered(long due, boolean isInvoice) {
-    return due <= limit && (isInvoice || !hasLaterReversal) ? due : 0;
+    return isInForce(due, isInvoice) ? due : 0;
+  }
+
+  boolean isInForce(long due, boolean isInvoice) {
+    return limit > 0 && due <= limit && (isInvoice || !hasLaterReversal);
   }
 
   void begin(long due) {

@@ -3,6 +3,8 @@ package io.orderingengine.contract.books;
 import static io.orderingengine.contract.books.ShopFacade.Operation.ACCEPT_UNPAID;
 import static io.orderingengine.contract.books.ShopFacade.Operation.APPLY_COUPON;
 import static io.orderingengine.contract.books.ShopFacade.Operation.CHANGE_DEADLINE;
+import static io.orderingengine.contract.books.ShopFacade.Operation.COLLECT;
+import static io.orderingengine.contract.books.ShopFacade.Operation.COLLECT_PART;
 import static io.orderingengine.contract.books.ShopFacade.Operation.PAY;
 import static io.orderingengine.contract.books.ShopFacade.Operation.PAY_FROM_BALANCE;
 import static io.orderingengine.contract.books.ShopFacade.Operation.RECEIVED;
@@ -68,7 +70,7 @@ final class OrderCallGenerator {
           REFUND_MANUALLY,
           RETURN_COUPON);
   private static final List<Operation> WHILE_DUE =
-      List.of(RECEIVED, PAY, PAY_FROM_BALANCE, REINSTATED, WRITE_OFF);
+      List.of(RECEIVED, PAY, PAY_FROM_BALANCE, REINSTATED, WRITE_OFF, COLLECT, COLLECT_PART);
   private static final List<Operation> ON_INVOICE =
       List.of(
           RECEIVED,
@@ -142,7 +144,8 @@ final class OrderCallGenerator {
       case REFUNDED, REVERSED, REINSTATED -> event(verb, order);
       case REFUND_FAILED -> failure(order);
       case PAY_FROM_BALANCE, REFUND -> call(verb, order, 0, 0, amount(verb, order, price));
-      case WAIVE, WAIVE_PART -> event(verb, order, null, name("key "), upTo(order.money.due()));
+      case WAIVE, WAIVE_PART, COLLECT, COLLECT_PART ->
+          event(verb, order, null, name("key "), upTo(order.money.due()));
       case CHANGE_DEADLINE -> call(verb, order, now.getEpochSecond() + upTo(200_000), 0, 0);
       case SHIP_PART ->
           new Call(

@@ -49,6 +49,7 @@ public final class RandomShopActivity {
   final ClockMode timing;
   final ZoneId zone;
   final LocalDate firstDay;
+  boolean isUpgraded;
   private final ContractClock clock;
   private final boolean sharesRefunds;
   private final OrderCallGenerator random;
@@ -119,6 +120,7 @@ public final class RandomShopActivity {
    */
   public void upgrade() {
     log("upgrade");
+    isUpgraded = true;
     for (ExpectedOrder order : books.orders) {
       order.money.api = ApiVersion.CURRENT;
       order.journal.dropDetailsMissingInVersion6();

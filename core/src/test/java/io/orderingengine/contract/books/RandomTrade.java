@@ -3,9 +3,7 @@ package io.orderingengine.contract.books;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceTask;
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.ContractClock;
 import io.orderingengine.contract.books.ShopFacade.Cart;
 import io.orderingengine.contract.books.ShopFacade.Line;
 import io.orderingengine.contract.books.ShopFacade.Voucher;
@@ -17,12 +15,12 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
-import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.Payments;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -30,68 +28,77 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Random trade with exchanges, store credit, claimed coupons and payments with a coupon. Each call
- * goes to any of several engines, and {@link TradeBooks} predicts whether the call is accepted, and
- * its money and units.
+ * Random trade with exchanges, store credit, coupons and debts, over several days. Each call goes
+ * to any of several engines, and {@link TradeBooks} predicts whether the call is accepted, and its
+ * money and units.
  */
 final class RandomTrade {
-  /** The calls so far, for the message of a failure. */
-  final List<String> calls = new ArrayList<>();
+  private static final int STEPS_PER_DAY = 40;
 
+  private final TradeSession trade;
   private final Random random;
-  private final List<OrderingEngine> engines;
-  private final ContractClock clock;
   private final TradeBooks books;
+  private final TradeDays days = new TradeDays();
+  private LocalDate today = TradeBooks.DAY;
   private TradedOrder order;
 
-  RandomTrade(long seed, List<OrderingEngine> engines, ContractClock clock) {
-    random = new Random(seed);
-    this.engines = engines;
-    this.clock = clock;
-    books = new TradeBooks(engines.get(0));
+  RandomTrade(TradeSession trade) {
+    this.trade = trade;
+    random = trade.random;
+    books = trade.books;
   }
 
   void run(int steps) {
     for (int step = 1; step <= steps; step++) {
-      clock.advance(Duration.ofSeconds(1));
-      List<TradedOrder> orders = books.orders;
-      if (order == null || random.nextInt(order.isCancelled || !order.hasUnits() ? 3 : 40) == 0) {
+      if (order == null || random.nextInt(order.isCancelled || !order.hasUnits() ? 7 : 30) == 0) {
         place();
       } else {
-        order = random.nextInt(12) == 0 ? any(orders) : order;
+        select(random.nextInt(12) == 0 ? any(books.orders) : order);
         act();
       }
-      order.settle();
-      TradeBooks.verify(any(engines), order);
-      if (step % 50 == 0) {
-        books.verify(any(engines));
+      verify();
+      if (step % STEPS_PER_DAY == 0) {
+        closeDay();
       }
     }
+    for (TradedOrder each : books.orders) {
+      select(each);
+      new TradePayments(trade, order).finish();
+      verify();
+    }
+    assertThat(books.outstanding(any -> true)).as("outstanding at the end").isEmpty();
+    closeDay();
+  }
+
+  private void select(TradedOrder next) {
+    if (next != order) {
+      trade.calls.add("order " + next.id + ":");
+    }
+    order = next;
+  }
+
+  private void verify() {
+    trade.count(TradeSituation.COLLECTION_RETURNED, order.release() > 0);
+    order.settle();
+    TradeBooks.verify(trade.engine(), order);
+    books.verifyMoney(trade.engine());
+    days.verify(trade.engine(), books, today);
+    trade.clock.advance(Duration.ofSeconds(1));
+  }
+
+  private void closeDay() {
+    books.verify(trade.engine(), today);
+    today = today.plusDays(1);
+    trade.clock.set(today.atStartOfDay(ZoneOffset.UTC).toInstant());
+    trade.calls.add(today.toString());
   }
 
   private <T> T any(List<T> values) {
-    return values.get(random.nextInt(values.size()));
+    return trade.any(values);
   }
 
   private Orders orders() {
-    return any(engines).orders();
-  }
-
-  private String key() {
-    return "call " + calls.size();
-  }
-
-  private long someOf(long most) {
-    return most < 1 ? 1 : random.nextInt(3) == 0 ? most : 1 + random.nextLong(most);
-  }
-
-  private boolean expect(boolean isAccepted, String call, Outcome<?> outcome) {
-    calls.add(
-        "%s%s, order %s"
-            .formatted(
-                outcome.isAccepted() ? "" : "rejected ", call, order == null ? null : order.id));
-    assertThat(outcome.isAccepted()).as("%s", outcome).isEqualTo(isAccepted);
-    return isAccepted;
+    return trade.engine().orders();
   }
 
   private void place() {
@@ -111,15 +118,17 @@ final class RandomTrade {
     for (ProductOptionId option :
         Stream.of(any(books.options), any(books.options)).distinct().toList()) {
       var line =
-          new Line(option.value(), books.prices.get(option), someOf(4), 0, any(List.of(0, 77)));
+          new Line(
+              option.value(), books.prices.get(option), trade.someOf(4), 0, any(List.of(0, 77)));
       lines.add(line);
       cart = cart.item(option, line.units(), Money.of(line.charge()));
       isPossible &= line.units() <= books.available(option);
     }
-    Outcome<Order> placed = orders().place(claims ? cart.claimCoupon(books.code) : cart, key());
-    if (expect(isPossible, (claims ? "claim " : "place ") + cart, placed)) {
+    Outcome<Order> placed =
+        orders().place(claims ? cart.claimCoupon(books.code) : cart, trade.key());
+    if (trade.expect(isPossible, (claims ? "claim " : "place ") + cart, placed)) {
       var terms = new Cart(user.value(), lines, discount, fee, null, points, null, null);
-      order = new TradedOrder(placed.orElseThrow().id(), terms);
+      select(new TradedOrder(placed.orElseThrow().id(), terms));
       if (claims) {
         enterCode();
       }
@@ -143,7 +152,7 @@ final class RandomTrade {
   }
 
   private void claimCode() {
-    if (expect(mayUseCode(), "claim the code", orders().claimCoupon(order.id, books.code))) {
+    if (trade.expect(mayUseCode(), "claim the code", orders().claimCoupon(order.id, books.code))) {
       enterCode();
     }
   }
@@ -159,7 +168,8 @@ final class RandomTrade {
   /** Pays with a newly issued coupon, which can cover all goods, and replaces the code. */
   private void payWithVoucher() {
     Voucher voucher =
-        new EngineShopFacade(any(engines)).issue(order.user.value(), any(List.of(200, 20_000)), 0);
+        new EngineShopFacade(trade.engine())
+            .issue(order.user.value(), any(List.of(200, 20_000)), 0);
     payWithCoupon(
         order.mayChangeCoupon(),
         voucher,
@@ -173,14 +183,14 @@ final class RandomTrade {
 
   private void payWithCoupon(
       boolean isPossible, Voucher coupon, Function<String, Outcome<Order>> call, Runnable entry) {
-    String key = key();
+    String key = trade.key();
     long due = order.dueWith(coupon);
     if (isPossible && due > 0 && random.nextInt(3) == 0) {
       Money spare = Money.of(books.balance(order.user) - due + 1);
-      any(engines).balances().withdraw(order.user, spare).orElseThrow();
-      expect(false, "pay with too little and " + coupon, call.apply(key));
-      any(engines).balances().topUp(order.user, spare).orElseThrow();
-    } else if (expect(isPossible, "pay with " + coupon, call.apply(key))) {
+      trade.engine().balances().withdraw(order.user, spare).orElseThrow();
+      trade.expect(false, "pay with too little and " + coupon, call.apply(key));
+      trade.engine().balances().topUp(order.user, spare).orElseThrow();
+    } else if (trade.expect(isPossible, "pay with " + coupon, call.apply(key))) {
       assertThat(call.apply(key).wasReplayed()).isTrue();
       entry.run();
       order.points += due;
@@ -192,10 +202,22 @@ final class RandomTrade {
       any(List.<Runnable>of(this::claimCode, this::payWithCode, this::payWithVoucher)).run();
       return;
     }
-    switch (random.nextInt(order.isConfirmed() || random.nextInt(4) == 0 ? 24 : 5)) {
-      case 0, 1 -> receive();
+    var payments = new TradePayments(trade, order);
+    if (order.isCancelled && random.nextInt(4) > 0) {
+      payments.act();
+      return;
+    }
+    if (order.isUnpaid() && !order.parcels.isEmpty() && random.nextInt(4) == 0) {
+      shipRest();
+      payments.writeOff();
+      return;
+    }
+    int choices = order.isPaid ? 36 : order.isConfirmed() || random.nextInt(4) == 0 ? 25 : 5;
+    switch (random.nextInt(choices)) {
+      case 0, 1 -> payments.receive();
       case 2, 3 ->
-          order.isAccepted |= expect(!order.isCancelled, "accept", orders().acceptUnpaid(order.id));
+          order.isAccepted |=
+              trade.expect(!order.isCancelled, "accept", orders().acceptUnpaid(order.id));
       case 4 -> end();
       case 5, 6, 7, 8, 9, 10 -> exchange();
       case 11, 12, 13 -> shipPart();
@@ -204,46 +226,14 @@ final class RandomTrade {
       case 16, 17, 18 -> giveBack();
       case 19 -> grant();
       case 20 -> waive();
-      default -> moveCardMoney();
-    }
-  }
-
-  private void record(PaymentEvent event) {
-    expect(
-        true, event.type() + " " + event.amount(), any(engines).payments().record(order.id, event));
-  }
-
-  private void receive() {
-    order.received += random.nextBoolean() && order.due() > 0 ? order.due() : someOf(200);
-    record(PaymentEvent.received(order.card(), Money.of(order.received)));
-  }
-
-  private void moveCardMoney() {
-    if (order.disputed > 0 && random.nextBoolean()) {
-      record(PaymentEvent.reinstated(order.card(), key(), Money.of(order.disputed)));
-      order.disputed = 0;
-    } else if (order.owed() > 0 && random.nextBoolean()) {
-      Payments payments = any(engines).payments();
-      payments
-          .pendingRefunds(order.id)
-          .forEach(refund -> expect(true, "send", payments.recordManualRefund(refund.id())));
-      order.sentToCard += order.owed();
-    } else if (order.isPaid && order.onCard() > 0) {
-      long amount = someOf(order.onCard() / any(List.of(1, 5, 9)));
-      if (random.nextBoolean()) {
-        order.disputed += amount;
-        record(PaymentEvent.reversed(order.card(), key(), Money.of(amount)));
-      } else {
-        order.sentToCard += amount;
-        record(PaymentEvent.refunded(order.card(), key(), Money.of(amount)));
-      }
+      default -> payments.act();
     }
   }
 
   private ReturnedItem someUnits() {
     ProductOptionId option = any(order.lines).option;
     boolean isShipped = order.units(option, true) > 0 && random.nextInt(3) > 0;
-    long units = someOf(order.units(option, isShipped));
+    long units = trade.someOf(order.units(option, isShipped));
     ReturnedItem item =
         random.nextInt(6) == 0
             ? ReturnedItem.discarded(option, units)
@@ -262,19 +252,24 @@ final class RandomTrade {
 
   private void exchange() {
     ReturnedItem item = someUnits();
-    ProductOptionId other =
-        any(books.options.stream().filter(option -> !option.equals(item.optionId())).toList());
+    ProductOptionId other = any(books.options);
     boolean isRefunded = orders().find(order.id).orElseThrow().state() == OrderState.REFUNDED;
     assertThat(isRefunded && order.hasUnits() && order.net() > 0)
         .as("refunded too early")
         .isFalse();
-    boolean isPossible =
-        order.mayShip() && !isRefunded && has(item) && books.available(other) >= item.quantity();
-    String key = key();
-    if (expect(
-        isPossible,
-        "exchange " + item + " for " + other,
-        orders().exchange(order.id, item, other, key))) {
+    boolean isInStock =
+        books.available(other) >= item.quantity()
+            || (other.equals(item.optionId()) && item.restocked());
+    boolean isPossible = order.mayShip() && !isRefunded && has(item) && isInStock;
+    String key = trade.key();
+    boolean isLowered = random.nextInt(4) == 0;
+    books.limit(trade.engine(), isLowered ? 1 : TradeBooks.HIGH_LIMIT);
+    Outcome<Order> outcome = orders().exchange(order.id, item, other, key);
+    books.limit(trade.engine(), TradeBooks.HIGH_LIMIT);
+    if (trade.expect(isPossible, "exchange " + item + " for " + other, outcome)) {
+      trade.count(TradeSituation.EXCHANGED_FOR_SAME_OPTION, other.equals(item.optionId()));
+      trade.count(TradeSituation.EXCHANGED_UNDER_LOWERED_LIMIT, isLowered && item.quantity() > 1);
+      trade.count(TradeSituation.EXCHANGED_ON_WRITTEN_OFF_INVOICE, order.writtenOff() > 0);
       assertThat(orders().exchange(order.id, item, other, key).wasReplayed()).isTrue();
       order.lines.addAll(order.take(item, other));
       countLoss(item);
@@ -286,11 +281,12 @@ final class RandomTrade {
       boolean isPossible, String name, Function<Orders, Outcome<?>> call, Runnable entry) {
     boolean isCredit = random.nextBoolean();
     long owed = order.owed();
-    if (expect(
+    if (trade.expect(
         isPossible,
         (isCredit ? "credit " : "") + name,
         call.apply(isCredit ? orders().asStoreCredit() : orders()))) {
       entry.run();
+      order.release();
       order.credited += isCredit ? order.owed() - owed : 0;
     }
   }
@@ -300,7 +296,7 @@ final class RandomTrade {
     refund(
         order.isConfirmed() && has(item),
         "return " + item,
-        orders -> orders.refundItems(order.id, List.of(item), key()),
+        orders -> orders.refundItems(order.id, List.of(item), trade.key()),
         () -> {
           order.giveBack(item);
           countLoss(item);
@@ -309,20 +305,21 @@ final class RandomTrade {
 
   private void grant() {
     long left = order.price - order.granted();
-    long amount = someOf(any(List.of(left / 4, left, left + 1)));
+    long amount = trade.someOf(any(List.of(left / 4, left, left + 1)));
     refund(
         order.isConfirmed() && amount <= left,
         "goodwill " + amount,
-        orders -> orders.refund(order.id, Money.of(amount), key()),
+        orders -> orders.refund(order.id, Money.of(amount), trade.key()),
         () -> order.grant(amount));
   }
 
   private void waive() {
-    long amount = someOf(order.due());
-    if (expect(
+    long amount = trade.someOf(order.unpaidPrice());
+    if (trade.expect(
         !order.isPaid && !order.isCancelled,
         "waive " + amount,
-        orders().waive(order.id, Money.of(amount), key()))) {
+        orders().waive(order.id, Money.of(amount), trade.key()))) {
+      trade.count(TradeSituation.WAIVED, true);
       order.grant(amount);
     }
   }
@@ -332,14 +329,15 @@ final class RandomTrade {
       return;
     }
     if (!order.isConfirmed() && random.nextBoolean()) {
-      expect(true, "expire", orders().changeDeadline(order.id, clock.instant().minusSeconds(1)));
-      any(engines).maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow();
+      trade.expect(
+          true, "expire", orders().changeDeadline(order.id, trade.clock.instant().minusSeconds(1)));
+      trade.engine().maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow();
       order.isCancelled = true;
     } else if (order.isPaid || order.parcels.isEmpty()) {
       refund(
           order.parcels.isEmpty(),
           "cancel",
-          orders -> orders.cancel(order.id, key()),
+          orders -> orders.cancel(order.id, trade.key()),
           () -> order.isCancelled = true);
     } else {
       refund(
@@ -353,16 +351,16 @@ final class RandomTrade {
   private void shipPart() {
     ProductOptionId option = any(order.lines).option;
     long left = order.units(option, false);
-    long units = someOf(left);
-    Outcome<Shipment> parcel = orders().ship(order.id, NewShipment.of(option, units), key());
-    if (expect(order.mayShip() && left > 0, "ship " + units + " of " + option, parcel)) {
+    long units = trade.someOf(left);
+    Outcome<Shipment> parcel = orders().ship(order.id, NewShipment.of(option, units), trade.key());
+    if (trade.expect(order.mayShip() && left > 0, "ship " + units + " of " + option, parcel)) {
       order.ship(parcel.orElseThrow().id(), option, units);
     }
   }
 
   private void shipRest() {
     if (order.lines.stream().anyMatch(line -> line.toShip > 0)
-        && expect(order.mayShip(), "ship the rest", orders().ship(order.id))) {
+        && trade.expect(order.mayShip(), "ship the rest", orders().ship(order.id))) {
       List<Shipment> all = orders().shipments(order.id);
       books.options.forEach(
           option -> order.ship(all.get(all.size() - 1).id(), option, Long.MAX_VALUE));
@@ -377,8 +375,10 @@ final class RandomTrade {
     boolean isWhole =
         order.parcels.get(id).entrySet().stream()
             .allMatch(part -> part.getKey().withCustomer >= part.getValue());
-    if (expect(isWhole && !order.isCancelled, "void " + id, orders().voidShipment(order.id, id))) {
+    if (trade.expect(
+        isWhole && !order.isCancelled, "void " + id, orders().voidShipment(order.id, id))) {
       order.parcels.remove(id).forEach((line, units) -> line.ship(-units));
+      order.writeOff.end();
     }
   }
 }

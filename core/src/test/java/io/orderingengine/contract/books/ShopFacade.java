@@ -39,7 +39,9 @@ public interface ShopFacade {
     RETURN_ALL_UNPAID,
     WAIVE,
     WAIVE_PART,
-    WRITE_OFF
+    WRITE_OFF,
+    COLLECT,
+    COLLECT_PART
   }
 
   /**

@@ -11,6 +11,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
@@ -19,12 +20,16 @@ import io.orderingengine.report.Totals;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -32,8 +37,9 @@ import java.util.stream.Stream;
 final class TradeBooks {
   static final LocalDate DAY = LocalDate.of(2026, 3, 1);
   static final ShopFacade.Voucher CODE_TERMS = new ShopFacade.Voucher(0, 0, 17);
-  private static final long BALANCE = 100_000;
+  private static final long BALANCE = 1_000_000;
   private static final long COUPONS = 2;
+  static final long HIGH_LIMIT = 1_000;
 
   final List<UserId> users = new ArrayList<>();
   final List<ProductOptionId> options = new ArrayList<>();
@@ -54,6 +60,7 @@ final class TradeBooks {
       prices.put(option.id(), price);
       supply.put(option.id(), option.stock());
     }
+    limit(engine, HIGH_LIMIT);
     code =
         engine
             .coupons()
@@ -62,8 +69,13 @@ final class TradeBooks {
             .id();
   }
 
-  private long sum(ToLongFunction<TradedOrder> amount) {
+  long sum(ToLongFunction<TradedOrder> amount) {
     return orders.stream().mapToLong(amount).sum();
+  }
+
+  /** Sets one purchase limit that all options share. */
+  void limit(OrderingEngine engine, long units) {
+    engine.catalog().limitPerCustomer(options, units).orElseThrow();
   }
 
   long available(ProductOptionId option) {
@@ -73,7 +85,11 @@ final class TradeBooks {
 
   long balance(UserId user) {
     return BALANCE
-        + sum(order -> order.user.equals(user) ? order.credited - order.pointsHeld() : 0);
+        + sum(
+            order ->
+                order.user.equals(user)
+                    ? order.credited - order.pointsHeld() - order.collected
+                    : 0);
   }
 
   List<UserId> couponHolders() {
@@ -101,6 +117,15 @@ final class TradeBooks {
             Stream.of(order.toPay(), owed, account.storeCredit(), account.net()).map(Money::amount))
         .as("due, owed, credit and net")
         .containsExactly(book.due(), book.owed(), book.credited, book.net());
+    assertThat(List.of(account.writtenOff(), engine.reports().waived(book.id)))
+        .as("written off and waived")
+        .containsExactly(Money.of(book.writtenOff()), Money.of(book.waived));
+    assertThat(order.heldFromBalance().plus(order.heldFromProviders()).plus(owed).amount())
+        .as("what the customer has paid from her balance, cards and bank account")
+        .isEqualTo(book.paidByCustomer());
+    assertThat(book.paidByCustomer() + order.toPay().amount())
+        .as("the customer owes whatever she has gained")
+        .isNotNegative();
     assertThat(order.status())
         .isEqualTo(
             book.isCancelled
@@ -122,7 +147,33 @@ final class TradeBooks {
     OrderHistoryInvariants.assertPlausible(order, engine.orders().history(book.id));
   }
 
-  void verify(OrderingEngine engine) {
+  /** Asserts that the balances match, and that the lists show exactly the outstanding amounts. */
+  void verifyMoney(OrderingEngine engine) {
+    for (UserId user : users) {
+      assertThat(engine.balances().find(user).orElseThrow().amount().amount())
+          .as("balance")
+          .isEqualTo(balance(user));
+    }
+    assertThat(ids(engine.reports()::reversedOrders))
+        .as("reversed orders")
+        .isEqualTo(outstanding(order -> !order.isUnpaid()));
+    assertThat(ids(engine.reports()::unpaidInvoices))
+        .as("unpaid invoices")
+        .isEqualTo(outstanding(order -> order.isUnpaid() && order.unitsToShip() == 0));
+  }
+
+  private static List<OrderId> ids(Function<PageRequest, Page<Order>> list) {
+    return Page.stream(PageRequest.oldestFirst(3), list).map(Order::id).toList();
+  }
+
+  List<OrderId> outstanding(Predicate<TradedOrder> filter) {
+    return orders.stream()
+        .filter(filter.and(order -> order.outstanding() > 0))
+        .map(order -> order.id)
+        .toList();
+  }
+
+  void verify(OrderingEngine engine, LocalDate today) {
     for (ProductOptionId option : options) {
       long reserved = sum(order -> order.units(option, false));
       long available = available(option);
@@ -130,9 +181,6 @@ final class TradeBooks {
           .contains(new StockLevel(option, available + reserved, reserved, available, 0));
     }
     for (UserId user : users) {
-      assertThat(engine.balances().find(user).orElseThrow().amount().amount())
-          .as("balance")
-          .isEqualTo(balance(user));
       assertThat(engine.coupons().findIssued(code, user).isPresent())
           .as("holds the coupon")
           .isEqualTo(couponHolders().contains(user));
@@ -140,9 +188,10 @@ final class TradeBooks {
     assertThat(engine.coupons().find(code).orElseThrow().remaining())
         .as("coupons")
         .isEqualTo(COUPONS - couponHolders().size());
-    Totals totals =
-        BooksVerifier.assertDaysAddUp(engine, DAY, DAY.plusDays(1), ZoneOffset.UTC).total();
-    assertThat(totals.net().total().amount()).as("revenue").isEqualTo(sum(TradedOrder::net));
+    Totals totals = BooksVerifier.assertDaysAddUp(engine, DAY, today, ZoneOffset.UTC).total();
+    assertThat(engine.reports().waived(orders.stream().map(order -> order.id).toList()).values())
+        .as("waived")
+        .containsExactlyElementsOf(orders.stream().map(order -> Money.of(order.waived)).toList());
     BooksVerifier.assertAccountsAddUp(engine, totals);
     assertThat(engine.audit().drifts()).isEmpty();
   }

@@ -62,10 +62,22 @@ final class TradedOrder {
   boolean hasCoupon;
 
   boolean hasClaimedCoupon;
-  long received;
-  long sentToCard;
-  long disputed;
+  final List<TradedCard> cards = new ArrayList<>();
+  final ExpectedWriteOff writeOff = new ExpectedWriteOff();
+
+  /** Whether the order was written off while it was unpaid. */
+  boolean countsReceipts;
+
+  /** Whether only granted refunds have been pending: no overpayment, dispute or failure. */
+  boolean isPlain = true;
+
+  long sentToBank;
   long credited;
+  long waived;
+
+  /** The amount collected from the balance for chargebacks and double refunds. */
+  long collected;
+
   private long returned;
   private long goodwill;
   private long returnFees;
@@ -75,6 +87,7 @@ final class TradedOrder {
     user = UserId.of(cart.user());
     invoice = new ExpectedInvoice(cart);
     points = cart.points();
+    cards.add(new TradedCard("card " + id));
     apply(cart.coupon());
   }
 
@@ -99,11 +112,18 @@ final class TradedOrder {
   }
 
   boolean mayChangeCoupon() {
-    return !isCancelled && !isConfirmed() && received == 0 && granted() == 0;
+    return !isCancelled && !isConfirmed() && received() == 0 && granted() == 0;
   }
 
-  String card() {
-    return "card " + id;
+  TradedCard card(int index) {
+    if (index == cards.size()) {
+      cards.add(new TradedCard("card " + id + "/" + index));
+    }
+    return cards.get(index);
+  }
+
+  long unitsToShip() {
+    return isCancelled ? 0 : lines.stream().mapToLong(line -> line.toShip).sum();
   }
 
   long units(ProductOptionId option, boolean isShipped) {
@@ -145,6 +165,7 @@ final class TradedOrder {
   }
 
   void grant(long amount) {
+    waived += Math.min(amount, unpaidPrice());
     long fees = Math.min(returnFees, amount);
     returnFees -= fees;
     goodwill += amount - fees;
@@ -163,12 +184,47 @@ final class TradedOrder {
     }
   }
 
-  /** Ends the wait for payment if nothing is due. */
+  void collect(long amount) {
+    long ofPrice = Math.min(amount, unpaidPrice());
+    points += ofPrice;
+    collected += amount - ofPrice;
+  }
+
+  /** Credits collected money that is no longer due to the balance, and returns its amount. */
+  long release() {
+    long needless = Math.max(owed(), collected - disputed() - refundedTwice());
+    long released = Math.min(collected, needless);
+    collected -= released;
+    return released;
+  }
+
+  /** Ends the wait for payment if nothing is left of the price. */
   void settle() {
-    if (!isPaid && !isCancelled && due() == 0) {
-      isCancelled = !hasUnits() && granted() == price && received == 0;
+    if (isUnpaid() && unpaidPrice() == 0) {
+      isCancelled = !hasUnits() && granted() == price && !hasReceivedMoney();
       isPaid = !isCancelled;
     }
+    isPlain &= received() + points <= price - waived && returned + goodwill == granted();
+    isPlain &= cards.stream().allMatch(card -> card.held() == card.received);
+    isPlain &= isPaid || granted() == waived;
+    isPlain &= !isCancelled || parcels.isEmpty();
+  }
+
+  private boolean hasReceivedMoney() {
+    return onCard() > 0 || credited > 0 || sentToBank > 0;
+  }
+
+  boolean isUnpaid() {
+    return !isPaid && !isCancelled;
+  }
+
+  boolean wasSale() {
+    return isPaid || countsReceipts;
+  }
+
+  /** Returns the part of the amount due that a waiver can remove. */
+  long unpaidPrice() {
+    return isUnpaid() ? Math.min(due(), price - granted() - pointsHeld()) : 0;
   }
 
   boolean isConfirmed() {
@@ -176,7 +232,7 @@ final class TradedOrder {
   }
 
   boolean mayShip() {
-    return isConfirmed() && !(isPaid && due() > 0);
+    return isConfirmed() && !(isPaid && due() > 0 && disputed() > 0);
   }
 
   long granted() {
@@ -187,12 +243,30 @@ final class TradedOrder {
     return Math.min(points, price - granted());
   }
 
+  private long received() {
+    return cards.stream().mapToLong(card -> card.received).sum();
+  }
+
+  long disputed() {
+    return cards.stream().mapToLong(card -> card.disputed).sum();
+  }
+
   long onCard() {
-    return received - sentToCard - disputed;
+    return cards.stream().mapToLong(TradedCard::held).sum();
+  }
+
+  /** Returns what the customer has lost on her balance, her cards and her bank account. */
+  long paidByCustomer() {
+    return pointsHeld() + collected - credited + onCard() - sentToBank;
+  }
+
+  /** Returns how much all refunds of provider money exceed what the provider has received. */
+  long refundedTwice() {
+    return Math.max(0, credited + sentToBank - onCard() - disputed());
   }
 
   private long surplus() {
-    return onCard() - credited + pointsHeld() - (price - granted());
+    return paidByCustomer() - (price - granted());
   }
 
   long owed() {
@@ -200,10 +274,19 @@ final class TradedOrder {
   }
 
   long due() {
-    return Math.max(0, isPaid ? Math.min(disputed, -surplus()) : -surplus());
+    long debts = disputed() + refundedTwice() - collected;
+    return Math.max(0, isPaid ? Math.min(debts, -surplus()) : -surplus());
+  }
+
+  long writtenOff() {
+    return writeOff.covered(due(), isUnpaid());
+  }
+
+  long outstanding() {
+    return due() - writtenOff();
   }
 
   long net() {
-    return isPaid ? onCard() - credited + pointsHeld() - owed() : 0;
+    return wasSale() ? paidByCustomer() - owed() : Math.min(0, paidByCustomer() - pointsHeld());
   }
 }

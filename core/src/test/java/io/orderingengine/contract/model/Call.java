@@ -230,6 +230,12 @@ sealed interface Call {
    */
   record ManualRefund(long order, boolean isOldest) implements OnSending {}
 
+  /** Credits an order's oldest or newest pending refund to the balance, and repeats the call. */
+  record SettleAsCredit(long order, boolean isOldest) implements OnSending {}
+
+  /** Confirms that the provider has not made an order's oldest or newest pending refund. */
+  record ConfirmNotMade(long order, boolean isOldest) implements OnSending {}
+
   /** Records a webhook that reports the success or failure of an order's latest provider refund. */
   record RefundWebhook(long order, boolean hasFailed) implements OnSending {}
 
@@ -247,6 +253,17 @@ sealed interface Call {
 
   /** Waives an amount, or all that is due if {@code amount} is null. */
   record Waive(long order, Long amount, String key) implements OnOrder {}
+
+  /** A call about an order's amount due. */
+  sealed interface OnDebt extends OnOrder {}
+
+  /** Collects an amount, or all that is due if {@code amount} is null. */
+  record Collect(long order, Long amount, String key) implements OnDebt {}
+
+  record WriteOff(long order) implements OnDebt {}
+
+  /** Queries an order's write-off, the lists that show the order, and the waivers. */
+  record FindDebt(long order) implements OnDebt {}
 
   record ReturnAllUnpaid(long order) implements OnOrder {}
 

@@ -50,6 +50,7 @@ final class CallDependencies {
         || call instanceof FindByKey
         || call instanceof FindPendingRefunds
         || call instanceof FindAmounts
+        || call instanceof Call.FindDebt
         || call instanceof MarkRefundsSent
         || call instanceof Call.OnSending
         || call instanceof Call.OnUnpaid

@@ -9,10 +9,20 @@ import java.util.function.Supplier;
 /** Generates an operator's corrections, such as waivers, refused parcels and new external ids. */
 record CorrectionGenerator(Random random) {
   Call ofOrder(long order) {
-    return switch (random.nextInt(5)) {
+    return switch (random.nextInt(8)) {
       case 0 -> new Call.ReturnAllUnpaid(order);
       case 1 -> new Call.Waive(order, null, key());
+      case 2, 3, 4 -> ofDebt(order);
       default -> new Call.Waive(order, oneOf(0L, 1L, 1L, 2L, 5L, 12L, Long.MAX_VALUE), key());
+    };
+  }
+
+  Call ofDebt(long order) {
+    return switch (random.nextInt(4)) {
+      case 0 -> new Call.WriteOff(order);
+      case 1 -> new Call.FindDebt(order);
+      case 2 -> new Call.Collect(order, null, key());
+      default -> new Call.Collect(order, oneOf(0L, 1L, 1L, 2L, 5L, 12L, Long.MAX_VALUE), key());
     };
   }
 

@@ -63,7 +63,7 @@ final class EngineDriver {
     start = clock.instant();
     catalog = new CatalogDriver(engine, numbers);
     payments = new PaymentDriver(engine, numbers);
-    sending = new RefundSendingDriver(engine, numbers, rejections);
+    sending = new RefundSendingDriver(engine, numbers);
     unpaid = new UnpaidOrderDriver(engine, clock, numbers);
   }
 
@@ -134,6 +134,8 @@ final class EngineDriver {
       return format(orders.claim(c), this::order);
     } else if (call instanceof Call.OnCheckout c) {
       return new CheckoutDriver(engine.orders(), numbers, rejections, this::order).execute(c);
+    } else if (call instanceof Call.OnDebt c) {
+      return new DebtDriver(engine, numbers, start).execute(c, this::order);
     } else if (call instanceof Call.Exchange c) {
       return format(orders.exchange(c), this::order);
     } else if (call instanceof Call.AsCredit c) {

@@ -22,7 +22,7 @@ final class ExchangeRules {
   record Part(Item item, long units, long value) {}
 
   String exchange(Call.Exchange c) {
-    return c.item().option() == c.replacement() || c.item().kept() != 0
+    return c.item().kept() != 0
         ? ResultFormat.INVALID_ARGUMENT
         : model.onOrder("exchange", null, c.order(), c.key(), c, order -> exchange(order, c));
   }
@@ -34,7 +34,7 @@ final class ExchangeRules {
     }
     long units = c.item().quantity();
     String rejection = checkReturn(order, c.item().option(), units);
-    rejection = rejection != null ? rejection : CartRules.checkLine(model, c.replacement(), units);
+    rejection = rejection != null ? rejection : checkReplacement(c);
     if (rejection != null) {
       return rejection;
     }
@@ -63,6 +63,21 @@ final class ExchangeRules {
     order.shippedAt = null;
     model.writeEvent("ORDER_EXCHANGED", order, units);
     return ResultFormat.line("order", order.id);
+  }
+
+  /**
+   * Returns why the replacement is unavailable, or null. The generated exchanges have no purchase
+   * limit, or a shared limit, which is not checked.
+   */
+  private String checkReplacement(Call.Exchange c) {
+    long units = c.item().quantity();
+    if (c.replacement() != c.item().option()) {
+      return CartRules.checkLine(model, c.replacement(), units);
+    }
+    Option own = model.rows.options.get(c.replacement());
+    return model.hasStock(own, c.item().restocked() ? 0 : units)
+        ? null
+        : ResultFormat.rejection("OUT_OF_STOCK", own.id, units, own.stock);
   }
 
   static long left(Order order, Item item) {

@@ -84,7 +84,9 @@ public abstract class ModelContract {
   private static final List<String> RESULT_KINDS =
       List.of(
           "bad argument",
+          "confirmed",
           "coupon",
+          "debt",
           "due",
           "expired",
           "issued",
@@ -110,6 +112,7 @@ public abstract class ModelContract {
           "no KEY_REUSED",
           "no NOT_AWAITING_PAYMENT",
           "no NOT_CANCELLABLE",
+          "no NOT_COLLECTABLE",
           "no NOT_EXCHANGEABLE",
           "no NOT_FOR_SALE",
           "no NOT_PAYABLE",
@@ -123,6 +126,8 @@ public abstract class ModelContract {
           "no PRODUCT_OPTION_NOT_FOUND",
           "no PAYMENT_AMOUNT_CHANGED",
           "no PRODUCT_NOT_FOUND",
+          "no REFUND_IN_PROGRESS",
+          "no REFUND_OUTCOME_UNKNOWN",
           "no REMAINDER_UNPAID",
           "no REPAYMENT_NOT_FOUND",
           "no TOO_MANY_METADATA_KEYS",
@@ -131,6 +136,7 @@ public abstract class ModelContract {
           "no TOTAL_CHANGED",
           "no USER_ERASED",
           "no USER_NOT_FOUND",
+          "no WRITE_OFF_REFUSED",
           "no WRONG_PAYMENT_AMOUNT",
           "nothing",
           "off",
@@ -143,6 +149,7 @@ public abstract class ModelContract {
           "repayment",
           "retried",
           "sent",
+          "settled",
           "user",
           "webhook");
 

@@ -28,6 +28,9 @@ final class ModelPayment {
    */
   long sentWithoutId;
 
+  /** The part of the refunds that an operator paid without the provider. */
+  long refundedManually;
+
   /** The amount of each event, except for {@code RECEIVED} events. */
   final Map<Identity, Long> events = new HashMap<>();
 
@@ -75,6 +78,13 @@ final class ModelPayment {
         .filter(event -> !has(PaymentEvent.Type.REFUND_FAILED, event.getKey().id()))
         .mapToLong(Map.Entry::getValue)
         .sum();
+  }
+
+  /** Returns the number of reversals. */
+  long reversals() {
+    return events.keySet().stream()
+        .filter(event -> event.type() == PaymentEvent.Type.REVERSED)
+        .count();
   }
 
   String line() {

@@ -2,6 +2,7 @@ package io.orderingengine.contract.model;
 
 import java.math.BigInteger;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -241,6 +242,14 @@ final class ModelState {
 
     boolean isCancelledAsCredit;
 
+    /** The amount that was due at the latest write-off. */
+    long writeOffLimit;
+
+    long reversalsAtWriteOff;
+
+    /** The waived amounts, by day in UTC. */
+    final Map<LocalDate, Long> waivers = new HashMap<>();
+
     /** Whether the order ended unpaid after shipment, even if a return had made it paid. */
     boolean isSaleTakenBack;
 
@@ -260,7 +269,7 @@ final class ModelState {
     /** The last amount paid from the balance, which covered the rest of the order's price. */
     long finalBalancePayment;
 
-    /** The amount paid from the balance to cover chargebacks. */
+    /** The amount paid from the balance to cover chargebacks and double refunds. */
     long settled;
 
     /**

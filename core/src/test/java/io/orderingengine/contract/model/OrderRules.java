@@ -23,21 +23,21 @@ final class OrderRules {
    * customer.
    */
   String pay(Order order) {
-    if (order.is("PAID") && payments.due(order) > 0) {
-      return settle(order);
+    if (payments.isReversed(order)) {
+      return take(order, 0, payments.due(order));
     }
     return order.isOpen(model)
-        ? take(order, payments.entitled(order))
+        ? take(order, payments.entitled(order), 0)
         : ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
   }
 
   /** Sets how much of an order's price is paid from the balance. Replaces any earlier amount. */
   String pay(Order order, long part) {
     long due = payments.due(order);
-    if (order.is("PAID") && due > 0) {
+    if (payments.isReversed(order)) {
       return part < due
           ? ResultFormat.rejection("WRONG_PAYMENT_AMOUNT", order.id, due, part)
-          : settle(order);
+          : take(order, 0, due);
     }
     long before = order.amount() - order.providerPart();
     if (order.is("PAID") && part >= before) {
@@ -50,14 +50,17 @@ final class OrderRules {
       return ResultFormat.rejection("ALREADY_ACCEPTED", order.id, before);
     }
     long more = Math.min(part - before, Math.min(due, payments.entitled(order)));
-    return more == 0 ? ResultFormat.line("order", order.id) : take(order, more);
+    return more == 0 ? ResultFormat.line("order", order.id) : take(order, more, 0);
   }
 
   /**
-   * Pays an additional amount from the balance for an unpaid order. If the amount is negative,
-   * refunds it to the balance instead.
+   * Pays an additional amount from the balance.
+   *
+   * @param ofPrice the part for an unpaid order's price; a negative part is refunded instead
+   * @param ofDebt the part for a chargeback or a double refund
    */
-  private String take(Order order, long more) {
+  String take(Order order, long ofPrice, long ofDebt) {
+    long more = ofPrice + ofDebt;
     if (order.user.balance < more) {
       return ResultFormat.rejection(
           "INSUFFICIENT_BALANCE", order.user.id, more, order.user.balance);
@@ -68,24 +71,15 @@ final class OrderRules {
     } else {
       model.refund(order, -more);
     }
-    if (more == payments.entitled(order)) {
-      order.finalBalancePayment = more;
+    if (order.is("PLACED") && ofPrice == payments.entitled(order)) {
+      order.finalBalancePayment = ofPrice;
     } else {
-      long part = order.prepaid() + more;
+      long part = order.prepaid() + ofPrice;
       order.prepaid = part == 0 ? null : (Long) part;
     }
-    return payments.isCovered(order) ? payments.paid(order, null) : moneyChanged(order);
-  }
-
-  /** Pays from the balance the amount that became due because of a chargeback. */
-  private String settle(Order order) {
-    long due = payments.due(order);
-    if (order.user.balance < due) {
-      return ResultFormat.rejection("INSUFFICIENT_BALANCE", order.user.id, due, order.user.balance);
-    }
-    model.payFromBalance(order, due);
-    order.settled += due;
-    return moneyChanged(order);
+    boolean isCovered = payments.isCovered(order);
+    order.settled += ofDebt;
+    return isCovered ? payments.paid(order, null) : moneyChanged(order);
   }
 
   private String moneyChanged(Order order) {
@@ -146,7 +140,7 @@ final class OrderRules {
       return ResultFormat.line("order", order.id);
     }
     boolean isAccepted = order.status.equals("PLACED") && order.accepted != null;
-    boolean isPaid = order.is("PAID") && payments.due(order) == 0;
+    boolean isPaid = order.is("PAID") && !payments.isReversed(order);
     if (!(isAccepted || isPaid) || order.isReturned()) {
       return ResultFormat.rejection("NOT_SHIPPABLE", order.id, order.status);
     }

@@ -39,6 +39,18 @@ final class PaymentRules {
     return order.payments.stream().filter(model::hasEffect).mapToLong(model::reversed).sum();
   }
 
+  /** Returns whether a paid order has an amount due and a chargeback. */
+  boolean isReversed(Order order) {
+    return order.is("PAID") && due(order) > 0 && netReversals(order) > 0;
+  }
+
+  /** Returns the net reversals, plus the money that was refunded twice. */
+  long debts(Order order) {
+    long reversed = netReversals(order);
+    long direct = order.credited + order.payments.stream().mapToLong(p -> p.refundedManually).sum();
+    return reversed + Math.min(direct, Math.max(0, -held(order) - reversed));
+  }
+
   /**
    * Returns the net amount that each payment contributes to the order. A rejected payment
    * contributes only if its net amount is negative.
@@ -95,7 +107,7 @@ final class PaymentRules {
     long shortfall = Math.max(0, entitled(order) - held(order));
     return order.paidAt == null
         ? shortfall
-        : model.dueAfterChargeback(shortfall, Math.max(0, netReversals(order) - order.settled));
+        : model.dueAfterChargeback(shortfall, Math.max(0, debts(order) - order.settled));
   }
 
   /**
@@ -119,7 +131,7 @@ final class PaymentRules {
       return order.isReturned();
     }
     return order.is("PAID")
-        && due(order) == 0
+        && !isReversed(order)
         && (order.isReturned() || (order.amount() > 0 && holdsNothing));
   }
 
@@ -140,7 +152,7 @@ final class PaymentRules {
 
   /** Returns the amount to credit back to a customer who covered a chargeback from the balance. */
   long releasable(Order order) {
-    long beyondReversals = order.settled - Math.max(0, netReversals(order));
+    long beyondReversals = order.paidAt == null ? 0 : order.settled - Math.max(0, debts(order));
     return model.released(order, Math.max(surplus(order), beyondReversals));
   }
 

@@ -123,6 +123,8 @@ class ReferenceModel {
       return cartRules.order(new Call.Cart(c.order(), c.coupon(), Map.of()));
     } else if (call instanceof Call.OnCheckout c) {
       return checkoutRules.apply(c);
+    } else if (call instanceof Call.OnDebt c) {
+      return new DebtRules(this, orderRules, paymentRules).apply(c);
     } else if (call instanceof Call.Exchange c) {
       return new ExchangeRules(this, unpaidRules).exchange(c);
     } else if (call instanceof Call.AsCredit c) {
@@ -468,7 +470,7 @@ class ReferenceModel {
 
   /**
    * Returns the amount due on an order that was already paid. That amount is zero unless there was
-   * a chargeback.
+   * a chargeback or a double refund.
    */
   long dueAfterChargeback(long shortfall, long unsettledReversals) {
     return Math.min(shortfall, unsettledReversals);

@@ -4,6 +4,8 @@ import io.orderingengine.contract.model.ModelState.Item;
 import io.orderingengine.contract.model.ModelState.Order;
 import io.orderingengine.contract.model.ModelState.ReturnedCount;
 import java.math.BigInteger;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -150,6 +152,9 @@ final class RefundRules {
       order.goodwill = goodwill;
       return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
+    if (deducted > 0) {
+      order.waivers.merge(LocalDate.ofInstant(model.now, ZoneOffset.UTC), deducted, Long::sum);
+    }
     return grant(order, before, owed, deducted, isWaiver);
   }
 
@@ -220,7 +225,7 @@ final class RefundRules {
     String reference = deducted > 0 && deducted == amount ? null : order.reference;
     long points = order.reference == null ? 0 : toBalance - released;
     model.write("refund", order.id, amount, points, released, deducted, model.now);
-    long toReturn = model.toReturn(amount - toBalance - deducted - credit);
+    long toReturn = credit > 0 ? 0 : model.toReturn(amount - toBalance - deducted);
     return ResultFormat.line(
         "refund",
         order.id,

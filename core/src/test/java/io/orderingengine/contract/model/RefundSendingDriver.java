@@ -11,28 +11,33 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Rejection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /** Executes refund-sending calls on the real engine. */
 final class RefundSendingDriver {
   private final OrderingEngine engine;
   private final EntityNumbers numbers;
-  private final RejectionFormatter rejections;
   private ScriptedProvider provider;
+  private int keys;
 
-  RefundSendingDriver(OrderingEngine engine, EntityNumbers numbers, RejectionFormatter rejections) {
+  /** The results of calls during a running attempt that were not {@code RefundInProgress}. */
+  private final List<String> violations = new ArrayList<>();
+
+  RefundSendingDriver(OrderingEngine engine, EntityNumbers numbers) {
     this.engine = engine;
     this.numbers = numbers;
-    this.rejections = rejections;
   }
 
   String execute(Call.OnSending call) {
     if (call instanceof Call.HandleRefunds c) {
       provider = new ScriptedProvider(c.listsEvents());
       MaintenanceSettings.of(engine.maintenance()).refundHandler(provider);
+      provider.duringRequest = this::interfere;
       numbers.ignoreVersions();
       return ResultFormat.NOTHING;
     } else if (provider == null) {
@@ -43,8 +48,32 @@ final class RefundSendingDriver {
       return onRefund("retried", c.order(), c.isOldest(), engine.payments()::retryRefund);
     } else if (call instanceof Call.ManualRefund c) {
       return onRefund("manual", c.order(), c.isOldest(), engine.payments()::recordManualRefund);
+    } else if (call instanceof Call.SettleAsCredit c) {
+      return onRefund("settled", c.order(), c.isOldest(), this::settleTwice);
+    } else if (call instanceof Call.ConfirmNotMade c) {
+      return onRefund(
+          "confirmed", c.order(), c.isOldest(), engine.payments()::confirmRefundNotMade);
     }
     return webhook((Call.RefundWebhook) call);
+  }
+
+  private Outcome<Order> settleTwice(long refund) {
+    String key = "settle " + ++keys;
+    Outcome<Order> first = engine.payments().settleAsStoreCredit(refund, key);
+    return first.isAccepted() ? engine.payments().settleAsStoreCredit(refund, key) : first;
+  }
+
+  /** Tries to settle and to confirm the refund that is being sent. */
+  private void interfere(RefundRequest request) {
+    engine.payments().pendingRefunds(request.orderId()).stream()
+        .filter(refund -> refund.status() == PendingRefund.Status.SENDING)
+        .flatMap(
+            refund ->
+                Stream.of(
+                    settleTwice(refund.id()), engine.payments().confirmRefundNotMade(refund.id())))
+        .map(outcome -> outcome.fold(order -> "accepted", Rejection::code))
+        .filter(code -> !code.equals("REFUND_IN_PROGRESS"))
+        .forEach(violations::add);
   }
 
   /**
@@ -63,8 +92,10 @@ final class RefundSendingDriver {
                 request ->
                     ResultFormat.line("request", order(request), key(request), request.amount()))
             .toList();
-    return ResultFormat.line(
-        "sent", report.sentRefunds(), report.failures().size(), requests, pending());
+    return !violations.isEmpty()
+        ? "during an attempt: " + violations
+        : ResultFormat.line(
+            "sent", report.sentRefunds(), report.failures().size(), requests, pending());
   }
 
   private long order(RefundRequest request) {
@@ -104,7 +135,9 @@ final class RefundSendingDriver {
   }
 
   private String answer(String kind, Outcome<Order> outcome) {
-    return outcome.fold(order -> ResultFormat.line(kind, pending()), rejections::text);
+    return outcome.fold(
+        order -> ResultFormat.line(kind, pending()),
+        rejection -> ResultFormat.rejection(rejection.code()));
   }
 
   private List<String> pending() {

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 
 /**
  * The model's rules for sending refunds, as documented in {@code RefundHandler} and {@code
@@ -45,6 +45,10 @@ final class RefundSendingRules {
       return onRefund("retried", c.order(), c.isOldest(), this::retry);
     } else if (call instanceof Call.ManualRefund c) {
       return onRefund("manual", c.order(), c.isOldest(), this::payManually);
+    } else if (call instanceof Call.SettleAsCredit c) {
+      return onRefund("settled", c.order(), c.isOldest(), this::settle);
+    } else if (call instanceof Call.ConfirmNotMade c) {
+      return onRefund("confirmed", c.order(), c.isOldest(), this::confirmNotMade);
     }
     return webhook((Call.RefundWebhook) call);
   }
@@ -214,14 +218,40 @@ final class RefundSendingRules {
     return ResultFormat.line("webhook", pending());
   }
 
+  /** Applies an action, which returns the code of its rejection or null, to a pending refund. */
   private String onRefund(
-      String kind, long id, boolean isOldest, BiConsumer<Order, Pending> action) {
+      String kind, long id, boolean isOldest, BiFunction<Order, Pending, String> action) {
     Order order = model.rows.orders.get(id);
     if (order == null || order.pending.all.isEmpty()) {
       return ResultFormat.NOTHING;
     }
-    action.accept(order, order.pending.all.get(isOldest ? 0 : order.pending.all.size() - 1));
-    return ResultFormat.line(kind, pending());
+    String code =
+        action.apply(order, order.pending.all.get(isOldest ? 0 : order.pending.all.size() - 1));
+    return code == null ? ResultFormat.line(kind, pending()) : ResultFormat.rejection(code);
+  }
+
+  private String settle(Order order, Pending refund) {
+    if (order.pending.unknown != null) {
+      return "REFUND_OUTCOME_UNKNOWN";
+    }
+    order.pending.paid(refund);
+    order.credited += refund.amount;
+    model.move(order.user, refund.amount, "TOP_UP", null, null);
+    order.touch(model);
+    model.writeEvent("ORDER_MONEY_CHANGED", order, payments.due(order));
+    return null;
+  }
+
+  private String confirmNotMade(Order order, Pending refund) {
+    if (order.pending.unknown == null) {
+      return null;
+    } else if (order.pending.isLeased(model.now)) {
+      return "REFUND_IN_PROGRESS";
+    } else if (!needsOperator(refund)) {
+      return "REFUND_OUTCOME_UNKNOWN";
+    }
+    order.pending.unknown = null;
+    return null;
   }
 
   /**
@@ -229,7 +259,7 @@ final class RefundSendingRules {
    * outcome of an earlier attempt is cleared too, because the operator is assumed to have checked
    * with the provider.
    */
-  private void retry(Order order, Pending refund) {
+  private String retry(Order order, Pending refund) {
     if (needsOperator(refund) && !order.pending.isLeased(model.now)) {
       order.pending.unknown = null;
     }
@@ -237,15 +267,18 @@ final class RefundSendingRules {
       each.attempts = 0;
       each.retryAt = Instant.MIN;
     }
+    return null;
   }
 
-  private void payManually(Order order, Pending refund) {
+  private String payManually(Order order, Pending refund) {
+    order.payments.get(0).refundedManually += refund.amount;
     order.pending.paid(refund);
     record(
         order,
         PaymentEvent.Type.REFUNDED,
         "manual" + order.payments.get(0).events.size(),
         refund.amount);
+    return null;
   }
 
   private List<String> pending() {

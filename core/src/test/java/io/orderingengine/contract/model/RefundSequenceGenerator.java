@@ -11,7 +11,7 @@ import java.util.Random;
  * maintenance runs and operator actions.
  */
 final class RefundSequenceGenerator {
-  private static final int MAX_STEPS = 24;
+  private static final int MAX_STEPS = 30;
   private static final Response[] RESPONSES = Response.values();
 
   private final Random random;
@@ -43,7 +43,7 @@ final class RefundSequenceGenerator {
   }
 
   private void step(long order) {
-    switch (random.nextInt(24)) {
+    switch (random.nextInt(31)) {
       case 0, 1, 2, 3 -> calls.add(new Call.RefundMoney(order, oneOf(5, 10, 10, 40), null));
       case 4 -> calls.add(new Call.Cancel(null, order, null));
       case 5 -> calls.add(received(order, oneOf(110, 130)));
@@ -53,6 +53,11 @@ final class RefundSequenceGenerator {
       case 11, 12, 13 -> calls.add(new Call.RefundWebhook(order, random.nextBoolean()));
       case 14 -> calls.add(new Call.FindAmounts(order));
       case 15 -> send(random.nextInt(3) == 0 ? 11 : 4, oneOf(300, 1_200, 40_000));
+      case 16, 17, 18 -> calls.add(new Call.SettleAsCredit(order, random.nextBoolean()));
+      case 19, 20 -> confirmNotMade(order);
+      case 21 -> refundInDashboard(order);
+      case 22 ->
+          calls.add(new Call.Collect(order, random.nextBoolean() ? null : 4L, "k" + calls.size()));
       default -> send(1, oneOf(0, 59, 60, 299, 300, 300, 3_300, 4_000));
     }
   }
@@ -64,6 +69,21 @@ final class RefundSequenceGenerator {
   private void payManually(long order) {
     calls.add(new Call.RefundWebhook(order, false));
     calls.add(new Call.ManualRefund(order, random.nextBoolean()));
+  }
+
+  /** Adds an operator's look at the provider, and usually the credit that follows. */
+  private void confirmNotMade(long order) {
+    calls.add(new Call.RefundWebhook(order, false));
+    calls.add(new Call.ConfirmNotMade(order, random.nextBoolean()));
+    if (random.nextInt(3) > 0) {
+      calls.add(new Call.SettleAsCredit(order, random.nextBoolean()));
+    }
+  }
+
+  private void refundInDashboard(long order) {
+    calls.add(
+        new Call.RecordEvent(order, PaymentEvent.Type.REFUNDED, "r" + order, "dashboard", 70));
+    calls.add(new Call.FindDebt(order));
   }
 
   /** Adds several maintenance runs in which the provider always gives the same response. */

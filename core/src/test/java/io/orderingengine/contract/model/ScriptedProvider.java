@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A fake payment provider that honours idempotency keys and returns a scripted response. Not
@@ -27,6 +28,9 @@ final class ScriptedProvider implements RefundHandler {
   final List<RefundRequest> requests = new ArrayList<>();
 
   Response response = Response.ACCEPTS;
+
+  /** Runs during each request, while the attempt is running. */
+  Consumer<RefundRequest> duringRequest = request -> {};
 
   private final boolean listsEvents;
   private final Map<RefundRequest, PaymentEvent> refunds = new LinkedHashMap<>();
@@ -50,6 +54,7 @@ final class ScriptedProvider implements RefundHandler {
   @Override
   public String refund(RefundRequest request) throws IOException {
     requests.add(request);
+    duringRequest.accept(request);
     requireKnown(request.paymentId());
     if (response == Response.REFUSES) {
       throw withoutStackTrace(new RefundRefusedException("insufficient funds"));

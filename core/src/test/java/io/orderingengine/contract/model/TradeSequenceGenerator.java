@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Generates a random sequence with exchanges, store credit and claimed coupons. */
+/** Generates a random sequence with exchanges, store credit, debts and claimed coupons. */
 record TradeSequenceGenerator(Random random) {
   private static final List<PaymentEvent.Type> EVENTS =
       Stream.of(PaymentEvent.Type.values())
@@ -23,16 +23,28 @@ record TradeSequenceGenerator(Random random) {
     calls.add(
         new Call.CreateCoupon(
             new Call.Terms(33, true, null, 0), oneOf(1, 2), 9_999, null, 3_000L, null, null, null));
+    boolean isLimited = random.nextInt(3) == 0;
+    if (isLimited) {
+      calls.add(new Call.Limit(List.of(1L, 2L), 9L));
+    }
     calls.add(claim());
     calls.add(random.nextBoolean() ? receipt(1) : new Call.AcceptUnpaid(1));
-    for (int steps = 10 + random.nextInt(25); steps > 0; steps--) {
+    if (isLimited) {
+      calls.add(new Call.Limit(List.of(1L, 2L), oneOf(1, 1, 5)));
+    }
+    if (random.nextInt(4) == 0) {
+      calls.addAll(
+          List.of(new Call.Ship(1), new Call.WriteOff(1), exchange(1), new Call.FindDebt(1)));
+    }
+    for (int steps = 10 + random.nextInt(35); steps > 0; steps--) {
       calls.add(step(oneOf(1, 1, 1, 2)));
     }
+    calls.add(new Call.FindDebt(1));
     return calls;
   }
 
   private Call step(long order) {
-    return switch (random.nextInt(22)) {
+    return switch (random.nextInt(32)) {
       case 0, 1 -> claim();
       case 2, 3, 4, 5, 6 -> exchange(order);
       case 7, 8 -> new Call.Ship(order);
@@ -47,11 +59,15 @@ record TradeSequenceGenerator(Random random) {
       case 15 ->
           new Call.RecordEvent(
               order, EVENTS.get(random.nextInt(EVENTS.size())), "r" + order, "m", 3);
-      case 16 -> new Call.AdvanceClock(oneOf(60, 1_800));
+      case 16 -> new Call.AdvanceClock(oneOf(60, 1_800, 1_800, 86_400));
       case 17 -> new Call.Expire(null);
       case 18 -> new Call.Issue(1, oneOf(1, 2), null);
       case 19 -> new Call.ChangeCoupon(null, order, random.nextBoolean() ? null : 1L);
       case 20 -> new Call.Pay(null, order, null);
+      case 21, 22, 23, 24, 25 -> new CorrectionGenerator(random).ofDebt(order);
+      case 26, 27, 28 -> loss(order);
+      case 29 -> new Call.Waive(order, oneOf(1, 4), key());
+      case 30 -> new Call.SetOnSale(oneOf(1, 2), random.nextBoolean(), null);
       default -> new Call.FindAmounts(order);
     };
   }
@@ -77,7 +93,17 @@ record TradeSequenceGenerator(Random random) {
   private Call exchange(long order) {
     Call.Returned item = units(random.nextInt(30) == 0 ? 1 : 0);
     return new Call.Exchange(
-        order, item, random.nextInt(12) == 0 ? oneOf(1, 9) : 3 - item.option(), key());
+        order, item, random.nextInt(3) == 0 ? oneOf(1, 1, 2, 2, 9) : 3 - item.option(), key());
+  }
+
+  /** Returns an event that can take back most of a payment, or undo such an event. */
+  private Call loss(long order) {
+    long amount = oneOf(5, 19);
+    PaymentEvent.Type type =
+        random.nextBoolean()
+            ? PaymentEvent.Type.REFUNDED
+            : EVENTS.get(random.nextInt(EVENTS.size()));
+    return new Call.RecordEvent(order, type, "r" + order, "m" + amount, amount);
   }
 
   private Call receipt(long order) {

@@ -144,7 +144,7 @@ final class UnpaidOrderRules {
   String state(Order order) {
     if (order.is("CANCELLED")) {
       return order.isExpired ? "EXPIRED" : "CANCELLED";
-    } else if (order.is("PAID") && payments.due(order) > 0) {
+    } else if (payments.isReversed(order)) {
       return "PAYMENT_REVERSED";
     } else if (payments.isRefunded(order)) {
       return "REFUNDED";
