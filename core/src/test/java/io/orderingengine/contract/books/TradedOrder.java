@@ -200,13 +200,13 @@ final class TradedOrder {
 
   /** Ends the wait for payment if nothing is left of the price. */
   void settle() {
+    isPlain &= isPaid || granted() == waived;
     if (isUnpaid() && unpaidPrice() == 0) {
       isCancelled = !hasUnits() && granted() == price && !hasReceivedMoney();
       isPaid = !isCancelled;
     }
     isPlain &= received() + points <= price - waived && returned + goodwill == granted();
     isPlain &= cards.stream().allMatch(card -> card.held() == card.received);
-    isPlain &= isPaid || granted() == waived;
     isPlain &= !isCancelled || parcels.isEmpty();
   }
 

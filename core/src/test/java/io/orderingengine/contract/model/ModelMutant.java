@@ -27,7 +27,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
               "owed",
               RefundsCancellationTwice::new),
           new ModelMutant(
-              "returns a late payment each time", "owed", RefundsLatePaymentRepeatedly::new),
+              "returns a late payment each time", "paid r", RefundsLatePaymentRepeatedly::new),
           new ModelMutant(
               "counts a refund that has failed", "MONEY_CHANGED", CountsFailedRefund::new),
           new ModelMutant(
