@@ -71,6 +71,30 @@ public abstract class BooksContract {
     }
   }
 
+  @Test
+  void newDoubleRefundAfterWriteOffIsListed() {
+    try (StoreFixture fixture = newFixture();
+        OrderingEngine engine = OrderingEngine.builder().store(fixture.open()).build()) {
+      var scenario = EndedWriteOffScenario.create(engine);
+      scenario.refundInDashboard(400);
+      scenario.assertOutstanding(400);
+    }
+  }
+
+  @Test
+  void cancellingDoesNotRestoreWriteOffOfVoidedShipment() {
+    try (StoreFixture fixture = newFixture();
+        OrderingEngine engine = OrderingEngine.builder().store(fixture.open()).build()) {
+      var scenario = EndedWriteOffScenario.create(engine);
+      long shipment = engine.orders().shipments(scenario.id()).get(0).id();
+      engine.orders().voidShipment(scenario.id(), shipment).orElseThrow();
+      scenario.refundInDashboard(100);
+      scenario.assertOutstanding(100);
+      engine.orders().cancel(scenario.id()).orElseThrow();
+      scenario.assertOutstanding(100);
+    }
+  }
+
   /** Runs one random trade, and returns how often each situation occurred. */
   Map<TradeSituation, Integer> trade(long seed) {
     var clock = new ContractClock(TradeBooks.DAY.atTime(9, 0).toInstant(ZoneOffset.UTC));
