@@ -14,9 +14,9 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
     /** The order already holds money from a provider payment, or a part of its price was waived. */
     PARTLY_PAID,
     /**
-     * It is unknown what the coupon has bought. Either the coupon was created with {@code
-     * NewCoupon.withoutDiscount}, so the application has granted its benefit. Or the order was
-     * imported or placed before schema version 7, and only the sum of its discounts is stored.
+     * The engine cannot tell which benefit came from the coupon. Either the coupon was created with
+     * {@code NewCoupon.withoutDiscount}, so the application has granted its benefit. Or the order
+     * was imported or placed before schema version 7, and only the sum of its discounts is stored.
      */
     UNKNOWN_DISCOUNTS
   }

@@ -167,7 +167,7 @@ public interface Orders {
    *
    * <p>To pay from the balance in the same step, call {@link #payWithCoupon(OrderId,
    * IssuedCouponId, String) payWithCoupon}. A coupon that this order had {@linkplain #claimCoupon
-   * claimed} goes back to everybody instead of the user, so its issued coupon cannot be applied
+   * claimed} returns to the campaign instead of the user, so its issued coupon cannot be applied
    * again. To switch back to it, claim it again.
    *
    * <p>If a card payment started before this call, the provider may still charge the old amount.

@@ -88,7 +88,9 @@ public interface HostConnection {
   }
 
   /**
-   * Returns a source that the store takes at its word, even if the application has Spring JDBC.
+   * Returns a source for which {@link #tracksTransactions} is true. The store then joins whenever
+   * {@code function} returns a connection in a transaction, and does not inspect Spring's
+   * transactions.
    *
    * @param function returns a connection only while its transaction can still commit
    */

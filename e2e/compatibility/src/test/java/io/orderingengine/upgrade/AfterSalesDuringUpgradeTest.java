@@ -36,9 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests what docs/operations/upgrades.md says a version 8 process does with the new kinds of order.
- */
+/** Tests what a version 8 process does with the kinds of order that version 9 adds. */
 @Tag("everything")
 class AfterSalesDuringUpgradeTest {
   private static final Money PRICE = Money.of(1_000);

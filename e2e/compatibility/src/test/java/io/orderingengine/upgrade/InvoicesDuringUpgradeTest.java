@@ -18,9 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests what docs/operations/upgrades.md says about the new calls while a version 8 process runs.
- */
+/** Tests write-offs, waivers, transfers and returns while a version 8 process runs. */
 @Tag("everything")
 class InvoicesDuringUpgradeTest {
   private ReleasedJarsClassLoader classes;
