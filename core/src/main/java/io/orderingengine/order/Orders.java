@@ -115,10 +115,10 @@ public interface Orders {
    * #payFromBalance} with {@code order.balanceAmount().plus(order.toPay())}: its amount replaces
    * what the balance has paid so far.
    *
-   * <p>If a paid order has an amount due again, for example after a chargeback, this method debits
-   * only the amount due. If the provider later returns the charged-back funds to the shop, the
-   * order is overpaid. The excess is credited to the balance, up to the amount that this call
-   * debited; any remainder is refunded through the provider.
+   * <p>If the order is {@linkplain OrderState#PAYMENT_REVERSED due again after a chargeback}, this
+   * method debits only the amount due. If the provider later returns the charged-back funds to the
+   * shop, the order is overpaid. The excess is credited to the balance, up to the amount that this
+   * call debited; any remainder is refunded through the provider.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}, {@link InsufficientBalance}.

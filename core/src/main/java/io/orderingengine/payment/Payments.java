@@ -206,6 +206,9 @@ public interface Payments {
    * has received. The order keeps its state. A dashboard refund up to that limit is no debt,
    * because the shop could have granted it.
    *
+   * <p>Such a dashboard refund does count as due while an order is unpaid. If the call pays the
+   * order, it takes nothing for the part that stops being due.
+   *
    * <p>In the totals, collecting store credit that was refunded twice lowers the refunds. Anything
    * else that is collected for a paid or cancelled order counts as recovered.
    *
@@ -232,7 +235,8 @@ public interface Payments {
   /**
    * Records that the shop no longer pursues an order's amount due, such as a chargeback or an
    * unpaid invoice. The order leaves {@code reports().reversedOrders} until a later reversal, or
-   * {@code reports().unpaidInvoices}, until more is due. Repeating the call changes nothing.
+   * until its amount due rises. An invoice leaves {@code reports().unpaidInvoices} until more is
+   * due than was written off. Repeating the call changes nothing.
    *
    * <p>A write-off moves no money, emits no event, and changes no amount or state. What an invoice
    * has received counts as a sale from then on. Voiding a shipment ends the write-off, but an
@@ -249,8 +253,8 @@ public interface Payments {
    * returns goods worth 2,000. Either way, 300 remain due.
    *
    * <p>If the 300 were goodwill, grant them with {@code orders().refund}, which sends nothing. If
-   * that credits the balance, collect the credit with {@code orders().pay}. On a cancelled or fully
-   * refunded order, write the 300 off instead.
+   * that credits the balance, {@link #collect} the credit. On a cancelled or fully refunded order,
+   * write the 300 off instead.
    */
   default Outcome<Order> writeOff(OrderId orderId) {
     throw new UnsupportedOperationException("these payments cannot be written off");

@@ -65,9 +65,7 @@ record HistoryRows(
     var read =
         new HistoryRows(
             prefetched,
-            prefetched.ledger().entries().isEmpty() || !prefetched.writeOffs().rows().isEmpty()
-                ? prefetched.writeOffs()
-                : WriteOffRows.read(id, queries), // the amount may no longer be due
+            prefetched.writeOffs(),
             queries.refunds(id),
             changes(id, queries),
             balanceEntries(List.of(rows.order()), queries).getOrDefault(orderId, List.of()),

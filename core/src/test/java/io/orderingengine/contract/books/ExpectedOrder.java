@@ -115,6 +115,7 @@ final class ExpectedOrder {
     }
     payIfCovered();
     returnUnowedPayment();
+    writeOff.noteDue(money.due(), isUnpaid());
   }
 
   /**

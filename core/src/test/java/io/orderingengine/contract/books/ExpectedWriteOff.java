@@ -3,6 +3,7 @@ package io.orderingengine.contract.books;
 /** Whether the shop has stopped pursuing the amount that is due for one order. */
 final class ExpectedWriteOff {
   private long limit;
+  private long lastDue;
   private boolean hasLaterReversal;
 
   /** Returns the amount due if it is written off, and otherwise zero. */
@@ -17,6 +18,14 @@ final class ExpectedWriteOff {
   void begin(long due) {
     limit = due;
     hasLaterReversal = false;
+  }
+
+  /** Ends the write-off if a call has raised the amount due, except on an invoice. */
+  void noteDue(long due, boolean isInvoice) {
+    if (!isInvoice && due > lastDue) {
+      end();
+    }
+    lastDue = due;
   }
 
   void noteReversal() {

@@ -80,6 +80,7 @@ final class RandomTrade {
   private void verify() {
     trade.count(TradeSituation.COLLECTION_RETURNED, order.release() > 0);
     order.settle();
+    order.writeOff.noteDue(order.due(), order.isUnpaid());
     TradeBooks.verify(trade.engine(), order);
     books.verifyMoney(trade.engine());
     days.verify(trade.engine(), books, today);

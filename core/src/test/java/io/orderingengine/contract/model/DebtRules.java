@@ -51,9 +51,23 @@ record DebtRules(ReferenceModel model, OrderRules orders, PaymentRules payments)
           "WRITE_OFF_REFUSED", order.id, due == 0 ? 0 : unitsToShip(order));
     }
     order.writeOffLimit = due;
+    order.lastDue = due;
     order.reversalsAtWriteOff = reversals(order);
     order.version++;
     return ResultFormat.line("order", order.id);
+  }
+
+  /** Ends the write-off of each paid or cancelled order whose amount due has risen. */
+  void endWriteOffs() {
+    for (Order order : model.rows.orders.values()) {
+      if (order.writeOffLimit > 0) {
+        long due = payments.due(order);
+        if (!order.is("PLACED") && due > order.lastDue) {
+          order.writeOffLimit = 0;
+        }
+        order.lastDue = due;
+      }
+    }
   }
 
   private static long unitsToShip(Order order) {

@@ -247,6 +247,9 @@ final class ModelState {
 
     long reversalsAtWriteOff;
 
+    /** The amount that was due after the previous call, while a write-off exists. */
+    long lastDue;
+
     /** The waived amounts, by day in UTC. */
     final Map<LocalDate, Long> waivers = new HashMap<>();
 

@@ -73,6 +73,7 @@ class ReferenceModel {
     String answer = call instanceof Call.OnSending c ? sendingRules.apply(c) : decide(call);
     sendingRules.updatePending();
     closingRules.syncWithOrders();
+    new DebtRules(this, orderRules, paymentRules).endWriteOffs();
     return answer;
   }
 

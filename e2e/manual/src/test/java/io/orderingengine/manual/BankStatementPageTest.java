@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the bank statement snippet of docs/guide/payments.md. */
+/** Runs the bank statement snippet of docs/integrations/providers.md. */
 final class BankStatementPageTest {
   private final TestShop shop = TestShop.open();
   private final OrderingEngine engine = shop.engine();

@@ -50,7 +50,7 @@ final class GoodwillAfterChargebackTest {
 
     engine.orders().refund(order, GOODWILL).orElseThrow();
     if (balance() > 1_000 - points) {
-      engine.orders().pay(order).orElseThrow();
+      engine.payments().collect(order, "goodwill").orElseThrow();
     }
 
     assertThat(find(order).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);

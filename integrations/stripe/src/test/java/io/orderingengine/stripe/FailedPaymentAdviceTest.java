@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Follows the advice of docs/guide/payments.md and docs/integrations/stripe.md for a payment that
- * has failed.
+ * Follows the advice of docs/integrations/providers.md and docs/integrations/stripe.md for a
+ * payment that has failed.
  */
 final class FailedPaymentAdviceTest extends StripeFixture {
   private final StripeClient client =

@@ -97,6 +97,13 @@ public final class LedgerEntryEncoding {
     return row.kind() == null ? row.movement() != null : row.kind().endsWith(REVERSAL);
   }
 
+  /** Returns whether a row may be a reversal, a refund outside the engine, or a manual refund. */
+  public static boolean mayCauseDebt(RepaymentRow row) {
+    return mayBeReversal(row)
+        || row.reason().equals(RepaymentReason.RETURNED_ELSEWHERE.name())
+        || refund(row).isManual();
+  }
+
   /** Returns the id under which a refund is listed among the payment's events. */
   static String eventId(ProviderRefund refund) {
     return Objects.requireNonNullElse(refund.providerId(), "unidentified-" + refund.id());

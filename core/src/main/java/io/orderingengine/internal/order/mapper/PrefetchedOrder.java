@@ -68,7 +68,7 @@ public record PrefetchedOrder(
         payments == null ? StoredLedger.EMPTY : StoredLedger.read(rows, payments, queries);
     boolean mayBeWrittenOff =
         (payments != null && (mayBeInvoice(rows.order()) || mayOweAfterItsEnd(rows)))
-            || ledger.entries().stream().anyMatch(LedgerEntryEncoding::mayBeReversal);
+            || ledger.entries().stream().anyMatch(LedgerEntryEncoding::mayCauseDebt);
     return new PrefetchedOrder(
         rows,
         payments != null,

@@ -496,6 +496,9 @@ public final class SalesOrder {
     become(
         new Settlement(before, change, ledger, reportedPayment, route).apply(order, effects),
         change);
+    if (order.status() != PLACED && order.amountDue() > before.amountDue()) {
+      writeOffs = WriteOffs.NONE; // a new debt needs a new decision
+    }
     openPayments.follow(before);
   }
 

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** The rules of "After an outage" in docs/guide/payments.md. The deadline is Monday, 12:00. */
+/**
+ * The rules of "After an outage" in docs/integrations/providers.md. The deadline is Monday, 12:00.
+ */
 class GracePeriodTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final GracePeriod NO_CLOSER = new GracePeriod(DAY, false);

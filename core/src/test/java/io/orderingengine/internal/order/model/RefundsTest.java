@@ -96,7 +96,7 @@ class RefundsTest {
         .isEqualTo(PaymentStatus.REFUNDED);
   }
 
-  /** The example of "Every amount of an order" in docs/guide/payments.md. */
+  /** The example of "Returns" in docs/guide/refunds.md. */
   @Test
   void returnFeeAndCancellationAddUpToAmountPaid() {
     Line bowl = line(BOWL, 1, new Line.Price(20_000, 4_000, 4_000, 1_280));
@@ -272,7 +272,7 @@ class RefundsTest {
     assertThat(returns.groups()).containsExactly(new ItemReturns.Group(MUG.value(), null, 7, 3));
   }
 
-  /** The example of "Refunds in the provider's dashboard" in docs/guide/refunds.md. */
+  /** The example of "Refunds in the provider's dashboard" in docs/operations/failed-refunds.md. */
   @Test
   void refundDeductsWhatDashboardRefundHasReturned() {
     TestOrder order = placed().paidByCard().refundedInDashboard(300).takesBack(toStock(MUG, 1));

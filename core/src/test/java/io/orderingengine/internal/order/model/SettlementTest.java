@@ -29,7 +29,7 @@ import io.orderingengine.value.Money;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Most cases come from "The ledger" in docs/guide/payments.md. */
+/** Most cases come from "Webhooks" in docs/guide/payments.md. */
 class SettlementTest {
   private static final RefundRoute UNTRACKED = new RefundRoute(false, false);
   private static final RefundRoute AS_CREDIT = new RefundRoute(true, true);

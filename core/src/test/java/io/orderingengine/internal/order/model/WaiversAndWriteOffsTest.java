@@ -31,7 +31,7 @@ class WaiversAndWriteOffsTest {
     return order.waive(null);
   }
 
-  /** The example of "Waivers and write-offs" in docs/guide/refunds.md. */
+  /** The example of "Waivers and write-offs" in docs/operations/debts.md. */
   private static TestOrder invoiceWith20Due() {
     return placed(mugs(1)).invoiced().shipped().receives(CARD, 980);
   }
@@ -132,7 +132,23 @@ class WaiversAndWriteOffsTest {
     assertThat(isWrittenOff(order)).isTrue();
     assertThat(isWrittenOff(order.reinstated(1_000).chargedBack(500))).isFalse();
     assertThat(order.accepts(SalesOrder::writeOff).writeOffs().all())
-        .containsExactly(new WriteOffs.WriteOff(1_000, 1), new WriteOffs.WriteOff(500, 2));
+        .containsExactly(new WriteOffs.WriteOff(500, 2));
+  }
+
+  @Test
+  void writeOffOfPaidOrderEndsWhenAmountDueRises() {
+    TestOrder order =
+        placed()
+            .paidByCard()
+            .shipped()
+            .refundingBy(new RefundRoute(true, true))
+            .refunds(3_000)
+            .refundedInDashboard(600)
+            .accepts(SalesOrder::writeOff)
+            .accepts(o -> o.collect(Money.of(500)));
+    assertThat(isWrittenOff(order)).isTrue();
+    assertThat(order.refundedInDashboard(200).due()).isEqualTo(300);
+    assertThat(isWrittenOff(order)).isFalse();
   }
 
   @Test
