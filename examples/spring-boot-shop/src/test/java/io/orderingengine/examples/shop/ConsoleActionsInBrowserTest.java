@@ -189,10 +189,13 @@ final class ConsoleActionsInBrowserTest {
     visit.follow("Refund");
     visit.fill("amount", "8");
     visit.follow("Refund");
-    assertThat(visit.text()).contains("Refunded $8.00.", "olga (console)");
+    assertThat(visit.text())
+        .contains("Refunded $8.00 to the customer's balance.", "olga (console)");
 
     visit.browser.navigate().back();
-    visit.until("the browser went back", () -> !visit.text().contains("Refunded $8.00."));
+    visit.until(
+        "the browser went back",
+        () -> !visit.text().contains("Refunded $8.00 to the customer's balance."));
     if (visit.evaluate("!!document.querySelector('main button')")) {
       // The browser restored the form from its back/forward cache.
       visit.follow("Refund");
@@ -217,7 +220,8 @@ final class ConsoleActionsInBrowserTest {
                   .limit(10)
                   .anyMatch(
                       text ->
-                          text.contains("Refunded $10.00. The form was submitted more than once")))
+                          text.contains(
+                              "Refunded $10.00 to the customer's balance. The form was submitted more than once")))
           .as("both clicks have reached the server")
           .isTrue();
     } finally {

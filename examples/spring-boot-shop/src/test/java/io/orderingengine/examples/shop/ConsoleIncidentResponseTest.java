@@ -306,7 +306,7 @@ final class ConsoleIncidentResponseTest {
     engine.orders().cancel(late.id()).orElseThrow();
     payByCard(late, "ch_4");
     find("ch_4");
-    awaitText("Payment received");
+    awaitText("Received $" + dollars(late.paymentAmount()) + " (ch_4).");
     endIncident("an order is paid too late (goes back by itself)");
 
     beginIncident();

@@ -138,15 +138,18 @@ final class ShopBrowserFixture implements AutoCloseable {
   }
 
   /**
-   * Clicks the first link or button in the {@code main} element whose label starts with {@code
-   * text}.
+   * Clicks the first link or button in the {@code main} element whose label is {@code text}, or
+   * else the first whose label starts with it.
    */
   void press(String text) {
-    By control = By.xpath("//main//*[self::a or self::button][starts-with(., \"" + text + "\")]");
+    String controls = "//main//*[self::a or self::button]";
+    By exact = By.xpath(controls + "[. = \"" + text + "\"]");
+    By similar = By.xpath(controls + "[starts-with(., \"" + text + "\")]");
     until(
         text + " is pressed",
         () -> {
-          WebElement element = browser.findElement(control);
+          WebElement element =
+              browser.findElement(browser.findElements(exact).isEmpty() ? similar : exact);
           if (!element.isDisplayed()) {
             find(".heading summary").click(); // an order's further actions
           }

@@ -95,7 +95,8 @@ final class SupportTasksInBrowserTest {
           "the page loads within the console's time limit",
           () -> {
             visit.open("/ordering-engine/find?q=" + id);
-            return visit.text().contains(action);
+            return visit.evaluate(
+                "document.querySelector('main').textContent.includes('" + action + "')");
           });
       visit.follow(action);
       visit.fill("note", "ticket 7");
@@ -124,11 +125,12 @@ final class SupportTasksInBrowserTest {
         "Exchange",
         () -> {
           visit.fill("shipped-" + order.items().get(0).id(), "1");
-          choose("replacement", 1);
+          choose("replacement", 2);
         },
         "Units exchanged: 1.");
 
     assertThat(engine.orders().exchanges(order.id())).hasSize(1);
+    assertThat(visit.text()).contains("Exchanged 1 × Shirt, S for Shirt, M.");
   }
 
   @Test
@@ -143,7 +145,7 @@ final class SupportTasksInBrowserTest {
           visit.follow("Preview");
           assertThat(visit.text()).contains("$50.00 goes to the balance");
         },
-        "Refunded $50.00.");
+        "Refunded $50.00 to the customer's balance.");
     assertThat(balance(order)).isEqualTo(5_000);
 
     settle(order.id(), "Cancel order", () -> choose("refundTo", 1), "$50.00 was credited");

@@ -115,8 +115,7 @@ record AmountDueActions(OrderForm form) {
       return;
     }
     Order order = form.order();
-    Money earlier =
-        WaivedAmounts.of(form.engine(), List.of(order)).getOrDefault(order.id(), Money.ZERO);
+    Money earlier = WaivedAmounts.of(form.engine(), order);
     if (amount.compareTo(limit.minus(earlier)) > 0) {
       throw new InvalidInputException(
           AMOUNT,

@@ -11,6 +11,7 @@ import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +41,7 @@ record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry
     Order order = form.order();
     Money charges = order.items().stream().map(OrderItem::charge).reduce(Money.ZERO, Money::plus);
     Money waived =
-        account.deducted().isPositive()
-            ? WaivedAmounts.of(form.engine(), List.of(order)).getOrDefault(order.id(), Money.ZERO)
-            : Money.ZERO;
+        account.deducted().isPositive() ? WaivedAmounts.of(form.engine(), order) : Money.ZERO;
     return Arrays.asList(
         line("", Message.GOODS, null, order.totalAmount().minus(charges).minus(order.feeAmount())),
         minus(Message.DISCOUNT, coupon(), order.discountAmount()),
@@ -75,10 +74,11 @@ record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry
             history.stream()
                 .filter(entry -> entry.type() == OrderHistoryType.REFUND_PAID_MANUALLY)
                 .map(OrderHistoryEntry::amount));
+    Money chargebacks = chargebacks();
     Money owed = sum(pending.stream().map(PendingRefund::amount));
     Money sent =
         sum(received.values().stream())
-            .minus(sum(Stream.of(account.chargebacks(), account.storeCredit(), manual, owed)))
+            .minus(sum(Stream.of(chargebacks, account.storeCredit(), manual, owed)))
             .minus(order.heldFromProviders());
 
     List<@Nullable Html> lines = new ArrayList<>();
@@ -89,12 +89,26 @@ record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry
     lines.add(minus(OrderHistoryType.REFUND_SENT, null, sent));
     lines.add(minus(OrderHistoryType.REFUND_PAID_MANUALLY, null, manual));
     pending.forEach(
-        refund -> lines.add(minus(Message.REFUND_PENDING, status(refund), refund.amount())));
-    lines.add(minus(Message.CHARGEBACKS, null, account.chargebacks()));
+        refund -> lines.add(minus(Message.REFUND_PENDING, details(refund), refund.amount())));
+    lines.add(minus(Message.CHARGEBACKS, null, chargebacks));
     if (lines.stream().filter(Objects::nonNull).count() > 1) {
       lines.add(line("sum", Message.NET_PAID, null, OrderPreview.held(order)));
     }
     return lines;
+  }
+
+  /** Unlike in the account, a reinstatement counts only once its chargeback has arrived. */
+  private Money chargebacks() {
+    Map<String, Money> byPayment = new HashMap<>();
+    for (OrderHistoryEntry entry : history) {
+      switch (entry.type()) {
+        case CHARGED_BACK -> byPayment.merge(entry.paymentId(), entry.amount(), Money::plus);
+        case REINSTATED ->
+            byPayment.merge(entry.paymentId(), Money.ZERO.minus(entry.amount()), Money::plus);
+        default -> {}
+      }
+    }
+    return sum(byPayment.values().stream().filter(Money::isPositive));
   }
 
   private Map<String, Money> received() {
@@ -110,8 +124,13 @@ record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry
     return received;
   }
 
-  private Html status(PendingRefund refund) {
-    return tag("a", Map.of("href", "repayments"), form.context().label(refund.status()));
+  /** Names the payment and the reason, because an order can owe several refunds. */
+  private Html details(PendingRefund refund) {
+    PageContext context = form.context();
+    return tag(
+        "span",
+        refund.paymentId() + ", " + context.label(refund.reason()) + ", ",
+        tag("a", Map.of("href", "repayments"), context.label(refund.status())));
   }
 
   private List<@Nullable Html> due() {

@@ -140,7 +140,7 @@ final class OrderTimeline {
           withReference(
               entry.providerChange().isNegative() ? Message.STEP_SENT_OUTSIDE : Message.STEP_SENT,
               amount,
-              entry.reference());
+              entry.reference() == null ? entry.paymentId() : entry.reference());
       case REFUND_PAID_MANUALLY -> context.translate(Message.STEP_MANUAL, amount);
       case STORE_CREDIT -> context.translate(Message.STEP_LATE_CREDIT, amount);
       case REFUND_FAILED -> withReference(Message.STEP_FAILED, amount, entry.reference());

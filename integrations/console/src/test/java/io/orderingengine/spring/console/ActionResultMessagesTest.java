@@ -61,9 +61,10 @@ final class ActionResultMessagesTest {
 
     for (ConsoleFixture process : List.of(shop, ConsoleFixture.inDollars(store))) {
       assertThat(textOf(process.submitForm(form, "amount", "10")))
-          .contains("Refunded $10.00. The form was submitted more than once");
+          .contains(
+              "Refunded $10.00 to the customer's balance. The form was submitted more than once");
     }
-    assertThat(first).contains("|Refunded $10.00.|");
+    assertThat(first).contains("|Refunded $10.00 to the customer's balance.|");
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(1_000));
   }
 
@@ -175,7 +176,8 @@ final class ActionResultMessagesTest {
         .contains("This request moved no money", "submit this form again", "Open the history")
         .doesNotContain("gone");
     store.isDown = false;
-    assertThat(textOf(shop.submitForm(failed))).contains("|Refunded $10.00.|");
+    assertThat(textOf(shop.submitForm(failed)))
+        .contains("|Refunded $10.00 to the customer's balance.|");
   }
 
   @Test
@@ -190,7 +192,7 @@ final class ActionResultMessagesTest {
         .allMatch(page -> page.contains("money may have moved") && !page.contains("no money"));
     store.isDown = false;
     assertThat(textOf(ConsoleFixture.inDollars(store).submitForm(unknown)))
-        .contains("Refunded $10.00.");
+        .contains("Refunded $10.00 to the customer's balance.");
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(1_000));
   }
 

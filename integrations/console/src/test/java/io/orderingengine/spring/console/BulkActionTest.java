@@ -55,7 +55,8 @@ final class BulkActionTest {
         Stream.generate(() -> shop.engine.orders().place(large).orElseThrow()).limit(20).toList();
     String form = shop.page(linkOf(shop.page("orders?option=" + mug), "Refund orders"));
     assertThat(form)
-        .contains("$2.00", "<button class=\"primary destructive\">Refund 2 orders</button>");
+        .contains("$2.00")
+        .containsPattern("<button class=\"primary destructive\"[^>]*>Refund 2 orders</button>");
     unpaid.forEach(order -> shop.engine.orders().pay(order.id()).orElseThrow());
 
     assertThat(textOf(shop.submitForm(form))).contains("|Finished.|Refunded|2|Total refund|$2.00|");
@@ -119,7 +120,9 @@ final class BulkActionTest {
     assertThat(shop.engine.balances().find(ada).orElseThrow().amount())
         .isEqualTo(Money.of(100_000_000));
     assertThat(restarted.text("find?q=%23" + orders.get(0).id()))
-        .contains("|Cancelled|$1.00|-$1.00|Units: 1|localhost (console), bulk action of 203|");
+        .contains(
+            "|1 cancelled|",
+            "|Cancelled. $1.00 went back to the balance.|localhost (console), bulk action of 203|");
   }
 
   @Test

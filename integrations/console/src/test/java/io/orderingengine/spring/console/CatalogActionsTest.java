@@ -114,7 +114,8 @@ final class CatalogActionsTest {
   @Test
   void optionCanBeTakenOffSaleAndPutBack() throws Exception {
     String form = form("Take off sale");
-    assertThat(form).contains("<button class=\"primary destructive\">Take off sale</button>");
+    assertThat(form)
+        .containsPattern("<button class=\"primary destructive\"[^>]*>Take off sale</button>");
     shop.submitForm(form);
     assertThat(option().forSale()).isFalse();
     shop.submitForm(form("Put on sale"));

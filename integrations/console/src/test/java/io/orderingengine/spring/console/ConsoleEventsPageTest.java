@@ -36,7 +36,7 @@ class ConsoleEventsPageTest {
         .containsOnlyOnce("timeout after")
         .contains("|Dead letter|");
     assertThat(shop.text("find?q=" + first))
-        .contains("|Now|Event delivery failed|java.lang.IllegalStateException: timeout after");
+        .contains("|Event delivery failed|: java.lang.IllegalStateException: timeout after");
     shop.submitForm(page);
     shop.submit("events", "all", "true"); // the form that older console versions post
     assertThat(shop.text("events")).doesNotContain("Dead letter");
@@ -51,7 +51,7 @@ class ConsoleEventsPageTest {
     String examples = shop.page("events").split("Examples\"", -1)[1];
     String link = ConsoleFixture.linkOf(examples, "");
     assertThat(link).isEqualTo("find?q=" + order);
-    assertThat(shop.page(link)).contains("<h2>Order</h2>");
+    assertThat(shop.page(link)).contains("<h2>Order " + order + "</h2>");
     shop.performAction(ConsoleFixture.linkOf(examples, "Retry delivery"));
     assertThat(shop.text("actions")).contains("|" + order + "|Deliveries to retry: 1|");
   }

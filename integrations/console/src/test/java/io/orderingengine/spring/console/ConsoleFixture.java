@@ -218,12 +218,13 @@ final class ConsoleFixture {
   }
 
   /**
-   * Returns an amount of the shop's only order: on its page, its customer's page and in the export.
+   * Returns an amount of the shop's only order: above its forms, on its customer's page and in the
+   * export.
    */
   List<String> amounts(OrderId id, String label) throws Exception {
     UserId customer = engine.orders().find(id).orElseThrow().userId();
     return List.of(
-        fact(orderPage(id), label),
+        fact(page("act?do=cancel&id=" + id), label),
         amount(
             page(EntityType.CUSTOMER.url(customer.value())), "data-label=\"" + label + "\"[^>]*>"),
         exported(label));
@@ -290,11 +291,12 @@ final class ConsoleFixture {
     return HtmlUtils.htmlUnescape(main.replaceAll("(<[^>]*>)+", "|"));
   }
 
-  /** Returns the URL of the first link whose content starts with {@code text}. */
+  /** Returns the URL of the first link with this text, or else of the first that starts with it. */
   static String linkOf(String page, String text) {
+    String main = page.substring(Math.max(0, page.indexOf("<main")));
+    String content = main.contains(">" + text + "</a>") && !text.isEmpty() ? text + "</a>" : text;
     Matcher link =
-        Pattern.compile("<a [^>]*href=\"([^\"]*)\"[^>]*>" + Pattern.quote(text))
-            .matcher(page.substring(Math.max(0, page.indexOf("<main"))));
+        Pattern.compile("<a [^>]*href=\"([^\"]*)\"[^>]*>" + Pattern.quote(content)).matcher(main);
     assertThat(link.find()).as("link %s", text).isTrue();
     return HtmlUtils.htmlUnescape(link.group(1));
   }

@@ -43,7 +43,7 @@ final class ConsoleReportsPageTest {
             "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks|$5.00|Recovered|$0.00|Net sales|$63.00|",
             "|Balance|Providers|Sales|$38.00|$40.00|",
             "|Chargebacks|$0.00|$5.00|Recovered|$0.00|$0.00|Net sales|$28.00|$35.00|",
-            "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|2026-03-03|0|",
+            "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|$0.00|2026-03-03|0|",
             "|2026-03-02|1|$38.00|",
             "Asia/Seoul");
     assertThat(page)
@@ -66,10 +66,10 @@ final class ConsoleReportsPageTest {
                 + "Date (Asia/Seoul),Paid orders,Sales,Sales (Balance),Sales (Providers),Discounts,Fees,"
                 + "Refunds,Refunds (Balance),Refunds (Providers),Chargebacks,"
                 + "Recovered,Recovered (Balance),Recovered (Providers),"
-                + "Net sales,Net sales (Balance),Net sales (Providers)",
-            "2026-03-01,1,40.00,0.00,40.00,0.00,2.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,40.00,0.00,40.00",
-            "2026-03-02,1,38.00,38.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,38.00,38.00,0.00",
-            "2026-03-03,0,0.00,0.00,0.00,0.00,0.00,10.00,10.00,0.00,5.00,0.00,0.00,0.00,-15.00,-10.00,-5.00");
+                + "Net sales,Net sales (Balance),Net sales (Providers),Waived",
+            "2026-03-01,1,40.00,0.00,40.00,0.00,2.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,40.00,0.00,40.00,0.00",
+            "2026-03-02,1,38.00,38.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,38.00,38.00,0.00,0.00",
+            "2026-03-03,0,0.00,0.00,0.00,0.00,0.00,10.00,10.00,0.00,5.00,0.00,0.00,0.00,-15.00,-10.00,-5.00,0.00");
   }
 
   @ParameterizedTest

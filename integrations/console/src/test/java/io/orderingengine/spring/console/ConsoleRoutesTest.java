@@ -124,7 +124,8 @@ class ConsoleRoutesTest {
             .orElseThrow();
     engine.orders().confirmPayment(order.id(), "card-1").orElseThrow();
     for (String wanted : new String[] {"" + order.id(), "web/17", "card-1"}) {
-      assertThat(page("/find?q=" + wanted)).contains("<h2>Order</h2>", "web/17", "card-1", "Mug");
+      assertThat(page("/find?q=" + wanted))
+          .contains("<h2>Order " + order.id() + "</h2>", "web/17", "card-1", "Mug");
     }
     for (String wanted : new String[] {"" + user.id(), "customer 7"}) {
       assertThat(page("/find?q=" + wanted)).contains("<h2>Customer</h2>", "1,000", "To ship");
@@ -182,20 +183,22 @@ class ConsoleRoutesTest {
         .isFalse();
     engine.orders().confirmPayment(order.id(), "card", order.toPay()).orElseThrow();
     assertThat(page("/find?q=<b>"))
-        .contains("<dd>" + order.id() + "</dd>", "&lt;b&gt;", "Excess or late payment")
+        .contains("<h2>Order " + order.id() + "</h2>", "&lt;b&gt;", "Excess or late payment")
         .contains(
-            ">2,001</td>", "<dd>3,002</dd>", "<dd>5,008</dd>", "<dd>7</dd>", "<dd>5,001</dd>");
+            "<dd>2,001</dd>", "<dd>3,002</dd>", "<dd>5,008</dd>", "<dd>7</dd>", "<dd>5,001</dd>");
     engine.orders().cancel(order.id()).orElseThrow();
-    assertThat(page("/find?q=card"))
-        .contains("<dd>Refund pending</dd>")
-        .doesNotContain("Fully refunded");
+    assertThat(ConsoleFixture.textOf(page("/find?q=card")))
+        .contains("|Refund pending|card, Cancellation, |Queued|-5,001|")
+        .doesNotContain("Refunded by provider", "Refunded manually");
     assertThat(page("/repayments")).contains("&lt;b&gt;", "Cancellation", "5,001");
     for (Repayment due : engine.repayments().of(order.id())) {
       var returned = post("/ordering-engine/repayments").param("repayment", "" + due.id());
       assertThat(send(returned).getRedirectedUrl()).isEqualTo("/ordering-engine/repayments");
     }
     assertThat(page("/repayments")).contains("None.");
-    assertThat(page("/find?q=card")).contains("<dd>Fully refunded</dd>");
+    assertThat(ConsoleFixture.textOf(page("/find?q=card")))
+        .contains("|Refunded to balance|-7|Refunded manually|-5,002|Net paid|0|")
+        .doesNotContain("Refund pending");
   }
 
   private String audit() throws Exception {
@@ -236,7 +239,7 @@ class ConsoleRoutesTest {
     Checkout cart = Checkout.by(user.id()).item(mug.id(), 1);
     Order order = engine.orders().place(cart.externalId("" + mug.id())).orElseThrow();
     assertThat(page("/find?q=" + mug.id()))
-        .contains("<h2>Product</h2>", "<h2>Order</h2>", "<dd>" + order.id() + "</dd>");
+        .contains("<h2>Product</h2>", "<h2>Order " + order.id() + "</h2>");
   }
 
   @Test

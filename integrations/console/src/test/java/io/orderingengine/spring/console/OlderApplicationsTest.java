@@ -10,6 +10,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
+import io.orderingengine.report.Reports;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.StoreQueries;
@@ -39,7 +40,13 @@ final class OlderApplicationsTest {
           "preview",
           "waive",
           "asStoreCredit",
-          "returnAllUnpaid");
+          "returnAllUnpaid",
+          "metadata",
+          "changeMetadata",
+          "collect",
+          "settleAsStoreCredit",
+          "confirmRefundNotMade",
+          "waived");
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
@@ -55,7 +62,9 @@ final class OlderApplicationsTest {
           }
           try {
             Object result = method.invoke(target, arguments);
-            return result instanceof Orders || result instanceof Payments
+            return result instanceof Orders
+                    || result instanceof Payments
+                    || result instanceof Reports
                 ? decorated(method.getReturnType(), result)
                 : result;
           } catch (InvocationTargetException failure) {
@@ -125,7 +134,9 @@ final class OlderApplicationsTest {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     String review = act(shop, order, "Record payment", "reference", "bank", "amount", "98");
     assertThat(shop.submitForm(review)).contains("Recorded a payment of 98");
-    assertThat(act(shop, order, "Waive")).contains("Waived 2.").doesNotContain("do=exchange");
+    assertThat(act(shop, order, "Waive", "note", "bank fee"))
+        .contains("Waived 2.", "<dt>Waived</dt><dd>-2</dd>")
+        .doesNotContain("do=exchange", "do=metadata");
     assertThat(shop.page("act?do=refund&id=" + order.id())).doesNotContain("Store credit");
     assertThat(act(shop, order, "Cancel order", "refundTo", "credit"))
         .contains("Nothing was changed", "does not support");

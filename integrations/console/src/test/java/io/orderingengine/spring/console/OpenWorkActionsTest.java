@@ -62,8 +62,9 @@ final class OpenWorkActionsTest {
     record(order, PaymentEvent.reversed("pi", "dp", Money.of(5_900)));
 
     assertThat(shop.performAction(linkOf(page(order), "Write off")))
-        .contains("|Written off|$59.00|")
-        .doesNotContain("|Write off|", "Amount due");
+        .contains("|Written off|$59.00|Amount due|$0.00|")
+        .containsOnlyOnce("Amount due")
+        .doesNotContain("|Write off|");
     assertThat(engine.reports().openWork().reversedOrders()).isZero();
     assertThat(engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(996);
 
@@ -102,8 +103,8 @@ final class OpenWorkActionsTest {
     String found = shop.page("find?q=pi_debit");
 
     assertThat(textOf(found))
-        .contains("Payment in progress", "pi_debit")
-        .doesNotContain("Unpaid", "Expires");
+        .contains("A payment is in progress and may still succeed: pi_debit.")
+        .doesNotContain("Expires");
     assertThat(shop.text(linkOf(found, "Cancel order"))).contains("may still succeed");
   }
 

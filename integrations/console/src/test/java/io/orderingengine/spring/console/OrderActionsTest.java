@@ -40,7 +40,7 @@ final class OrderActionsTest {
 
     for (ConsoleFixture process : List.of(shop, ConsoleFixture.inDollars(store))) {
       assertThat(textOf(process.submitForm(form, "amount", "9")))
-          .contains("out of date", "|Refunded|$8.00|", "|Refund issued|$8.00|");
+          .contains("out of date", "|Refunded|$8.00|", "|Granted a refund of $8.00. ");
     }
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(800));
   }
@@ -75,8 +75,9 @@ final class OrderActionsTest {
 
     assertThat(ConsoleFixture.inDollars(store).text("find?q=%23" + order.id()))
         .contains(
-            "|Refund issued|$8.00|-$8.00|olga (console)|",
-            "|Cancelled|$30.00|-$30.00|Units: 1|<b>otto</b> ooo");
+            "|Granted a refund of $8.00. $8.00 went back to the balance.|olga (console)|",
+            "|1 cancelled|",
+            "|Cancelled. $30.00 went back to the balance.|<b>otto</b> ooo");
     assertThat(shop.submitForm(cancel, "key", "another"))
         .contains("out of date", "not available")
         .doesNotContain("<button class");
@@ -113,7 +114,7 @@ final class OrderActionsTest {
 
     orders.withReason("wrong order").voidShipment(order.id(), parcel.id()).orElseThrow();
     assertThat(shop.text("find?q=%23" + order.id()))
-        .contains("|Shipment voided|Units: 1|wrong order", "Cancel order");
+        .contains("|Voided the shipment of 1 unit.|wrong order", "Cancel order");
   }
 
   @Test

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the history table on an order's page. */
+/** Tests the timeline and the receipt on an order's page. */
 class OrderHistoryTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -68,24 +68,28 @@ class OrderHistoryTest {
     shop.engine.repayments().done(first.id()).orElseThrow();
     deliverEvents();
     assertThat(shop.text("find?q=" + order))
-        .contains("|Status|Shipped|", "|Ada|", "|Spring|")
+        .contains(
+            "|Order " + order + "| |Shipped|",
+            "|Ada|",
+            "|Discount|Spring|-100|",
+            "|Refunded by provider|-5|",
+            "|Refund pending|card-2, Excess or late payment, |Queued|-423|")
         .containsSubsequence(
-            "Order placed|500|",
-            "Payment received|77|77|",
-            "Payment received|5|card-0|",
-            "Paid in full|423|423|card-1|",
-            "Payment received|423|card-2|",
-            "Shipped|Units: 2|",
-            "Refund issued|250|-250|Units: 1|",
-            "Refunded by provider|5|card-0|",
-            "Now|Refund pending|423|card-2, Excess or late payment, Queued|",
-            "Now|All events delivered|");
+            "|Order placed for 500.|",
+            "|Paid 77 from the balance.|",
+            "|Received 5 (card-0).|",
+            "|Received 423 (card-1). The order is paid.|",
+            "|Received 423 (card-2).|",
+            "|Shipped 2 units.|",
+            "|Took back 1 unit. 250 goes back through the payment provider.|",
+            "|The provider refunded 5 (card-0).|",
+            "All events delivered|");
   }
 
   @Test
   void historyShowsExpiryAndLatePayment() throws Exception {
     OrderId order = place(Checkout.by(ada).item(mug, 1).fromBalance(Money.of(100))).id();
-    assertThat(shop.text("find?q=" + order)).contains("|Now|Amount due|200|Expires: |");
+    assertThat(shop.text("find?q=" + order)).contains("|Amount due|200|Expires|2026-03-01T12:30");
     shop.advanceTime(MINUTE.multipliedBy(30));
     assertThat(shop.engine.orders().expireUnpaid(9)).isOne();
     shop.advanceTime(MINUTE);
@@ -93,11 +97,11 @@ class OrderHistoryTest {
     assertThat(shop.text("find?q=" + order))
         .contains("|Expired|", "may not be delivered yet")
         .containsSubsequence(
-            "Order placed|300|",
-            "Payment received|100|100|",
-            "Expired|100|-100|",
-            "Payment received|200|late|",
-            "Refund pending|200|");
+            "|Refund pending|late, Excess or late payment, |Queued|-200|",
+            "|Order placed for 300.|",
+            "|Paid 100 from the balance.|",
+            "|Expired. 100 went back to the balance.|",
+            "|Received 200 (late).|");
     assertThat(shop.text("find?q=" + ada)).contains("|Expired|300|200|");
   }
 
@@ -124,6 +128,8 @@ class OrderHistoryTest {
     var unused = shop.engine.maintenance().runOnce();
 
     assertThat(shop.text("find?q=%23" + order))
-        .containsSubsequence("|Now|Refund pending|300|card", "the card has expired");
+        .containsSubsequence(
+            "|Refund pending|card, Cancellation, |Queued|-300|",
+            "|The refund of 300 has failed: the card has expired|");
   }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that an order's page names each change, and describes the money that the order holds. */
 class OrderLabelsTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final String PAID = "|Total|300|Paid by card or transfer|card|300|";
 
   private final OrderingStore store = InMemoryStore.create();
   private final ConsoleFixture shop = new ConsoleFixture(store);
@@ -60,7 +61,7 @@ class OrderLabelsTest {
   void correctedTrackingNumberShowsBothNumbers() throws Exception {
     correctTracking("1Z-typo", "1Z-7");
 
-    assertThat(text()).containsSubsequence("|Tracking number changed|", "1Z-typo → 1Z-7|");
+    assertThat(text()).containsSubsequence("|Tracking number changed.|", "1Z-typo → 1Z-7|");
     assertThat(shop.text("actions")).contains("1Z-typo → 1Z-7");
   }
 
@@ -68,7 +69,7 @@ class OrderLabelsTest {
   void removedTrackingNumberIsNotKept() throws Exception {
     correctTracking("1Z-typo", "");
 
-    assertThat(text()).contains("|Tracking number changed|").doesNotContain("1Z-typo");
+    assertThat(text()).contains("|Tracking number changed.|").doesNotContain("1Z-typo");
   }
 
   @Test
@@ -84,7 +85,7 @@ class OrderLabelsTest {
     orders.changeDeadline(order, shop.clock.instant().plus(Duration.ofDays(3))).orElseThrow();
     pay(300);
 
-    assertThat(text()).contains("|Payment deadline changed|Expires: |2026-03-04");
+    assertThat(text()).contains("|Payment deadline changed to |2026-03-04");
   }
 
   @Test
@@ -102,7 +103,7 @@ class OrderLabelsTest {
         .retryRefund(payments.pendingRefunds(order).get(0).id())
         .orElseThrow();
 
-    assertThat(text()).contains("|Refund retry requested|kim|");
+    assertThat(text()).contains("|Refund retry requested.|kim|");
   }
 
   @Test
@@ -119,20 +120,31 @@ class OrderLabelsTest {
         .orElseThrow();
 
     assertThat(text())
-        .contains("|Shipment voided|Units: 1, 1Z|kim|", "|Refunded manually|100|lee|");
+        .contains(
+            "|Voided the shipment of 1 unit (1Z).|kim|",
+            "|The refund of 100 was paid manually.|lee|");
   }
 
   @ParameterizedTest
-  @CsvSource({"300, Reversed", "100, Partially reversed"})
-  void chargedBackOrderIsNotPaidUntilReinstated(long amount, String label) throws Exception {
+  @CsvSource({"300, 0", "100, 200"})
+  void chargedBackOrderIsNotPaidUntilReinstated(long amount, long net) throws Exception {
     pay(300);
     orders.ship(order).orElseThrow();
     record(PaymentEvent.reversed("card", "dp", Money.of(amount)));
-    assertThat(text()).contains("|Payment|" + label + "|");
+    String reversed = PAID + "Chargebacks|-" + amount + "|Net paid|" + net;
+    assertThat(text()).contains(reversed + "|Amount due|" + amount + "|");
     payments.writeOff(order).orElseThrow();
-    assertThat(text()).contains("|Payment|" + label + "|");
+    assertThat(text()).contains(reversed + "|Written off|" + amount + "|Amount due|0|");
     record(PaymentEvent.reinstated("card", "dp", Money.of(amount)));
-    assertThat(text()).contains("|Payment|Paid|");
+    assertThat(text()).contains(PAID + "Amount due|0|");
+  }
+
+  @Test
+  void reinstatementThatArrivesBeforeItsChargebackIsNoRefund() throws Exception {
+    pay(300);
+    record(PaymentEvent.reinstated("card", "dp", Money.of(100)));
+
+    assertThat(text()).contains(PAID + "Amount due|0|");
   }
 
   @Test
@@ -141,16 +153,17 @@ class OrderLabelsTest {
     record(PaymentEvent.reversed("card", "dp", Money.of(300)));
     orders.cancel(order).orElseThrow();
 
-    assertThat(text()).contains("|Payment|Reversed|");
+    assertThat(text()).contains(PAID + "Chargebacks|-300|Net paid|0|Amount due|0|");
   }
 
   @ParameterizedTest
-  @CsvSource({"300, Fully refunded", "100, Partially refunded"})
-  void dashboardRefundIsShown(long amount, String label) throws Exception {
+  @CsvSource({"300, 0", "100, 200"})
+  void dashboardRefundIsShown(long amount, long net) throws Exception {
     pay(300);
     record(PaymentEvent.refunded("card", "re", Money.of(amount)));
 
-    assertThat(text()).contains("|Payment|" + label + "|");
+    assertThat(text())
+        .contains(PAID + "Refunded by provider|-" + amount + "|Net paid|" + net + "|Amount due|0|");
   }
 
   @Test
@@ -160,7 +173,7 @@ class OrderLabelsTest {
         .refundItems(order, List.of(ReturnedItem.toStock(mug, 1).keep(Money.of(300))))
         .orElseThrow();
 
-    assertThat(text()).contains("|Payment|Paid|");
+    assertThat(text()).contains(PAID + "Amount due|0|");
   }
 
   @Test
@@ -168,7 +181,7 @@ class OrderLabelsTest {
     pay(300);
     orders.asStoreCredit().refund(order, Money.of(100)).orElseThrow();
 
-    assertThat(text()).contains("|Refunded as store credit|100|", "|Payment|Partially refunded|");
+    assertThat(text()).contains(PAID + "Refunded as store credit|-100|Net paid|200|Amount due|0|");
   }
 
   @Test
@@ -179,17 +192,17 @@ class OrderLabelsTest {
 
     assertThat(text())
         .contains(
-            "|Exchanged|300|Units: 1|",
-            "|Payment|Paid|",
-            "|300|1|0|0|1|",
-            "|Replacement, worth 300 in total|");
+            "|Exchanged 1 × Mug for Acme Pot, standard.|",
+            PAID + "Amount due|0|",
+            "|Mug|300 each|1 exchanged for Acme Pot, standard|300|",
+            "|Acme Pot, standard|Replaces Mug|1 to ship|Address and details|");
     assertThat(shop.text("orders")).contains("Pot").containsOnlyOnce("1 × ");
   }
 
   @Test
   void instalmentIsShown() throws Exception {
-    assertThat(text()).contains("|Payment|Unpaid|");
+    assertThat(text()).contains("|Total|300|Amount due|300|");
     pay(100);
-    assertThat(text()).contains("|Payment|Partially paid|");
+    assertThat(text()).contains("|Total|300|Paid by card or transfer|card|100|Amount due|200|");
   }
 }

@@ -37,6 +37,8 @@ final class OrderPageConsistencyTest {
     orders.cancel(id).orElseThrow();
 
     assertThat(shop.amounts(id, "Refunded")).containsOnly("98");
+    assertThat(textOf(shop.orderPage(id)))
+        .contains("|bank|98|Refund pending|bank, Cancellation, |Queued|-98|Net paid|0|");
   }
 
   @Test
@@ -49,6 +51,7 @@ final class OrderPageConsistencyTest {
     orders.refundItems(id, everything).orElseThrow();
 
     assertThat(shop.amounts(id, "Refunded")).containsOnly("0");
+    assertThat(textOf(shop.orderPage(id))).contains("|card|100|Chargebacks|-100|Net paid|0|");
   }
 
   @Test
@@ -58,8 +61,9 @@ final class OrderPageConsistencyTest {
     orders.refundItems(id, everything).orElseThrow();
 
     assertThat(textOf(shop.orderPage(id)))
-        .contains("|Amount due reduced|2|")
-        .doesNotContain("without a return");
+        .contains("|Total|100|Waived|-2|Paid by card or transfer|")
+        .containsOnlyOnce("|Waived 2.|")
+        .doesNotContain("Granted a refund");
   }
 
   @Test
@@ -90,7 +94,8 @@ final class OrderPageConsistencyTest {
     CouponId code = shop.engine.coupons().create(NewCoupon.of(Money.of(10), 9)).orElseThrow().id();
     OrderId id = orders.place(cart.claimCoupon(code)).orElseThrow().id();
 
-    assertThat(shop.performAction("act?do=cancel&id=" + id)).contains("|Status|Cancelled|");
+    assertThat(shop.performAction("act?do=cancel&id=" + id))
+        .contains("|Order " + id + "| |Cancelled|", "|Total|90|");
     assertThat(shop.amounts(id, "Total")).containsOnly("90");
   }
 }

@@ -53,7 +53,9 @@ final class PaymentActionsTest {
     String form = form(order, "Record payment");
     assertThat(textOf(shop.submitForm(form))).contains("Enter the payment reference");
     assertThat(textOf(shop.submitForm(form, "reference", "ch_9")))
-        .contains("|Paid in full|$38.00|$38.00|ch_9|localhost (console)|");
+        .contains(
+            "|Paid by card or transfer|ch_9|$38.00|",
+            "|Received $38.00 (ch_9). The order is paid.|localhost (console)|");
     assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
   }
 
@@ -124,7 +126,8 @@ final class PaymentActionsTest {
 
     assertThat(textOf(shop.submitForm(form))).contains("no longer pending");
     assertThat(shop.text("find?q=%23" + order.id()))
-        .containsOnlyOnce("|Chargeback or reversal|$38.00|")
+        .contains("|Chargebacks|-$38.00|Net paid|$0.00|")
+        .containsOnlyOnce("|$38.00 was charged back (dp_1).|")
         .doesNotContain("Refunded by provider", "Refunded manually");
   }
 
@@ -184,8 +187,8 @@ final class PaymentActionsTest {
     Order order = cancelledAfterCardPayment();
     shop.submitForm(shop.page("repayments"));
     assertThat(shop.text("find?q=%23" + order.id()))
-        .contains("|Refunded manually|$38.00|")
-        .doesNotContain("Refunded by provider", "Refunded manually|$38.00|ch_1");
+        .contains("|Refunded manually|-$38.00|", "|The refund of $38.00 was paid manually.|")
+        .doesNotContain("Refunded by provider", "The provider refunded");
     shop.language = "ko";
     assertThat(shop.text("find?q=%23" + order.id())).contains("|수동 환불|");
   }
@@ -201,8 +204,12 @@ final class PaymentActionsTest {
   void cancellationDeductsAmountAlreadyRefundedByProvider() throws Exception {
     Order order = withDashboardRefund();
     assertThat(shop.text("find?q=%23" + order.id()))
-        .contains("|Status|To ship|", "|Refunded by provider|$3.00|-$3.00|")
-        .doesNotContain("Amount due", "Record payment");
+        .contains(
+            "| |To ship|Customer|",
+            "|Refunded by provider|-$3.00|Net paid|$35.00|Amount due|$0.00|",
+            "|$3.00 was refunded directly at the provider (re_1).|")
+        .containsOnlyOnce("Amount due")
+        .doesNotContain("Record payment");
     String form = form(order, "Cancel order");
     assertThat(textOf(form)).contains("The customer is refunded $35.00");
     shop.submitForm(form);

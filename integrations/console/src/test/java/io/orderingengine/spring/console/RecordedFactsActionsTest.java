@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the actions for parcels that have left, lost invoices, refused deliveries and waivers. */
 final class RecordedFactsActionsTest {
+  private static final String[] NOTE = {"note", "goodwill"};
+
   private final OutageSimulatingStore store = new OutageSimulatingStore();
   private final ConsoleFixture shop = ConsoleFixture.inDollars(store);
   private final Orders orders = shop.engine.orders();
@@ -93,12 +95,13 @@ final class RecordedFactsActionsTest {
     String form = shop.page(linkOf(shop.page("unpaid-invoices"), "Write off"));
     assertThat(form).contains("counts as a sale").doesNotContain("dispute");
     assertThat(textOf(shop.submitForm(form)))
-        .contains("|Written off|$10.00|", "|Record payment|")
-        .doesNotContain("|Write off|", "Amount due");
+        .contains("|Written off|$10.00|Amount due|$0.00|", "|Record payment|")
+        .containsOnlyOnce("Amount due")
+        .doesNotContain("|Write off|");
     assertThat(shop.text("unpaid-invoices")).doesNotContain("Ada");
     assertThat(shop.text("orders?state=SHIPPED_UNPAID")).contains("|Written off|");
     assertThat(shop.page("orders.csv"))
-        .endsWith(",10.00,0.00,10.00,0.00,0.00,0.00,0.00,10.00\r\n")
+        .endsWith(",10.00,0.00,10.00,0.00,0.00,0.00,0.00,10.00,0.00\r\n")
         .contains(",\"Net sales\",\"Written off\"");
 
     record(order, PaymentEvent.received("late", Money.of(1_000)));
@@ -130,7 +133,9 @@ final class RecordedFactsActionsTest {
     assertThat(takeBack(order, 2))
         .contains("is now cancelled", "$0.50 was credited", "$9.50 of the refund reduced");
     assertThat(textOf(page(order)))
-        .contains("|Amount due reduced|$9.50|Payment|", "|Refund issued|$0.50|");
+        .contains(
+            "|Total|$10.00|Returned before payment|-$9.50|Paid from balance|$0.50|",
+            "|Granted a refund of $0.50. $0.50 went back to the balance.|");
   }
 
   @ParameterizedTest
@@ -144,10 +149,10 @@ final class RecordedFactsActionsTest {
     }
     String form = shop.page(linkOf(page(order), "Waive amount due"));
 
-    assertThat(textOf(shop.submitForm(form)))
-        .contains("Waived " + due, "|Amount due reduced|" + due, "|Payment|Paid|")
-        .doesNotContain("efunded|$", "Refund issued", "|Waive amount due|");
-    assertThat(textOf(shop.submitForm(form))).contains("only the first time");
+    assertThat(textOf(shop.submitForm(form, NOTE)))
+        .contains("Waived " + due, "|Waived|-" + due, "|Amount due|$0.00|", "|The order is paid.|")
+        .doesNotContain("Refunded", "Granted a refund", "|Waive amount due|");
+    assertThat(textOf(shop.submitForm(form, NOTE))).contains("only the first time");
     assertThat(shop.text(ShippingList.URL)).contains("|Ada|");
     assertThat(shop.find(order).heldFromBalance()).isEqualTo(Money.of(points));
     assertThat(shop.find(order).heldFromProviders()).isEqualTo(Money.of(card));
@@ -160,8 +165,9 @@ final class RecordedFactsActionsTest {
     ConsoleFixture other = ConsoleFixture.inDollars(store);
     store.commitsLeft.set(1);
 
-    assertThat(textOf(shop.submitForm(form))).contains("Waived $10.00");
-    assertThat(textOf(other.submitForm(form))).contains("Waived $10.00", "only the first time");
+    assertThat(textOf(shop.submitForm(form, NOTE))).contains("Waived $10.00");
+    assertThat(textOf(other.submitForm(form, NOTE)))
+        .contains("Waived $10.00", "only the first time");
   }
 
   @Test
@@ -169,7 +175,7 @@ final class RecordedFactsActionsTest {
     Order order = orders.ship(accepted(cart).id()).orElseThrow();
     record(order, PaymentEvent.received("wire", Money.of(980)));
 
-    assertThat(perform(order, "Waive amount due")).contains("Waived $0.20");
+    assertThat(perform(order, "Waive amount due", NOTE)).contains("Waived $0.20");
     assertThat(shop.find(order).state()).isEqualTo(OrderState.SHIPPED);
   }
 
@@ -179,7 +185,7 @@ final class RecordedFactsActionsTest {
     record(order, PaymentEvent.received("wire", Money.of(980)));
     perform(order, "Write off");
 
-    assertThat(shop.page("orders.csv")).endsWith(",0.20,9.80,0.00,0.00,9.80,0.20\r\n");
+    assertThat(shop.page("orders.csv")).endsWith(",0.20,9.80,0.00,0.00,9.80,0.20,0.00\r\n");
   }
 
   @Test
@@ -238,7 +244,7 @@ final class RecordedFactsActionsTest {
     assertThat(coupons.findIssued(coupon).orElseThrow().status())
         .isEqualTo(IssuedCouponStatus.ISSUED);
     assertThat(shop.engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(1_000);
-    assertThat(shop.page("orders.csv")).endsWith(",12.00" + ",0.00".repeat(7) + "\r\n");
+    assertThat(shop.page("orders.csv")).endsWith(",12.00" + ",0.00".repeat(8) + "\r\n");
   }
 
   @ParameterizedTest
@@ -257,7 +263,7 @@ final class RecordedFactsActionsTest {
     Order order = orders.place(cart).orElseThrow();
     store.beforeNextCommit(() -> record(order, PaymentEvent.received("pi", Money.of(400))));
 
-    assertThat(perform(order, "Waive amount due")).contains("out of date");
+    assertThat(perform(order, "Waive amount due", NOTE)).contains("out of date");
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.ZERO);
   }
 

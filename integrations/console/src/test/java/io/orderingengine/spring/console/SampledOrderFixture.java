@@ -1,5 +1,7 @@
 package io.orderingengine.spring.console;
 
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -13,6 +15,9 @@ import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -40,7 +45,13 @@ final class SampledOrderFixture {
     WAIVE,
     WAIVE_PART,
     REFUND_MANUALLY,
+    SETTLE_AS_CREDIT,
+    SEND_REFUNDS,
+    REFUSE_REFUNDS,
+    COLLECT,
+    COLLECT_PART,
     DASHBOARD_REFUND,
+    DASHBOARD_REFUND_OF_CREDIT,
     FAILED_REFUND,
     REVERSE,
     REINSTATE,
@@ -55,7 +66,7 @@ final class SampledOrderFixture {
   private final Orders orders = shop.engine.orders();
   private final Payments payments = shop.engine.payments();
   private final List<ProductOptionId> sizes = shop.shirt(50);
-  private final UserId customer = shop.customer("Ada", 500);
+  final UserId customer = shop.customer("Ada", 500);
   private final Random random;
 
   SampledOrderFixture(long seed) {
@@ -138,12 +149,29 @@ final class SampledOrderFixture {
       case REFUND -> refunds.refund(id, amount);
       case WAIVE -> orders.waive(id, key);
       case WAIVE_PART -> orders.waive(id, amount, key);
-      case REFUND_MANUALLY ->
-          payments.recordManualRefund(
-              RefundsPage.pending(shop.engine, order).stream()
-                  .mapToLong(PendingRefund::id)
-                  .min()
-                  .orElse(1));
+      case REFUND_MANUALLY -> payments.recordManualRefund(oldestRefund());
+      case SETTLE_AS_CREDIT -> payments.settleAsStoreCredit(oldestRefund(), key);
+      case SEND_REFUNDS -> sendRefunds(request -> "sent " + request.key());
+      case REFUSE_REFUNDS ->
+          sendRefunds(
+              request -> {
+                throw new RefundRefusedException("the card is closed");
+              });
+      case COLLECT -> payments.collect(id, key);
+      case COLLECT_PART -> payments.collect(id, amount, key);
+      case DASHBOARD_REFUND_OF_CREDIT -> {
+        var unused = orders.asStoreCredit().refund(id, amount);
+        Money received =
+            payments.history(id).stream()
+                .map(RecordedPaymentEvent::event)
+                .filter(event -> event.id().equals("card"))
+                .map(PaymentEvent::amount)
+                .filter(Money::isPositive)
+                .findAny()
+                .orElse(amount);
+        yield payments.record(
+            id, PaymentEvent.refunded("card", key, pick(List.of(amount, received))));
+      }
       case DASHBOARD_REFUND -> payments.record(id, PaymentEvent.refunded("card", "refund", amount));
       case FAILED_REFUND ->
           payments.record(id, PaymentEvent.refundFailed("card", "refund", amount));
@@ -153,5 +181,15 @@ final class SampledOrderFixture {
       case RETURN_UNPAID -> refunds.returnUnpaid(id);
       case CANCEL -> refunds.cancel(id);
     };
+  }
+
+  private long oldestRefund() {
+    return payments.pendingRefunds(id).stream().mapToLong(PendingRefund::id).min().orElse(1);
+  }
+
+  private Outcome<?> sendRefunds(RefundHandler provider) {
+    MaintenanceSettings.of(shop.engine.maintenance()).refundHandler(provider);
+    var unused = shop.engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
+    return Outcome.accepted(id);
   }
 }

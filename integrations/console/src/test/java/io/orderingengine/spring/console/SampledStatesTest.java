@@ -25,7 +25,7 @@ final class SampledStatesTest {
   private static final List<String> LISTS =
       List.of("reversed-orders", "unpaid-invoices", "refunded-unshipped-orders", "overdue-orders");
   private static final Set<String> WITHOUT_MONEY =
-      Set.of("ship", "already-left", "accept", "tracking", "void-shipment");
+      Set.of("ship", "already-left", "accept", "tracking", "void-shipment", "metadata");
 
   @Test
   void offeredActionsAreAcceptedAndAmountsAgree() throws Exception {
@@ -37,6 +37,7 @@ final class SampledStatesTest {
       if (states.add(sample.state())) {
         String name = "seed " + seed + " " + sample.log;
         compareAmounts(sample, name);
+        new OrderPageChecks(sample, name).run();
         for (String link : offered(sample)) {
           String action = matches("do=([\\w-]+)", link).findFirst().orElseThrow();
           actions.merge(action, 1, Integer::sum);
@@ -74,6 +75,9 @@ final class SampledStatesTest {
     }
     String page = shop.orderPage(sample.id);
     String writtenOff = ConsoleFixture.fact(page, "Written off");
+    assertThat(shop.exported("Waived"))
+        .as(name)
+        .isEqualTo(ConsoleFixture.fact(page, "Waived").replace("-", ""));
     assertThat(shop.exported("Written off")).as(name).isEqualTo(writtenOff);
     assertThat(shop.exported("Amount due"))
         .as(name)
@@ -96,6 +100,7 @@ final class SampledStatesTest {
     }
 
     assertThat(sample.order().version()).as("%s: %s", name, textOf(result)).isGreaterThan(version);
+    new OrderPageChecks(sample, name).run();
     if (asCredit) {
       assertThat(textOf(form))
           .as(name)
@@ -121,6 +126,10 @@ final class SampledStatesTest {
                 "bank",
                 "tracking",
                 "T1",
+                "newKey",
+                "phone",
+                "newValue",
+                "555",
                 "refundTo",
                 asCredit ? "credit" : ""));
     if (form.contains("name=\"reference\"")) {

@@ -139,7 +139,7 @@ final class ShippingAndItemRefundActionsTest {
               textOf(
                   process.submitForm(
                       form, "shipped-" + item, "2", "restock", "false", "note", "<깨짐> 💔")))
-          .contains("Refunded $20.00.", "localhost (console): <깨짐> 💔");
+          .contains("Refunded $20.00 to the customer's balance.", "localhost (console): <깨짐> 💔");
     }
     assertThat(line().refunded()).isEqualTo(2);
     assertThat(available()).isEqualTo(997);

@@ -58,7 +58,8 @@ final class SupportActionsTest {
 
     assertThat(review).contains("30 goes to the balance, and 0 through");
     assertThat(balance()).isZero();
-    assertThat(shop.submitForm(review, "refundTo", "credit")).contains("Refunded 30.");
+    assertThat(ConsoleFixture.textOf(shop.submitForm(review, "refundTo", "credit")))
+        .contains("Refunded 30 to the customer's balance.");
     assertThat(otherProcess.submitForm(review, "refundTo", "credit"))
         .contains("only the first time");
     assertThat(balance()).isEqualTo(30);
