@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.IssuedCoupon;
@@ -60,6 +61,15 @@ final class CouponCodesTest {
     assertThat(place(shop.user("Ada", 0)).rejection()).containsInstanceOf(CouponSoldOut.class);
     engine.orders().cancel(winners.get(0).id()).orElseThrow();
     assertThat(shop.race(10).run(this::place).values(Order.class)).hasSize(1);
+  }
+
+  @Test
+  void ownUnpaidOrderBlocksCodeUntilItIsCancelled() {
+    User ada = shop.user("Ada", 0);
+    Order abandoned = place(ada).orElseThrow();
+    assertThat(place(ada).rejection()).containsInstanceOf(CouponAlreadyUsed.class);
+    engine.orders().cancel(abandoned.id()).orElseThrow();
+    assertThat(place(ada).orElseThrow().discountAmount()).isEqualTo(Money.of(200));
   }
 
   @ParameterizedTest

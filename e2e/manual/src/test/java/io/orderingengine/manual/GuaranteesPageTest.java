@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.AuditReport;
+import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
@@ -41,7 +42,8 @@ final class GuaranteesPageTest {
     Outcome<Order> outcome = engine.orders().checkout(cart);
     String message =
         outcome.fold(
-            order -> "Thank you for order " + order.id(), reason -> "Sorry: " + reason.message());
+            order -> "Thank you for order " + order.id(),
+            reason -> reason instanceof OutOfStock ? "Sold out" : "We could not place your order");
     // end::result[]
     assertTrue(message.startsWith("Thank you"));
   }

@@ -26,6 +26,7 @@ import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Quote;
+import io.orderingengine.order.QuoteLine;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.UserOrders;
@@ -41,6 +42,7 @@ import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,30 @@ final class OrdersPageTest {
     // end::quote[]
     assertThat(problems).isEmpty();
     assertThat(order.paymentAmount()).isEqualTo(Money.of(8_000));
+  }
+
+  @Test
+  void cardOrderShowsItsQuote() {
+    Checkout cart =
+        Checkout.by(ada.id())
+            .item(shop.product("Mug", 4_000, 5).id(), 2)
+            .addFee(Money.of(500))
+            .fromBalance(Money.of(1_000));
+    // tag::quotePlace[]
+    Quote quote = engine.orders().quotePlace(cart);
+    List<String> page = new ArrayList<>();
+    for (QuoteLine line : quote.lines()) {
+      page.add(line.quantity() + " x " + line.name() + " at " + line.unitPrice());
+    }
+    page.add("Discount " + quote.discountAmount() + ", delivery " + quote.feeAmount());
+    page.add("Your card pays " + quote.fromProvider());
+
+    Checkout confirmed = cart.expectPayment(quote.paymentAmount());
+    Order order = engine.orders().place(confirmed, requestId).orElseThrow();
+    // end::quotePlace[]
+    assertThat(page)
+        .containsExactly("2 x Mug at 4000", "Discount 0, delivery 500", "Your card pays 7500");
+    assertThat(order.toPay()).isEqualTo(Money.of(7_500));
   }
 
   @Test

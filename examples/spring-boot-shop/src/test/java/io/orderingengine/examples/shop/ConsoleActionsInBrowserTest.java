@@ -186,9 +186,9 @@ final class ConsoleActionsInBrowserTest {
   void backButtonDoesNotRepeatRefund() throws IOException {
     Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
     open("find?of=order&q=" + order.id());
-    visit.follow("Refund");
+    visit.follow("Refund an amount");
     visit.fill("amount", "8");
-    visit.follow("Refund");
+    visit.follow("Refund an amount");
     assertThat(visit.text())
         .contains("Refunded $8.00 to the customer's balance.", "olga (console)");
 
@@ -198,7 +198,7 @@ final class ConsoleActionsInBrowserTest {
         () -> !visit.text().contains("Refunded $8.00 to the customer's balance."));
     if (visit.evaluate("!!document.querySelector('main button')")) {
       // The browser restored the form from its back/forward cache.
-      visit.follow("Refund");
+      visit.follow("Refund an amount");
     }
     assertThat(visit.text()).containsAnyOf("out of date", "submitted more than once");
     assertThat(find(order).refundedAmount()).isEqualTo(Money.of(800));

@@ -140,7 +140,8 @@ final class OlderApplicationsTest {
     assertThat(shop.page("act?do=refund&id=" + order.id())).doesNotContain("Store credit");
     assertThat(act(shop, order, "Cancel order", "refundTo", "credit"))
         .contains("Nothing was changed", "does not support");
-    assertThat(act(shop, order, "Refund", "amount", "5")).contains("Granted a refund of 5.");
+    assertThat(act(shop, order, "Refund an amount", "amount", "5"))
+        .contains("Granted a refund of 5.");
     assertThat(act(shop, order, "Refund items", "unshipped-" + order.items().get(0).id(), "1"))
         .contains("Granted a refund of 50.");
     assertThat(act(shop, order, "Cancel order")).contains("The order was cancelled.");
@@ -234,7 +235,8 @@ final class OlderApplicationsTest {
     assertThat(accepted).isEmpty();
 
     assertThat(shop.submitForm(review)).contains("Recorded a payment of 98");
-    assertThat(act(shop, paid, "Refund", "amount", "5")).contains("Granted a refund of 5.");
+    assertThat(act(shop, paid, "Refund an amount", "amount", "5"))
+        .contains("Granted a refund of 5.");
     assertThat(accepted).containsExactly("record", "refund");
   }
 }

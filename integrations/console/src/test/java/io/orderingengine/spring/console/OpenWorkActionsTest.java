@@ -109,7 +109,7 @@ final class OpenWorkActionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Refund", "Cancel order"})
+  @ValueSource(strings = {"Refund an amount", "Cancel order"})
   void resultSaysWhatIsCreditedAndWhatIsPending(String action) throws Exception {
     Order order = shop.payByCard(cart.fromBalance(Money.of(7_100)), "transfer");
 

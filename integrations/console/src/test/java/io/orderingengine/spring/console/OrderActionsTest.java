@@ -35,7 +35,7 @@ final class OrderActionsTest {
   @Test
   void staleRefundFormIsRejectedAndShowsEarlierRefund() throws Exception {
     Order order = paid();
-    String form = form(order, "Refund");
+    String form = form(order, "Refund an amount");
     shop.submitForm(form, "amount", "8");
 
     for (ConsoleFixture process : List.of(shop, ConsoleFixture.inDollars(store))) {
@@ -48,7 +48,7 @@ final class OrderActionsTest {
   @Test
   void refundIsRejectedWhenAnotherRefundCommitsConcurrently() throws Exception {
     Order order = paid();
-    String form = form(order, "Refund");
+    String form = form(order, "Refund an amount");
     OrderingEngine other = ConsoleFixture.inDollars(store).engine;
     store.beforeNextCommit(() -> other.orders().refund(order.id(), Money.of(800)).orElseThrow());
 
@@ -59,7 +59,7 @@ final class OrderActionsTest {
 
   @Test
   void amountsInRefundErrorAreShownInShopCurrency() throws Exception {
-    assertThat(textOf(shop.submitForm(form(paid(), "Refund"), "amount", "380")))
+    assertThat(textOf(shop.submitForm(form(paid(), "Refund an amount"), "amount", "380")))
         .contains("The refund of $380.00 exceeds the refundable $38.00.");
   }
 
@@ -67,7 +67,7 @@ final class OrderActionsTest {
   void historyShowsOperatorNameAfterRestart() throws Exception {
     Order order = paid();
     shop.user = "olga";
-    shop.submitForm(form(order, "Refund"), "amount", "8");
+    shop.submitForm(form(order, "Refund an amount"), "amount", "8");
     shop.user = "<b>otto</b>\n" + "o".repeat(300);
     String cancel = form(order, "Cancel order");
     assertThat(textOf(cancel)).contains("The customer is refunded $30.00");
@@ -171,7 +171,7 @@ final class OrderActionsTest {
   @Test
   void statesAndRejectionsAreTranslatedToKorean() throws Exception {
     Order order = paid();
-    String form = form(order, "Refund");
+    String form = form(order, "Refund an amount");
     assertThat(shop.engine.orders().pay(order.id()).isAccepted()).isFalse();
     shop.advanceTime(RecentActivity.INTERVAL);
     shop.language = "ko";

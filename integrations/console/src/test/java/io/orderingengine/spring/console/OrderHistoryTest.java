@@ -81,9 +81,9 @@ class OrderHistoryTest {
             "|Received 423 (card-1). The order is paid.|",
             "|Received 423 (card-2).|",
             "|Shipped 2 units.|",
-            "|Took back 1 unit. 250 goes back through the payment provider.|",
+            "|Took back 1 × Mug. 250 goes back through the payment provider.|",
             "|The provider refunded 5 (card-0).|",
-            "All events delivered|");
+            "|Connected systems have received every change.|");
   }
 
   @Test
@@ -95,7 +95,7 @@ class OrderHistoryTest {
     shop.advanceTime(MINUTE);
     assertThat(pay(order, "late", 200)).isFalse();
     assertThat(shop.text("find?q=" + order))
-        .contains("|Expired|", "may not be delivered yet")
+        .contains("|Expired|", "may not have received every change yet")
         .containsSubsequence(
             "|Refund pending|late, Excess or late payment, |Queued|-200|",
             "|Order placed for 300.|",

@@ -195,7 +195,7 @@ class OrderLabelsTest {
             "|Exchanged 1 × Mug for Acme Pot, standard.|",
             PAID + "Amount due|0|",
             "|Mug|300 each|1 exchanged for Acme Pot, standard|300|",
-            "|Acme Pot, standard|Replaces Mug|1 to ship|Address and details|");
+            "|Acme Pot, standard|Replaces Mug, at no charge|1 to ship|Address and details|");
     assertThat(shop.text("orders")).contains("Pot").containsOnlyOnce("1 × ");
   }
 

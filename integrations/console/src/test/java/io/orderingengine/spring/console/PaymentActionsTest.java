@@ -165,7 +165,7 @@ final class PaymentActionsTest {
         .contains("Nothing was changed. Refund tracking is not on");
     shop.submitForm(form(order, "Record payment"), "reference", "ch_1");
 
-    assertThat(textOf(shop.submitForm(form(order, "Refund"), "amount", "800")))
+    assertThat(textOf(shop.submitForm(form(order, "Refund an amount"), "amount", "800")))
         .contains("Refund 800 through the payment provider yourself");
     assertThat(shop.performAction("act?do=cancel-orders&option=" + order.items().get(0).optionId()))
         .containsSubsequence("provider yourself", "|" + order.id() + "|3,000|");
@@ -239,12 +239,12 @@ final class PaymentActionsTest {
   @Test
   void earlierProviderRefundIsShownWhenRefundingOrder() throws Exception {
     Order order = withDashboardRefund();
-    String form = form(order, "Refund");
+    String form = form(order, "Refund an amount");
     assertThat(textOf(form)).contains("The order holds only $35.00");
     assertThat(textOf(shop.submitForm(form, "amount", "10")))
         .contains("$3.00 of the refund is not sent");
     assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(700));
-    assertThat(textOf(form(order, "Refund"))).doesNotContain("holds only");
+    assertThat(textOf(form(order, "Refund an amount"))).doesNotContain("holds only");
     assertThat(textOf(form(order, "Cancel order"))).contains("The customer is refunded $28.00");
   }
 
