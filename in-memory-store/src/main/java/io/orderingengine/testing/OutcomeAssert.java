@@ -21,6 +21,7 @@ import org.assertj.core.api.ObjectAssert;
  *
  * @param <T> the type of an accepted command's value
  */
+@SuppressWarnings("exports") // only tests that use this class need AssertJ
 public final class OutcomeAssert<T> extends AbstractAssert<OutcomeAssert<T>, Outcome<T>> {
   private OutcomeAssert(Outcome<T> actual) {
     super(actual, OutcomeAssert.class);
