@@ -109,7 +109,8 @@ final class OrdersPageTest {
     Order order = engine.orders().place(confirmed, requestId).orElseThrow();
     // end::quotePlace[]
     assertThat(page)
-        .containsExactly("2 x Mug at 4000", "Discount 0, delivery 500", "Your card pays 7500");
+        .containsExactly(
+            "2 x Acme Mug, standard at 4000", "Discount 0, delivery 500", "Your card pays 7500");
     assertThat(order.toPay()).isEqualTo(Money.of(7_500));
   }
 

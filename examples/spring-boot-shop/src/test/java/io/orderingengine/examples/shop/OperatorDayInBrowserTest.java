@@ -114,7 +114,7 @@ final class OperatorDayInBrowserTest {
   @CsvSource({
     "paid, find?of=order&q=ORDER, Refund items, 1",
     "paid, act?do=refund-items&id=ORDER, , 1",
-    "paid, find?of=order&q=ORDER, Refund, 8",
+    "paid, find?of=order&q=ORDER, Refund an amount, 8",
     "paid, find?of=order&q=ORDER, Ship, 1",
     "paid, orders?state=AWAITING_SHIPMENT, Ship, 1",
     "paid, find?of=order&q=ORDER, Cancel order,",

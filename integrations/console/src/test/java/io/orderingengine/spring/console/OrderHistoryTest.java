@@ -83,7 +83,7 @@ class OrderHistoryTest {
             "|Shipped 2 units.|",
             "|Took back 1 × Mug. 250 goes back through the payment provider.|",
             "|The provider refunded 5 (card-0).|",
-            "|Connected systems have received every change.|");
+            "Connected systems have received every change.|");
   }
 
   @Test
