@@ -129,7 +129,12 @@ record OrderDetails(
       return state;
     }
     if (order.status() == OrderStatus.PLACED && OrderPreview.held(order).isPositive()) {
-      return tag("span", state, " ", StatusBadge.NOTICE.of(Message.PARTLY_PAID, context));
+      boolean isShipped = order.state() == OrderState.SHIPPED_UNPAID;
+      return tag(
+          "span",
+          isShipped ? StatusBadge.orLabel(OrderState.SHIPPED, context) : state,
+          " ",
+          StatusBadge.NOTICE.of(Message.PARTLY_PAID, context));
     }
     return switch (order.state()) {
       case AWAITING_PAYMENT, SHIPPED_UNPAID, PAYMENT_REVERSED -> state;

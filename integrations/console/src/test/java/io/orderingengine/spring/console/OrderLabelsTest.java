@@ -58,6 +58,17 @@ class OrderLabelsTest {
   }
 
   @Test
+  void partlyPaidInvoiceIsNotCalledUnpaid() throws Exception {
+    orders.acceptUnpaid(order).orElseThrow();
+    orders.ship(order).orElseThrow();
+    assertThat(text()).contains("|Shipped, unpaid|");
+
+    pay(100);
+
+    assertThat(text()).contains("|Shipped| |Partly paid|").doesNotContain("unpaid|");
+  }
+
+  @Test
   void correctedTrackingNumberShowsBothNumbers() throws Exception {
     correctTracking("1Z-typo", "1Z-7");
 
