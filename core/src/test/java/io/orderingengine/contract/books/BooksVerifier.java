@@ -259,7 +259,14 @@ public final class BooksVerifier {
         .containsExactlyInAnyOrderElementsOf(books.reversedOrders());
     assertThat(listed)
         .as("reversed orders")
-        .isSortedAccordingTo(Comparator.comparing(id -> books.order(id).placedAt));
+        .isSortedAccordingTo(Comparator.comparing(this::placedAt));
+  }
+
+  /** With skewed clocks, a checkout is dated after the last change of its balance. */
+  private Instant placedAt(long order) {
+    return activity.timing == ClockMode.SKEWED
+        ? engine.orders().find(OrderId.of(order)).orElseThrow().createdAt()
+        : books.order(order).placedAt;
   }
 
   private void checkStatement(long user) {

@@ -192,11 +192,23 @@ final class ExpectedOrder {
 
   private void collect(long amount) {
     long ofPrice = money.unpaidPrice();
-    addPoints(Math.min(amount, ofPrice));
+    if (amount <= ofPrice) {
+      addPoints(amount);
+      return;
+    }
+    boolean wasUnpaid = isUnpaid();
+    money.paidFromBalance += ofPrice;
+    if (ofPrice > 0 && isCovered()) {
+      sell();
+    }
     long rest = Math.min(amount - ofPrice, money.due());
+    money.paidForChargebacks += rest;
+    if (wasUnpaid && !isUnpaid()) {
+      post(PAID, ofPrice + rest, 0); // one debit is one entry
+    } else if (ofPrice + rest > 0) {
+      postPayment(ofPrice + rest, null);
+    }
     if (rest > 0) {
-      money.paidForChargebacks += rest;
-      postPayment(rest, null);
       // The entries that return money collected for a provider's excess refund are unspecified.
       journal.isApproximate |= money.paidForChargebacks > money.debts();
     }
