@@ -2,7 +2,10 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
@@ -17,6 +20,20 @@ import org.junit.jupiter.api.Test;
 @Tag("storage")
 public abstract class WaiversContract extends AbstractInvoiceContract {
   private static final LocalDate FIRST = LocalDate.ofInstant(START, ZoneOffset.UTC);
+
+  @Test
+  void waiverIsNotTheCauseOfLaterCreditAtTheSameInstant() {
+    OrderId id = engine.orders().place(cart(ada, mug, 1)).orElseThrow().id();
+    engine.orders().payFromBalance(id, Money.of(100)).orElseThrow();
+    engine.orders().waive(id, Money.of(70), "a").orElseThrow();
+    engine.orders().payFromBalance(id, Money.of(40)).orElseThrow();
+
+    assertThat(engine.orders().history(id))
+        .extracting(OrderHistoryEntry::type, entry -> entry.balanceChange().amount())
+        .contains(
+            tuple(OrderHistoryType.REFUNDED, 0L),
+            tuple(OrderHistoryType.RETURNED_TO_BALANCE, -60L));
+  }
 
   @Test
   void waiversCountPerOrderAndOnTheirOwnDay() {

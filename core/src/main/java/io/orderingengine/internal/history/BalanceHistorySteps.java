@@ -84,12 +84,14 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Returns whether {@code step} could have caused {@code credit}. A payment event can cause a
-   * credit only after a chargeback or a double refund was paid from the customer's balance.
+   * Returns whether {@code step} could have caused {@code credit}. A payment event or a deduction
+   * from the price can cause a credit only after a chargeback or a double refund was paid from the
+   * customer's balance.
    */
   private boolean canCause(HistoryStep step, HistoryStep credit, List<HistoryStep> earlier) {
     return switch (step.type) {
-      case REFUNDED, EXPIRED -> true;
+      case EXPIRED -> true;
+      case REFUNDED -> step.followsPayment || earlier.stream().anyMatch(this::mayHaveSettled);
       case CANCELLED -> !facts.isUndone();
       case COUPON_CHANGED ->
           credit.amount

@@ -68,7 +68,7 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
     return order.state() == OrderState.SHIPPED ? List.of("refund-items", "refund") : List.of();
   }
 
-  /** Returns the possible actions by their codes, the most harmless first. */
+  /** Returns the possible actions by their codes, in the sequence of their links. */
   private Map<String, Message> offered() {
     Order order = form.order();
     OrderPreview preview = form.preview();
@@ -86,6 +86,9 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
     add(all, preview.acceptUnpaid().isOffered(), "accept", Message.ACCEPT_UNPAID);
     add(all, isOffered(preview.refundAnItem()), "refund-items", Message.REFUND_ITEMS);
     add(all, isOffered(new ExchangeAction(form).preview()), "exchange", Message.EXCHANGE);
+    // A released script submits the forms in this sequence, and a refund would outdate the
+    // cancellation.
+    add(all, canCancel, "cancel", Message.CANCEL_ORDER);
     add(all, RefundActions.offersRefund(order), "refund", Message.REFUND_ORDER);
     add(all, new AmountDueActions(form).offersWaiver(), "waive", Message.WAIVE);
     add(
@@ -93,7 +96,6 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
         books.account().outstanding().isPositive() && preview.writeOff().isOffered(),
         "write-off",
         Message.WRITE_OFF);
-    add(all, canCancel, "cancel", Message.CANCEL_ORDER);
     add(all, canReturn, "take-back", Message.RETURN_UNPAID);
     add(
         all,
