@@ -301,10 +301,11 @@ final class RefundScenario implements AutoCloseable {
       long excess = books.excess(event -> true);
       check(excess <= 0, "the customer gets too little: " + excess);
       Order end = shop.orders().find(order).orElseThrow();
+      long chargebacks = PaymentRecords.sum(books.chargebacks());
+      long beyondReceived = Math.max(0, -(excess + books.entitled + chargebacks));
+      long refundedTwice = Math.min(books.paidManually, beyondReceived);
       long due =
-          end.payment().paidAt() == null
-              ? -excess
-              : Math.min(-excess, PaymentRecords.sum(books.chargebacks()));
+          end.payment().paidAt() == null ? -excess : Math.min(-excess, chargebacks + refundedTwice);
       check(end.toPay().amount() == due, "the amount due is " + end.toPay() + ", not " + due);
     }
   }
