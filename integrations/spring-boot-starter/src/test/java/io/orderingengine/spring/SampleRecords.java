@@ -36,7 +36,7 @@ public final class SampleRecords {
 
   /** The packages that contain no API records to sample. */
   private static final Set<String> EXCLUDED_PACKAGES =
-      Set.of("internal", "monitoring", "spi", "spring", "testing");
+      Set.of("jackson", "internal", "monitoring", "spi", "spring", "testing");
 
   /**
    * The record types for which no sample is created, because their components can have any type.
