@@ -1,5 +1,7 @@
 package io.orderingengine.internal.command.order;
 
+import io.orderingengine.coupon.CouponAlreadyUsed;
+import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
@@ -37,18 +39,25 @@ public final class CouponOperations {
       new Use("pay", SalesOrder::checkPayable, SalesOrder::payWithCoupon);
 
   public static OrderOperation<Order> apply(ChosenCoupon.Choice choice) {
-    return of(APPLY, choice, null);
+    return of(APPLY, choice, null, false);
   }
 
   public static OrderOperation<Order> pay(ChosenCoupon.Choice choice) {
-    return of(PAY, choice, null);
+    return of(PAY, choice, null, false);
   }
 
   /**
    * Only the user's issued coupon tells the key of an earlier claim, so that takes a second read.
+   *
+   * @param isReread whether an earlier read has found the coupon taken. A store may read the order
+   *     before a concurrent call's commit and the coupon after it, so only a second read shows
+   *     whether this very order took the coupon.
    */
   private static OrderOperation<Order> of(
-      Use use, ChosenCoupon.Choice choice, @Nullable UniqueKey<CouponClaimRow> claim) {
+      Use use,
+      ChosenCoupon.Choice choice,
+      @Nullable UniqueKey<CouponClaimRow> claim,
+      boolean isReread) {
     return OrderOperation.<Order>deciding(
             use.kind,
             (order, keys) -> {
@@ -58,9 +67,15 @@ public final class CouponOperations {
             update -> {
               UniqueKey<CouponClaimRow> needed =
                   choice.claimKey(update.order().facts().userId(), update.context());
-              return needed == null || needed.equals(claim)
-                  ? update.decide(call(use, choice, update))
-                  : update.continueWith(queries -> of(use, choice, needed));
+              if (needed != null && !needed.equals(claim)) {
+                return update.continueWith(queries -> of(use, choice, needed, isReread));
+              }
+              Rejection rejection = call(use, choice, update);
+              boolean isTaken =
+                  rejection instanceof CouponAlreadyUsed || rejection instanceof CouponSoldOut;
+              return isTaken && !isReread
+                  ? update.continueWith(queries -> of(use, choice, claim, true))
+                  : update.decide(rejection);
             })
         .keyed(fingerprint -> describe(choice, fingerprint), OrderResults::readOrder);
   }
