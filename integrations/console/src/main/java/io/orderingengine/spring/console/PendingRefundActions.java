@@ -78,7 +78,7 @@ record PendingRefundActions(
         });
   }
 
-  /** After an unknown outcome, the operator must first confirm that no refund was made. */
+  /** Prepares the credit. After an unknown outcome, the operator must first rule out a refund. */
   PreparedAction settleAsCredit() {
     PageContext context = form.context();
     Preview<Order> preview = credit(form, refund);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param isOffered whether the console offers the action
  */
 record Preview<T>(@Nullable Outcome<T> outcome, boolean isOffered) {
-  /** The dry run's outcome stays inside a preview, which an application's proxy does not know. */
+  /** Wraps a dry run's outcome, so that an application's proxy does not take it for a command. */
   static <T> Preview<T> of(Orders orders, Function<Orders, Outcome<T>> command) {
     return ifSupported(() -> orders.preview(dryRun -> of(command.apply(dryRun))));
   }

@@ -45,7 +45,7 @@ record RefundActions(OrderingEngine engine) {
         .offeredIf(offersRefund(order), context.translate(Message.NOTHING_TO_REFUND));
   }
 
-  /** A script can refund an invoice, which waives the amount. */
+  /** Reads the amount. A script can refund an invoice, which waives that amount. */
   private static Money amount(OrderForm form) {
     Money amount = form.context().positiveAmount("amount");
     if (form.order().status() == OrderStatus.PLACED) {
