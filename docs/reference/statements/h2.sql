@@ -54,7 +54,7 @@ INSERT INTO ordering_payment (id, order_id, status, amount, paid_at, created_at,
 
 INSERT INTO ordering_command_key (scope, command, idempotency_key, content, result_id, created_at) VALUES (?, ?, ?, ?, ?, ?);
 
-UPDATE ordering_balance AS t SET balance = t.balance + ?2, modified_at = ?3 WHERE t.id = ?1 AND TRUE AND t.balance + ?2 >= 0 AND t.modified_at <= ?3;
+UPDATE ordering_balance AS t SET balance = t.balance + ?2, modified_at = GREATEST(t.modified_at, ?3) WHERE t.id = ?1 AND TRUE AND t.balance + ?2 >= 0;
 
 UPDATE ordering_issued_coupon AS t SET status = ?3, used_at = ?5, expired_at = ?7 WHERE t.id = ?1 AND TRUE AND t.status IS NOT DISTINCT FROM ?2 AND t.used_at IS NOT DISTINCT FROM ?4 AND t.expired_at IS NOT DISTINCT FROM ?6;
 
@@ -110,7 +110,7 @@ INSERT INTO ordering_stock_adjustment (id, product_detail_id, units, created_at,
 
 INSERT INTO ordering_command_key (scope, command, idempotency_key, content, result_id, created_at) VALUES (?, ?, ?, ?, ?, ?);
 
-UPDATE ordering_balance AS t SET balance = t.balance + ?2, modified_at = ?3 WHERE t.id = ?1 AND TRUE AND t.balance + ?2 >= 0 AND t.modified_at <= ?3;
+UPDATE ordering_balance AS t SET balance = t.balance + ?2, modified_at = GREATEST(t.modified_at, ?3) WHERE t.id = ?1 AND TRUE AND t.balance + ?2 >= 0;
 
 UPDATE ordering_product_details AS t SET stock = t.stock + ?4, modified_at = GREATEST(t.modified_at, ?6) WHERE t.id = ?1 AND TRUE AND t.option_value IS NOT DISTINCT FROM ?2 AND t.price IS NOT DISTINCT FROM ?3 AND t.stock + ?4 >= 0 AND t.on_sale IS NOT DISTINCT FROM ?5 AND t.item_name IS NOT DISTINCT FROM ?7 AND t.per_customer IS NULL AND t.limit_option_id IS NULL AND t.counted_at IS NULL AND t.shortage IS NULL AND t.count_version IS NULL;
 

@@ -86,6 +86,9 @@ public interface Balances {
    * from summing the entries of the last five minutes. A request that you position yourself sums
    * all newer entries.
    *
+   * <p>Unlike the history, a statement lists a debit after the credit that paid for it, even if the
+   * debit has the earlier time.
+   *
    * <p>The token carries the running balance, so a client that edits it sees wrong balances. Use
    * them for display only.
    */

@@ -11,7 +11,7 @@ public record BalanceRow(
     long userId,
     @Column(COUNTER) long balance,
     Instant createdAt,
-    @Column(value = TIME, isSequential = true) Instant modifiedAt)
+    @Column(TIME) Instant modifiedAt)
     implements Row {
   /** Returns a copy with {@code amount} added to the balance. */
   public BalanceRow plus(long amount, Instant at) {

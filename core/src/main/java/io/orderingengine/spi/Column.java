@@ -44,9 +44,11 @@ public @interface Column {
   boolean isErasable() default false;
 
   /**
-   * Returns whether an update should fail if this {@link Kind#TIME} column is later than the new
-   * value; see {@link TableColumn#isSequential}.
+   * Has no effect.
+   *
+   * @deprecated Use {@link Kind#TIME} alone. A time never makes an update fail.
    */
+  @Deprecated
   boolean isSequential() default false;
 
   /** The kinds of columns. */

@@ -30,7 +30,6 @@ public final class TableColumn<R> {
   private final boolean isErasable;
   private final boolean isReplaceable;
   private final boolean isRetired;
-  private final boolean isSequential;
   private final Function<R, @Nullable Object> accessor;
 
   /** The accessor for a {@code long} column, which avoids boxing; null for other types. */
@@ -47,7 +46,6 @@ public final class TableColumn<R> {
     guard = isCorrectable && !isReplaceable ? Kind.STATE : kind;
     treatment = column != null && column.wasFixed() ? Kind.FIXED : guard;
     isErasable = column != null && column.isErasable();
-    isSequential = column != null && column.isSequential();
     isRetired = column != null && column.isRetired();
     accessor =
         (Function<R, @Nullable Object>) accessor(component.getAccessor(), Function.class, "apply");
@@ -116,13 +114,13 @@ public final class TableColumn<R> {
   }
 
   /**
-   * Returns whether an update should fail if the stored time is later than the new time. The
-   * changes of a balance then commit in the order of its history. A store that ignores this flag
-   * keeps the right balances, but its statements can list concurrent changes in an impossible
-   * order.
+   * Returns false, because a time never makes an update fail.
+   *
+   * @deprecated Use {@link #guard}, and store the later time in every {@code TIME} column.
    */
+  @Deprecated
   public boolean isSequential() {
-    return isSequential;
+    return false;
   }
 
   private boolean isReplaced(R before, R after) {
@@ -162,8 +160,7 @@ public final class TableColumn<R> {
    */
   boolean allows(R current, R before, R after) {
     return switch (guard) {
-      case FIXED -> true;
-      case TIME -> !isSequential || !((Instant) value(current)).isAfter((Instant) value(after));
+      case FIXED, TIME -> true;
       case KEY -> !isReplaced(before, after) || areEqual(current, before);
       case STATE -> current == before || areEqual(current, before);
       case COUNTER -> updatedCounter(current, before, after) >= 0;

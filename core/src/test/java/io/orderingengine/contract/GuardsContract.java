@@ -159,9 +159,10 @@ public abstract class GuardsContract extends StoreContract {
     try {
       assertLatest(column, seen, 1, 2);
     } catch (StoreGuardException refused) {
-      assertThat(column.column().isSequential())
+      // Schema version 10 asked stores to refuse an earlier time of a balance.
+      assertThat(column.table())
           .as("%s may refuse an earlier time", column)
-          .isTrue();
+          .isEqualTo(Table.BALANCES);
       assertStoredTime(column, 2);
     }
     assertLatest(column, seen, 3, 3);

@@ -82,23 +82,7 @@ public abstract class StatementsContract extends StoreContract {
   @Test
   void backdatedEntryIsIncludedInLaterPages() {
     PageRequest second = second(PageRequest.newestFirst(2));
-    BalanceRow balance = store.queries().find(Table.BALANCES, ada.value());
-    Instant earlier = START.plusMillis(1);
-    var entry =
-        new BalanceHistoryRow(
-            store.reserveIds(1),
-            balance.id(),
-            null,
-            1,
-            BalanceEntryType.TOP_UP,
-            earlier,
-            null,
-            null);
-    store.commit( // as an older process with a late clock would
-        Changes.builder()
-            .update(Table.BALANCES, balance, balance.plus(1, earlier))
-            .insert(Table.BALANCE_HISTORIES, entry)
-            .build());
+    commitEntries(ada, START.plusMillis(1), List.of(1L));
 
     assertThat(balances(engine, ada, second)).containsExactly(61L, 31L, 11L, 1L, 0L);
   }
@@ -112,5 +96,38 @@ public abstract class StatementsContract extends StoreContract {
 
     assertThat(balances(engine, ada, ofHistory)).containsExactly(100L, 150L);
     assertThat(balances(engine, bob, second(PageRequest.oldestFirst(4)))).containsExactly(7L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void creditIsListedBeforeTheDebitThatNeededIt(int daysLater) {
+    UserId bob = user(10);
+    commitEntries(bob, clock.instant().plusSeconds(1), List.of(-7L, -8L, -9L, 6L, 20L, -13L, 1L));
+    clock.advance(Duration.ofDays(daysLater));
+
+    for (int size : List.of(1, 2, 3, 9)) {
+      assertThat(balances(engine, bob, PageRequest.oldestFirst(size)))
+          .containsExactly(10L, 3L, 9L, 1L, 21L, 12L, 13L, 0L);
+      assertThat(balances(engine, bob, PageRequest.newestFirst(size)))
+          .containsExactly(0L, 13L, 12L, 21L, 1L, 9L, 3L, 10L);
+    }
+  }
+
+  /** Stores entries with consecutive times, as processes whose clocks differ would. */
+  private void commitEntries(UserId user, Instant first, List<Long> amounts) {
+    BalanceRow balance = store.queries().find(Table.BALANCES, user.value());
+    BalanceRow after = balance;
+    Changes.Builder changes = Changes.builder();
+    Instant time = first;
+    for (long amount : amounts) {
+      BalanceEntryType type = amount < 0 ? BalanceEntryType.WITHDRAWAL : BalanceEntryType.TOP_UP;
+      changes.insert(
+          Table.BALANCE_HISTORIES,
+          new BalanceHistoryRow(
+              store.reserveIds(1), balance.id(), null, amount, type, time, null, null));
+      after = after.plus(amount, time);
+      time = time.plusMillis(1);
+    }
+    store.commit(changes.update(Table.BALANCES, balance, after).build());
   }
 }

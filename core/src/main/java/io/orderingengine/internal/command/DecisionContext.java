@@ -31,6 +31,7 @@ public final class DecisionContext implements Rows {
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
   private final Rows rows;
+  private final Instant clockTime;
   private Instant now;
   private final IdGenerator ids;
   private final boolean countsSales;
@@ -44,13 +45,20 @@ public final class DecisionContext implements Rows {
    */
   public DecisionContext(Rows rows, Instant now, IdGenerator ids, boolean countsSales) {
     this.rows = rows;
+    this.clockTime = now;
     this.now = now;
     this.ids = ids;
     this.countsSales = countsSales;
   }
 
+  /** Returns the time with which to date changes. It can be {@linkplain #follow ahead}. */
   public Instant now() {
     return now;
+  }
+
+  /** Returns the time of this process's clock, with which to set and check deadlines. */
+  public Instant clockTime() {
+    return clockTime;
   }
 
   /**
@@ -58,7 +66,7 @@ public final class DecisionContext implements Rows {
    * histories list this command after that change. Call it before anything uses the time.
    */
   public void follow(Instant changedAt) {
-    if (changedAt.isAfter(now) && changedAt.isBefore(now.plus(MAX_CLOCK_SKEW))) {
+    if (changedAt.isAfter(now) && changedAt.isBefore(clockTime.plus(MAX_CLOCK_SKEW))) {
       now = changedAt.plus(1, ChronoUnit.MICROS);
     }
   }

@@ -55,7 +55,7 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
             "claim repayment",
             repaymentId,
             (update, refund) -> {
-              Instant now = update.order().ledger().now();
+              Instant now = update.order().ledger().clockTime();
               boolean isFree = refund.isPending() && !refund.isLeased(now);
               if (isFree) {
                 // Lease the refund without marking it as being sent, because callers of claim()
@@ -77,7 +77,7 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
                 "send repayment",
                 repaymentId,
                 (update, refund) ->
-                    LegacyRefundAttempt.begin(refund, update.order().ledger().now(), time))
+                    LegacyRefundAttempt.begin(refund, update.order().ledger().clockTime(), time))
             .fold(begun -> begun, notFound -> Optional.empty());
     if (sending.isEmpty()) {
       return;

@@ -15,32 +15,46 @@ import io.orderingengine.value.Position;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a balance's history with a running balance. Thread-safe.
  *
  * <p>History entries do not store the running balance, because all concurrent commands on the same
- * balance would then conflict. They only have to commit in the order of their times. The store
- * normally computes the running balance from the current balance and all newer entries. If a page
- * ends with an old entry, the running balance is instead passed along in the request for the next
- * page. That entry must be so old that no open transaction can still commit an earlier entry.
+ * balance would then conflict. The store normally computes the running balance from the current
+ * balance and all newer entries. If a page ends with an old entry, the running balance is instead
+ * passed along in the request for the next page. That entry must be so old that no open transaction
+ * can still commit an earlier entry.
+ *
+ * <p>Pages are cut in the order of the times. {@link StatementOrder} then decides which entry each
+ * place shows, so a page that begins or ends with a negative balance also reads its neighbors.
  */
 public record BalanceStatementReader(CommandGateway gateway) {
   /** An upper bound on the time that a command or the application's transaction takes to commit. */
   private static final Duration COMMIT_DELAY = Duration.ofMinutes(5);
 
+  /**
+   * A line's place in the order of the times.
+   *
+   * @param nextStart the {@link StatementRows#start} of a page that continues after this place
+   */
+  private record Place(Position position, long nextStart, StatementLine line) {}
+
   public Page<StatementLine> page(long userId, PageRequest request) {
     Instant settled = gateway.now().minus(COMMIT_DELAY);
-    Page<StatementLine> page =
+    Page<Place> page =
         gateway.page(
             request,
             (queries, keyset) ->
-                lines(read(userId, request, keyset, queries), keyset.newestFirst(), queries),
-            line -> new Position(line.entry().createdAt(), line.entry().id()),
-            line -> line);
-    return new Page<>(page.items(), page.next().map(next -> carry(next, page.items(), settled)));
+                places(read(userId, request, keyset, queries), keyset.newestFirst(), queries),
+            Place::position,
+            place -> place);
+    return new Page<>(
+        page.items().stream().map(Place::line).toList(),
+        page.next().map(next -> carry(next, page.items(), settled)));
   }
 
   private static StatementRows read(
@@ -60,27 +74,65 @@ public record BalanceStatementReader(CommandGateway gateway) {
     return entry != null && entry.balanceId() == userId;
   }
 
+  private static List<Place> places(StatementRows rows, boolean newestFirst, StoreQueries queries) {
+    if (rows.entries().isEmpty()) {
+      return List.of();
+    }
+    List<BalanceHistoryRow> byTime = newestFirst ? reversed(rows.entries()) : rows.entries();
+    long balance = newestFirst ? rows.start() - sum(byTime) : rows.start();
+    List<StatementLine> lines = lines(byTime, balance, queries);
+    List<Place> places = new ArrayList<>();
+    for (int i = 0; i < byTime.size(); i++) {
+      BalanceHistoryRow row = byTime.get(i);
+      long after = balance + row.amount();
+      places.add(
+          new Place(CommandGateway.position(row), newestFirst ? balance : after, lines.get(i)));
+      balance = after;
+    }
+    return newestFirst ? reversed(places) : places;
+  }
+
+  /** Returns the lines at the places of these entries, oldest first. */
   private static List<StatementLine> lines(
-      StatementRows rows, boolean newestFirst, StoreQueries queries) {
+      List<BalanceHistoryRow> page, long opening, StoreQueries queries) {
+    List<BalanceHistoryRow> older =
+        opening < 0 ? reversed(neighbors(page.get(0), true, queries)) : List.of();
+    List<BalanceHistoryRow> newer =
+        opening + sum(page) < 0 ? neighbors(page.get(page.size() - 1), false, queries) : List.of();
+    long start = opening - sum(older);
+    List<BalanceHistoryRow> listed =
+        StatementOrder.of(Stream.of(older, page, newer).flatMap(List::stream).toList(), start);
+    long balance = start + sum(listed.subList(0, older.size()));
     List<StatementLine> lines = new ArrayList<>();
-    long balance = rows.start();
-    for (BalanceEntry entry : BalanceEntries.of(rows.entries(), queries)) {
-      balance += newestFirst ? 0 : entry.amount().amount();
+    for (BalanceEntry entry :
+        BalanceEntries.of(listed.subList(older.size(), older.size() + page.size()), queries)) {
+      balance += entry.amount().amount();
       lines.add(new StatementLine(entry, Money.of(balance)));
-      balance -= newestFirst ? entry.amount().amount() : 0;
     }
     return lines;
   }
 
-  private static PageRequest carry(PageRequest next, List<StatementLine> lines, Instant settled) {
-    StatementLine last = lines.get(lines.size() - 1);
-    if (last.entry().createdAt().isAfter(settled)) {
-      return next;
-    }
-    Money start =
-        next.newestFirst()
-            ? Money.of(last.balanceAfter().amount() - last.entry().amount().amount())
-            : last.balanceAfter();
-    return new PageRequest(next.size(), next.newestFirst(), next.after(), start);
+  private static List<BalanceHistoryRow> neighbors(
+      BalanceHistoryRow entry, boolean older, StoreQueries queries) {
+    var keyset = new Keyset(older, CommandGateway.position(entry), StatementOrder.MAX_OVERDRAFT);
+    return queries.balanceHistory(entry.balanceId(), keyset);
+  }
+
+  private static long sum(List<BalanceHistoryRow> entries) {
+    return entries.stream().mapToLong(BalanceHistoryRow::amount).sum();
+  }
+
+  private static <T> List<T> reversed(List<T> items) {
+    List<T> copy = new ArrayList<>(items);
+    Collections.reverse(copy);
+    return copy;
+  }
+
+  private static PageRequest carry(PageRequest next, List<Place> places, Instant settled) {
+    Place last = places.get(places.size() - 1);
+    return last.position().createdAt().isAfter(settled)
+        ? next
+        : new PageRequest(
+            next.size(), next.newestFirst(), next.after(), Money.of(last.nextStart()));
   }
 }

@@ -16,6 +16,7 @@ import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that histories follow the order of the changes if one engine's clock is behind. */
 final class ClockSkewTest {
@@ -75,5 +78,28 @@ final class ClockSkewTest {
     OrderAccount account = ahead.orders().account(invoice).orElseThrow();
     assertThat(account.refunds()).isEqualTo(Money.of(500));
     assertThat(account.recovered()).isEqualTo(Money.ZERO);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, false", "501, true"})
+  void pagesListEachEntryOnceEvenIfTooManyAreOutOfOrder(int debits, boolean staysNegative) {
+    clock.advance(Duration.ofMinutes(10));
+    try (OrderingEngine late = engine(Clock.offset(clock, Duration.ofMinutes(-6)))) {
+      for (int i = 0; i < debits; i++) {
+        ahead.balances().topUp(ada, PRICE).orElseThrow();
+        late.balances().withdraw(ada, PRICE).orElseThrow();
+      }
+    }
+
+    List<StatementLine> lines =
+        Page.stream(PageRequest.newestFirst(70), page -> ahead.balances().statement(ada, page))
+            .toList();
+
+    assertThat(lines)
+        .map(line -> line.entry().id())
+        .hasSize(2 * debits + 1)
+        .doesNotHaveDuplicates();
+    assertThat(lines.stream().anyMatch(line -> line.balanceAfter().isNegative()))
+        .isEqualTo(staysNegative);
   }
 }

@@ -110,13 +110,7 @@ final class UpdateSql<R extends Row> {
         guards.add(isUnchanged(column));
         setState(column, () -> next(column));
       }
-      case TIME -> {
-        String next = next(column);
-        set(column, model.isSequential() ? next : "GREATEST(" + seen + ", " + next + ")");
-        if (model.isSequential()) {
-          guards.add(seen + " <= " + next);
-        }
-      }
+      case TIME -> set(column, "GREATEST(" + seen + ", " + next(column) + ")");
     }
   }
 

@@ -125,7 +125,9 @@ record OrderDraft(PlaceOrder command, CartCheck cart, DecisionContext context) {
         /* discountAmount= */ cart.discounts().total(),
         /* paymentAmount= */ cart.payment(),
         command.checkout().externalId(),
-        /* expiresAt= */ paid ? null : now.plus(Objects.requireNonNull(command.unpaidFor())),
+        /* expiresAt= */ paid
+            ? null
+            : context.clockTime().plus(Objects.requireNonNull(command.unpaidFor())),
         /* version= */ 1,
         /* createdAt= */ now,
         /* modifiedAt= */ now,

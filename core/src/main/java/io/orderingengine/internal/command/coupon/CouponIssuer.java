@@ -61,7 +61,7 @@ public record CouponIssuer(
 
   public @Nullable Rejection checkAvailable() {
     CouponId id = CouponId.of(coupon.id());
-    if (!isOpen(coupon, context.now())) {
+    if (!isOpen(coupon, context.clockTime())) {
       return new CouponNotOpen(id, coupon.issueFrom(), coupon.issueUntil());
     }
     return coupon.quantity() == 0 ? new CouponSoldOut(id) : null;
@@ -76,7 +76,7 @@ public record CouponIssuer(
   /** Returns the unused coupon that the user would get, without storing it. */
   public IssuedCouponRow draft() {
     Instant now = context.now();
-    Instant end = RowConverter.effectiveExpiry(now.plus(coupon.validity()), coupon);
+    Instant end = RowConverter.effectiveExpiry(context.clockTime().plus(coupon.validity()), coupon);
     return earlier == null
         ? new IssuedCouponRow(
             context.nextId(), userId, coupon.id(), IssuedCouponStatus.ISSUED, null, end, now)

@@ -21,8 +21,8 @@ public record FailedAttemptRecorder(PaymentLedger ledger) {
     if (attempts.isHeldBy(lease)) {
       attempts.endLease();
     }
-    if (!attempts.isLeased(ledger.now())) {
-      attempts.backOff(error, ledger.now());
+    if (!attempts.isLeased(ledger.clockTime())) {
+      attempts.backOff(error, ledger.clockTime());
     }
   }
 
@@ -31,7 +31,7 @@ public record FailedAttemptRecorder(PaymentLedger ledger) {
    * processing the request.
    */
   public void failed(Attempt attempt, String error) {
-    leasedRefund(attempt).ifPresent(refund -> refund.attempts().backOff(error, ledger.now()));
+    leasedRefund(attempt).ifPresent(refund -> refund.attempts().backOff(error, ledger.clockTime()));
   }
 
   /**
@@ -44,7 +44,9 @@ public record FailedAttemptRecorder(PaymentLedger ledger) {
             refund -> {
               endWithoutEffect(attempt, refund.attempts());
               boolean needsNewKey = refund.isPending() && !refund.hasUnknownOutcome();
-              (needsNewKey ? ledger.renew(refund) : refund).attempts().backOff(error, ledger.now());
+              (needsNewKey ? ledger.renew(refund) : refund)
+                  .attempts()
+                  .backOff(error, ledger.clockTime());
             });
   }
 

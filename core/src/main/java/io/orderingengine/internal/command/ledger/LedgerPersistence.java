@@ -50,7 +50,10 @@ public final class LedgerPersistence {
     this.source = source;
     this.context = context;
     this.order = order;
-    ledger = new PaymentLedger(this::newId, context == null ? Instant.EPOCH : context.now());
+    ledger =
+        context == null
+            ? new PaymentLedger(this::newId, Instant.EPOCH, Instant.EPOCH)
+            : new PaymentLedger(this::newId, context.now(), context.clockTime());
     for (OutsidePaymentRow row : source.payments()) {
       String id = source.paymentId(row.reference());
       storedPayments.putIfAbsent(id, row);

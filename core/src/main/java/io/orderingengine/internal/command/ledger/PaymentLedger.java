@@ -26,16 +26,24 @@ public final class PaymentLedger {
   private final List<LedgerEntry> entries = new ArrayList<>();
   private final Supplier<LedgerEntryId> newIds;
   private final Instant now;
+  private final Instant clockTime;
   private @Nullable ProviderRefund predecessor;
 
   /** Creates an empty ledger. */
-  public PaymentLedger(Supplier<LedgerEntryId> newIds, Instant now) {
+  public PaymentLedger(Supplier<LedgerEntryId> newIds, Instant now, Instant clockTime) {
     this.newIds = newIds;
     this.now = now;
+    this.clockTime = clockTime;
   }
 
+  /** Returns the time with which to date changes. It can be ahead of the clock. */
   public Instant now() {
     return now;
+  }
+
+  /** Returns the time with which to set and check deadlines, leases and backoffs. */
+  public Instant clockTime() {
+    return clockTime;
   }
 
   /**

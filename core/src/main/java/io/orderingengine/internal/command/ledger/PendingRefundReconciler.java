@@ -83,7 +83,7 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
             .filter(ProviderRefund::isPending)
             .sorted(
                 Comparator.comparing(
-                    refund -> !refund.hasUnknownOutcome() && !refund.isLeased(ledger.now())))
+                    refund -> !refund.hasUnknownOutcome() && !refund.isLeased(ledger.clockTime())))
             .toList();
     long sum = ProviderPayment.sum(pending.stream());
     for (int i = pending.size() - 1; sum > limit; i--) {
@@ -112,7 +112,7 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
     } else if (earlier != null && earlier.isReported() && earlier.attempts().wasAttempted()) {
       String error = "the provider reported that refund " + earlier.providerId() + " failed";
       refund.attempts().inheritAttempts(earlier.attempts());
-      refund.attempts().backOff(error, ledger.now());
+      refund.attempts().backOff(error, ledger.clockTime());
     }
   }
 }

@@ -73,16 +73,16 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
         ? Optional.empty()
         : ledger
             .refunds()
-            .filter(refund -> isReady(refund, ledger.now()))
+            .filter(refund -> isReady(refund, ledger.clockTime()))
             .min(Comparator.comparing(refund -> !refund.hasUnknownOutcome()));
   }
 
   private boolean isLeased() {
-    return ledger.refunds().anyMatch(refund -> refund.isLeased(ledger.now()));
+    return ledger.refunds().anyMatch(refund -> refund.isLeased(ledger.clockTime()));
   }
 
   private Lease lease(ProviderRefund refund, Duration time) {
-    Instant until = ledger.now().plus(time).truncatedTo(ChronoUnit.MICROS);
+    Instant until = ledger.clockTime().plus(time).truncatedTo(ChronoUnit.MICROS);
     refund.attempts().lease(until);
     List<String> paymentIds = ledger.payments().stream().map(ProviderPayment::id).toList();
     return new Lease(refund.id(), until, paymentIds);
@@ -97,7 +97,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   public Optional<Attempt> begin(
       Lease lease, Set<String> listed, Duration keyLifetime, Duration time) {
     RefundRetryState leased = ledger.refund(lease.refundId()).attempts();
-    if (!ledger.now().isBefore(lease.until())) {
+    if (!ledger.clockTime().isBefore(lease.until())) {
       new FailedAttemptRecorder(ledger)
           .listingFailed(lease, "listing the events outlasted the lease");
       return Optional.empty();
@@ -172,6 +172,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   }
 
   private boolean isRepeatable(ProviderRefund refund, Duration keyLifetime) {
+    // Both times date changes. The clock alone could understate the age, and repeat an expired key.
     Duration age = Duration.between(refund.attempts().unresolvedSince(), ledger.now());
     return refund.isPending() && !refund.attempts().isExhausted() && age.compareTo(keyLifetime) < 0;
   }
@@ -263,7 +264,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
     if (!chosen.isPending()) {
       return new RefundNotPending(refundId);
     }
-    Rejection rejection = inProgress(refund -> refund.isLeased(ledger.now()));
+    Rejection rejection = inProgress(refund -> refund.isLeased(ledger.clockTime()));
     if (rejection != null || !isBlocked(chosen)) {
       return rejection;
     }
@@ -280,7 +281,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
 
   private @Nullable Rejection checkOperatorAction(ProviderRefund chosen) {
     return chosen.isPending()
-        ? inProgress(refund -> isRunning(refund, ledger.now()))
+        ? inProgress(refund -> isRunning(refund, ledger.clockTime()))
         : new RefundNotPending(chosen.id());
   }
 

@@ -129,7 +129,7 @@ public final class ChosenCoupon {
     }
     IssuedCouponId named =
         issuer == null || issuer.earlier() != null ? id : IssuedCouponId.of(issuer.coupon().id());
-    return discounts.applyCoupon(named, coupon, userId, context.now());
+    return discounts.applyCoupon(named, coupon, userId, context.clockTime());
   }
 
   /**

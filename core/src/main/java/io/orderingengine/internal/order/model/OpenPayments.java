@@ -36,7 +36,7 @@ public final class OpenPayments {
 
   OpenPayments(SalesOrder order, List<OpenPayment> payments) {
     this.order = order;
-    now = order.ledger().now();
+    now = order.ledger().clockTime();
     payments.forEach(this::put);
   }
 

@@ -209,7 +209,7 @@ public final class SalesOrder {
       @Nullable IssuedCouponId coupon, CustomerCoupon.Lookup coupons) {
     var repricing = new Repricing(order, coupons);
     Rejection rejection = checkRepriceable();
-    rejection = rejection == null ? repricing.tryCoupon(coupon, now) : rejection;
+    rejection = rejection == null ? repricing.tryCoupon(coupon, ledger.clockTime()) : rejection;
     if (rejection != null) {
       return rejection;
     }
@@ -513,7 +513,7 @@ public final class SalesOrder {
 
   public boolean isOverdue() {
     Instant expiresAt = order.lifecycle().expiresAt();
-    return order.status() == PLACED && expiresAt != null && !now.isBefore(expiresAt);
+    return order.status() == PLACED && expiresAt != null && !ledger.clockTime().isBefore(expiresAt);
   }
 
   public OrderFacts facts() {

@@ -21,6 +21,6 @@ public final class TestLedgers {
 
   private static PaymentLedger withIdsAfter(long last, Instant now) {
     var ids = new AtomicLong(last);
-    return new PaymentLedger(() -> new LedgerEntryId(ids.incrementAndGet(), null, now), now);
+    return new PaymentLedger(() -> new LedgerEntryId(ids.incrementAndGet(), null, now), now, now);
   }
 }
