@@ -4,10 +4,13 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** A set of row ids in ascending order. Immutable. */
 public final class RowIds {
+  private static final int CHUNK = 1_000;
   private static final RowIds NONE = new RowIds(new long[0]);
 
   private final long[] sorted;
@@ -95,6 +98,13 @@ public final class RowIds {
   /** Returns a new array of the ids in ascending order. */
   public long[] toArray() {
     return sorted.clone();
+  }
+
+  /** Splits the ids into sets of at most 1,000, in ascending order, for one query each. */
+  public Stream<RowIds> chunks() {
+    return IntStream.iterate(0, from -> from < sorted.length, from -> from + CHUNK)
+        .mapToObj(from -> Arrays.copyOfRange(sorted, from, Math.min(from + CHUNK, sorted.length)))
+        .map(RowIds::new);
   }
 
   @Override

@@ -104,20 +104,28 @@ record TableScans(StoreQueries queries) {
   }
 
   List<OrderRows> reversedOrders(Keyset keyset) {
-    List<RepaymentRow> reversals =
-        all(Table.REPAYMENTS).filter(TableScans::countsAsReversal).toList();
-    return keyset.page(
-        queries.orders(RowIds.of(reversals, RepaymentRow::orderId)).stream(), OrderRows::order);
+    return page(ordersOf(all(Table.REPAYMENTS).filter(TableScans::countsAsReversal)), keyset);
   }
 
   List<OrderRows> overRefundedOrders(Keyset keyset) {
-    RowIds withEntries = RowIds.of(all(Table.REPAYMENTS).toList(), RepaymentRow::orderId);
-    List<OrderRow> page =
-        keyset.page(
-            queries.find(Table.ORDERS, withEntries).stream()
-                .filter(row -> row.status() != OrderStatus.PLACED)
-                .filter(row -> orZero(row.outsideAmount()) < -orZero(row.settledAmount())));
-    return keyset.page(queries.orders(RowIds.of(page, OrderRow::id)).stream(), OrderRows::order);
+    return page(
+        ordersOf(all(Table.REPAYMENTS))
+            .filter(row -> row.status() != OrderStatus.PLACED)
+            .filter(row -> orZero(row.outsideAmount()) < -orZero(row.settledAmount())),
+        keyset);
+  }
+
+  private Stream<OrderRow> ordersOf(Stream<RepaymentRow> entries) {
+    return RowIds.of(entries.mapToLong(RepaymentRow::orderId).toArray())
+        .chunks()
+        .flatMap(ids -> queries.find(Table.ORDERS, ids).stream());
+  }
+
+  /** Reads the items and payments of only the orders on the page. */
+  private List<OrderRows> page(Stream<OrderRow> orders, Keyset keyset) {
+    RowIds page = RowIds.of(keyset.page(orders), OrderRow::id);
+    return keyset.page(
+        page.chunks().flatMap(ids -> queries.orders(ids).stream()), OrderRows::order);
   }
 
   private static boolean countsAsReversal(RepaymentRow row) {

@@ -11,7 +11,6 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
  * always agree. Single-use; not thread-safe.
  */
 public final class TotalsQuery {
-  private static final int BATCH = 1_000;
 
   /** A runner for store queries that retries each query after a conflict. */
   public interface Reader {
@@ -44,9 +42,7 @@ public final class TotalsQuery {
     reader
         .read(queries -> queries.paidSums(period.bounds()))
         .forEach(sums -> days.put(sums.interval(), sales(sums)));
-    long[] ids = reader.read(this::changedOrders).toArray();
-    for (int i = 0; i < ids.length; i += BATCH) {
-      RowIds batch = RowIds.of(Arrays.copyOfRange(ids, i, Math.min(i + BATCH, ids.length)));
+    for (RowIds batch : reader.read(this::changedOrders).chunks().toList()) {
       reader
           .read(queries -> afterSales(batch, queries))
           .forEach((day, totals) -> days.merge(day, totals, Totals::plus));

@@ -41,7 +41,9 @@ public final class Waivers {
     List<RefundRow> deducted = refunds.stream().filter(row -> amount(row).isPositive()).toList();
     List<RefundRow> older = deducted.stream().filter(row -> row.units() == null).toList();
     Set<Long> withoutReturns =
-        queries.orders(RowIds.of(older, RefundRow::orderId)).stream()
+        RowIds.of(older, RefundRow::orderId)
+            .chunks()
+            .flatMap(ids -> queries.orders(ids).stream())
             .filter(order -> order.items().stream().allMatch(item -> item.refunded() == 0))
             .map(order -> order.order().id())
             .collect(Collectors.toSet());
