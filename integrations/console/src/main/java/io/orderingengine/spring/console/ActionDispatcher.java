@@ -100,7 +100,7 @@ final class ActionDispatcher implements FormPage {
   }
 
   private FormPage action(PageContext context) {
-    String code = context.parameter("do");
+    String code = FormCodes.action(context.parameter("do"));
     return context.require(
         Optional.ofNullable(
             actions.get(code.equals("sale") && CatalogActions.isOn(context) ? "on-sale" : code)));

@@ -71,7 +71,12 @@ record ActionForm(Message title, PageContext context) {
     Map<String, String> inputs =
         context.parameters(context.parameters().keySet().toArray(String[]::new));
     inputs.keySet().removeAll(CONTROL_FIELDS);
+    inputs.put("do", postedCode());
     return SubmissionCache.digest("", inputs).toString();
+  }
+
+  private String postedCode() {
+    return FormCodes.posted(context.parameter("do"));
   }
 
   Html render(PreparedAction action) {
@@ -85,8 +90,8 @@ record ActionForm(Message title, PageContext context) {
     ActionTarget subject = action.target();
     Map<String, Object> fields =
         new TreeMap<>(
-            context.parameters(
-                "do", "id", "on", "repayment", "subject", "event", "shipment", "list"));
+            context.parameters("id", "on", "repayment", "subject", "event", "shipment", "list"));
+    fields.put("do", postedCode());
     fields.put(SEEN, subject.seen());
     fields.put(REVIEWED, action.review().text());
     fields.put(ENTERED, digestOfInputs());

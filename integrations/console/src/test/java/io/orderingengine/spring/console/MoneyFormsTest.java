@@ -128,6 +128,26 @@ final class MoneyFormsTest {
     assertThat(console.find(order).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"waive", "ship", "refund", "refund-items"})
+  void formWithANewerFieldPostsACodeThatOlderVersionsRefuse(String action) throws Exception {
+    Order order = engine.orders().place(cart).orElseThrow();
+    engine.orders().acceptUnpaid(order.id()).orElseThrow();
+    Order shown = action.startsWith("refund") ? console.payByCard(cart, "pi_2") : order;
+
+    assertThat(open(action, shown)).contains("value=\"" + action + "-v2\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"waive", "waive-v2"})
+  void hidingAnActionRefusesEachOfItsCodes(String code) throws Exception {
+    console = ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, null, Set.of("waive")));
+    Order order = engine.orders().place(cart).orElseThrow();
+
+    assertThat(script("do", code, "id", "" + order.id())).isEqualTo(400);
+    assertThat(console.find(order)).isEqualTo(order);
+  }
+
   @Test
   void limitCoversAllWaiversOfAnOrder() throws Exception {
     console = ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, Money.of(500), Set.of()));
