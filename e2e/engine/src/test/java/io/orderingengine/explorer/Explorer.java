@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** A breadth-first search over all sequences of steps, which visits each state once. */
 final class Explorer {
   /** The starting states. Their steps do not count towards the depth. */
-  private static final List<Path> STARTS =
+  static final List<Path> STARTS =
       List.of(
           Path.of(Cart.OWN_DISCOUNT),
           Path.of(Cart.POINTS_AND_COUPON),
@@ -35,7 +35,7 @@ final class Explorer {
           Path.of(Cart.DELIVERY_FEE, SHIP_ONE, SHIP_REST));
 
   /** Further starting states, which count as one step, to bound the time of the search. */
-  private static final List<Path> SHALLOW_STARTS =
+  static final List<Path> SHALLOW_STARTS =
       List.of(
           Path.of(Cart.FREE_DELIVERY),
           Path.of(Cart.CLAIMED_COUPON),
@@ -171,7 +171,7 @@ final class Explorer {
     }
   }
 
-  private static void inspect(SmallShop shop) {
+  static void inspect(SmallShop shop) {
     var shopkeeper = new Shopkeeper(shop);
     shopkeeper.check();
     shopkeeper.checkDays();

@@ -38,6 +38,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** An engine with one order of two units, and the world around that order. */
 final class SmallShop {
@@ -86,6 +87,11 @@ final class SmallShop {
   private int ids;
 
   SmallShop(Cart cart, OrderingStore store) {
+    this(cart, store, UnaryOperator.identity());
+  }
+
+  /** Creates a shop that makes its calls through a view of the engine. */
+  SmallShop(Cart cart, OrderingStore store, UnaryOperator<OrderingEngine> view) {
     this.cart = cart;
     schemaVersion = store instanceof FixedTablesStore old ? old.version : Integer.MAX_VALUE;
     bill = new Bill(cart);
@@ -95,7 +101,7 @@ final class SmallShop {
             .clock(clock)
             .events(true)
             .refundHandler(provider);
-    engine = (hasSchema(7) ? builder.paymentCloser(provider) : builder).build();
+    engine = view.apply((hasSchema(7) ? builder.paymentCloser(provider) : builder).build());
     orders = Rehearsal.of(Orders.class, engine.orders(), Orders::dryRun, this);
     payments = Rehearsal.of(Payments.class, engine.payments(), Payments::dryRun, this);
     clerk = new Clerk(this, orders);

@@ -1,0 +1,124 @@
+package io.orderingengine.explorer;
+
+import static io.orderingengine.explorer.ShopAction.DISPUTE_ALL;
+import static io.orderingengine.explorer.ShopAction.PAY_BY_CARD;
+import static io.orderingengine.explorer.ShopAction.REFUND_SOME;
+
+import io.orderingengine.explorer.Explorer.Path;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spi.OrderingStore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A state from which two calls start, and the calls that the explorer makes in that state. */
+final class PairStart {
+  static final List<Path> PATHS =
+      Stream.of(
+              Explorer.STARTS,
+              Explorer.SHALLOW_STARTS,
+              List.of(
+                  Path.of(Cart.CARD_ONLY, PAY_BY_CARD, DISPUTE_ALL),
+                  Path.of(Cart.CARD_ONLY, PAY_BY_CARD, REFUND_SOME)))
+          .flatMap(List::stream)
+          .toList();
+
+  /** The explorer's queries, and calls that no action makes. */
+  private static final List<Consumer<SmallShop>> FURTHER_CALLS =
+      List.of(
+          Explorer::inspect,
+          SmallShop::state,
+          shop -> attempt(shop.orders.cancel(shop.id, shop.newId())),
+          shop -> attempt(shop.orders.ship(shop.id, NewShipment.of(shop.mug, 2), shop.newId())),
+          shop -> attempt(shop.orders.place(oneMug(shop))),
+          shop -> attempt(shop.orders.place(oneMug(shop).metadata("address", "1 Main St"))),
+          shop ->
+              shop.payments
+                  .pendingRefunds(shop.id)
+                  .forEach(refund -> attempt(shop.payments.recordManualRefund(refund.id()))));
+
+  final Path path;
+  final StoredRows rows;
+  final Instant time;
+
+  /** The provider's last refund in {@link #rows}, or null. */
+  private final PaymentEvent lastRefund;
+
+  private final Map<String, Call> calls = new TreeMap<>();
+
+  record Pair(Call first, Call second) {
+    @Override
+    public String toString() {
+      return first + " | " + second;
+    }
+  }
+
+  PairStart(Path path) {
+    this.path = path;
+    OrderingStore store = InMemoryStore.create();
+    var shop = new SmallShop(path.cart(), store);
+    try (shop.engine) {
+      path.steps().forEach(shop::perform);
+      rows = StoredRows.of(store);
+      time = shop.clock.instant().plusSeconds(1);
+      lastRefund = shop.provider.lastRefund;
+      Stream.of(ShopAction.values())
+          .filter(action -> action.isPossible(shop))
+          .forEach(action -> recordCalls(copy -> copy.perform(Step.of(action))));
+    }
+    FURTHER_CALLS.forEach(this::recordCalls);
+  }
+
+  /**
+   * Returns all pairs whose second call changes this state; any other call cannot disturb the
+   * first. A call also meets its own retry, which has the same idempotency key.
+   */
+  List<Pair> pairs() {
+    List<Pair> pairs = new ArrayList<>();
+    var race = new Race(new MemoryStage(), this);
+    for (Call second : calls.values().stream().filter(race::changesRows).toList()) {
+      calls.values().forEach(first -> pairs.add(new Pair(first, second.withOtherKey())));
+      if (!second.equals(second.withOtherKey())) {
+        pairs.add(new Pair(second, second));
+      }
+    }
+    return pairs;
+  }
+
+  /** Runs an action in a new shop, whose rows have the same ids as {@link #rows}. */
+  private void recordCalls(Consumer<SmallShop> action) {
+    List<Call> made = new ArrayList<>();
+    var shop =
+        new SmallShop(
+            path.cart(), InMemoryStore.create(), engine -> Call.recording(engine, made::add));
+    try (shop.engine) {
+      path.steps().forEach(shop::perform);
+      made.clear();
+      action.accept(shop);
+      for (Call call : made) {
+        Call adapted = call.withArguments(this::withStoredRefundKey);
+        calls.put(Race.withoutRandomValues(adapted), adapted);
+      }
+    }
+  }
+
+  /** Replaces a webhook's refund key, which is random in each shop. */
+  private Object withStoredRefundKey(Object argument) {
+    return argument instanceof PaymentEvent event && event.refundKey() != null && lastRefund != null
+        ? event.withRefundKey(lastRefund.refundKey())
+        : argument;
+  }
+
+  private static Checkout oneMug(SmallShop shop) {
+    return Checkout.by(shop.user).item(shop.mug, 1);
+  }
+
+  private static void attempt(Object unused) {}
+}

@@ -1,0 +1,25 @@
+package io.orderingengine.explorer;
+
+import io.orderingengine.spi.OrderingStore;
+import java.util.function.Supplier;
+
+/** The storage that two engines share in a {@link Race}. */
+interface Stage {
+  /** Replaces all rows, and connects the first engine's store to the pause. */
+  void reset(StoredRows rows, Pause pause);
+
+  /** Returns the store of the first engine, which reports each statement to the pause. */
+  OrderingStore first();
+
+  OrderingStore second();
+
+  /** Runs a call on one of the stores as the application would, for example in a transaction. */
+  default Object run(OrderingStore store, Supplier<Object> call) {
+    return call.get();
+  }
+
+  /** Returns whether a session waits for a row lock. */
+  default boolean isBlocked() {
+    return false;
+  }
+}
