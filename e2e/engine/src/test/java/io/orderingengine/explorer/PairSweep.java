@@ -50,10 +50,18 @@ final class PairSweep {
     }
     all.removeIf(each -> !ONLY.matcher(each.toString()).find());
     List<Case> cases = sample(all, maxPairs);
+    long began = System.nanoTime();
     cases.forEach(this::sweep);
     System.out.printf(
-        "%s, seed %s: %s of %s pairs, %s points (%s judged by the audit), %s pairs went wrong%n",
-        stage, SEED, cases.size(), all.size(), points, audited, findings.size());
+        "%s, seed %s: %s of %s pairs, %s points (%s judged by the audit), %s pairs went wrong, %s s%n",
+        stage,
+        SEED,
+        cases.size(),
+        all.size(),
+        points,
+        audited,
+        findings.size(),
+        (System.nanoTime() - began) / 1_000_000_000);
     return points == 0 ? List.of("no call was stopped") : findings;
   }
 

@@ -2,6 +2,7 @@ package io.orderingengine.explorer;
 
 import io.orderingengine.MaintenanceReport;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.explorer.PairStart.Pair;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.spi.ForwardingStore;
@@ -105,11 +106,18 @@ record Race(Stage stage, PairStart start) {
           call.isMaintenance()
               ? ((MaintenanceReport) call.on(engine)).orElseThrow()
               : stage.run(store, () -> call.on(engine));
-      boolean isReplay = answer instanceof Outcome<?> outcome && outcome.wasReplayed();
-      return withoutRandomValues((isReplay ? "replayed " : "") + answer);
+      return withoutRandomValues(answer instanceof Outcome<?> outcome ? describe(outcome) : answer);
     } catch (RuntimeException thrown) {
       return withoutRandomValues(THROWN + thrown + ", caused by " + thrown.getCause());
     }
+  }
+
+  /** Omits the level that a stock count returns, which is read after the count's commit. */
+  private static String describe(Outcome<?> outcome) {
+    if (outcome.isAccepted() && outcome.orElseThrow() instanceof StockLevel) {
+      return "counted";
+    }
+    return (outcome.wasReplayed() ? "replayed " : "") + outcome;
   }
 
   private OrderingEngine engine(OrderingStore store, long firstId) {
@@ -117,7 +125,7 @@ record Race(Stage stage, PairStart start) {
         .store(new BorrowedStore(store, firstId))
         .clock(Clock.fixed(start.time, ZoneOffset.UTC))
         .events(true)
-        .refundHandler(request -> "refund of " + request.amount())
+        .refundHandler(request -> "refund " + request.key())
         .paymentCloser(request -> CloseResult.cancelled())
         .build();
   }
