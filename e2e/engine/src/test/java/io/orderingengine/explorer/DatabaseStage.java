@@ -23,12 +23,18 @@ import javax.sql.DataSource;
 final class DatabaseStage implements Stage, AutoCloseable {
   private static final ThreadLocal<Connection> TRANSACTION = new ThreadLocal<>();
 
+  /** H2 names no blocker for an insert that waits for a unique key. */
+  private static final String BLOCKED_IN_H2 =
+      "SELECT 1 FROM INFORMATION_SCHEMA.SESSIONS WHERE BLOCKER_ID IS NOT NULL"
+          + " OR EXECUTING_STATEMENT_START < DATEADD(MILLISECOND, -100, CURRENT_TIMESTAMP)";
+
   private final DatabaseKind kind;
   private final boolean joins;
   private final TestDatabase database;
   private final PausingConnections pausing;
   private final OrderingStore first;
   private final OrderingStore second;
+  private StoredRows lastRows;
 
   DatabaseStage(DatabaseKind kind, boolean joins) {
     this.kind = kind;
@@ -37,6 +43,7 @@ final class DatabaseStage implements Stage, AutoCloseable {
     pausing = new PausingConnections(database.dataSource(), database.prefix());
     first = open(pausing.dataSource());
     second = open(database.dataSource());
+    lastRows = StoredRows.of(second);
   }
 
   private OrderingStore open(DataSource dataSource) {
@@ -53,6 +60,7 @@ final class DatabaseStage implements Stage, AutoCloseable {
     TestSql.execute(
         database.dataSource(),
         Table.ALL.stream()
+            .filter(table -> !lastRows.tables().get(table).isEmpty())
             .sorted(Comparator.comparingInt(table -> -table.ordinal()))
             .map(table -> "DELETE FROM " + database.prefix() + table.name())
             .toArray(String[]::new));
@@ -68,6 +76,12 @@ final class DatabaseStage implements Stage, AutoCloseable {
   @Override
   public OrderingStore second() {
     return second;
+  }
+
+  @Override
+  public StoredRows rows() {
+    lastRows = StoredRows.of(second);
+    return lastRows;
   }
 
   @Override
@@ -92,7 +106,7 @@ final class DatabaseStage implements Stage, AutoCloseable {
   @Override
   public boolean isBlocked() {
     return switch (kind) {
-      case H2 -> hasRows("SELECT 1 FROM INFORMATION_SCHEMA.SESSIONS WHERE BLOCKER_ID IS NOT NULL");
+      case H2 -> hasRows(BLOCKED_IN_H2);
       case POSTGRESQL ->
           hasRows("SELECT 1 FROM pg_locks WHERE NOT granted AND locktype <> 'advisory'");
       default -> isBlockedInInnoDb();

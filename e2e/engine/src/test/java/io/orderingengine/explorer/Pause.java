@@ -51,7 +51,7 @@ final class Pause {
 
   private static boolean endsSoon(Future<?> work) {
     try {
-      work.get(3, TimeUnit.MILLISECONDS);
+      work.get(10, TimeUnit.MILLISECONDS);
       return true;
     } catch (TimeoutException running) {
       return false;

@@ -49,7 +49,7 @@ record Race(Stage stage, PairStart start) {
   boolean changesRows(Call call) {
     stage.reset(start.rows, new Pause(-1));
     answer(call, stage.second(), SECOND_IDS);
-    return !StoredRows.of(stage.second()).equals(start.rows);
+    return !stage.rows().equals(start.rows);
   }
 
   /** Runs the first call and then the second. The pause counts the statements of the first. */
@@ -97,7 +97,7 @@ record Race(Stage stage, PairStart start) {
   }
 
   private Result result(String first, String second) {
-    return new Result(first, second, StoredRows.of(stage.second()).changesSince(start.rows));
+    return new Result(first, second, stage.rows().changesSince(start.rows));
   }
 
   private String answer(Call call, OrderingStore store, long firstId) {

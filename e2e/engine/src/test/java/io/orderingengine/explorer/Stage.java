@@ -13,6 +13,11 @@ interface Stage {
 
   OrderingStore second();
 
+  /** Returns the stored rows. Every run ends with this call. */
+  default StoredRows rows() {
+    return StoredRows.of(second());
+  }
+
   /** Runs a call on one of the stores as the application would, for example in a transaction. */
   default Object run(OrderingStore store, Supplier<Object> call) {
     return call.get();
