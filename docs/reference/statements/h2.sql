@@ -4,13 +4,7 @@ CALL LOCK_TIMEOUT();
 
 SET LOCK_TIMEOUT 250;
 
-SELECT t.id, t.name, t.email, t.external_id, t.created_at, t.modified_at FROM ordering_user AS t WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
-
-SELECT t.id, t.discount_price, t.quantity, t.opening_quantity, t.validity_micros, t.issue_from, t.issue_until, t.external_id, t.created_at, t.modified_at, t.name, t.percent, t.highest_discount, t.minimum_order, t.usable_until, t.earlier_end FROM ordering_coupon AS t WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
-
-SELECT t.id, t.user_id, t.coupon_id, t.status, t.used_at, t.expired_at, t.created_at FROM ordering_issued_coupon AS t WHERE t.user_id = ? AND t.coupon_id = ? AND CURRENT_TIMESTAMP IS NOT NULL;
-
-SELECT t.scope, t.command, t.idempotency_key, t.content, t.result_id, t.created_at FROM ordering_command_key AS t WHERE t.scope = ? AND t.command = ? AND t.idempotency_key = ? AND CURRENT_TIMESTAMP IS NOT NULL;
+SELECT t0.id, t0.name, t0.email, t0.external_id, t0.created_at, t0.modified_at, t1.id, t1.discount_price, t1.quantity, t1.opening_quantity, t1.validity_micros, t1.issue_from, t1.issue_until, t1.external_id, t1.created_at, t1.modified_at, t1.name, t1.percent, t1.highest_discount, t1.minimum_order, t1.usable_until, t1.earlier_end, t2.id, t2.user_id, t2.coupon_id, t2.status, t2.used_at, t2.expired_at, t2.created_at, t3.scope, t3.command, t3.idempotency_key, t3.content, t3.result_id, t3.created_at FROM UNNEST(CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS varchar ARRAY), CAST(? AS varchar ARRAY)) AS d(key0, key1, key2, key3, key4, key5, key6) LEFT JOIN ordering_user AS t0 ON t0.id = d.key0 LEFT JOIN ordering_coupon AS t1 ON t1.id = d.key1 LEFT JOIN ordering_issued_coupon AS t2 ON t2.user_id = d.key2 AND t2.coupon_id = d.key3 LEFT JOIN ordering_command_key AS t3 ON t3.scope = d.key4 AND t3.command = d.key5 AND t3.idempotency_key = d.key6 WHERE TRUE AND CURRENT_TIMESTAMP IS NOT NULL;
 
 SET LOCK_TIMEOUT 2000;
 
@@ -80,17 +74,7 @@ CALL LOCK_TIMEOUT();
 
 SET LOCK_TIMEOUT 250;
 
-SELECT t.id, t.user_id, t.balance, t.created_at, t.modified_at FROM ordering_balance AS t WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
-
-SELECT t.id, t.product_id, t.option_value, t.price, t.stock, t.on_sale, t.external_id, t.created_at, t.modified_at, t.item_name, t.per_customer, t.limit_option_id, t.counted_at, t.shortage, t.count_version FROM ordering_product_details AS t WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
-
-SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments FROM ordering_order AS t WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
-
-SELECT t.id, t.order_id, t.product_detail_id, t.unit_price, t.quantity, t.discount_share, t.refunded, t.restocked, t.created_at, t.modified_at, t.name, t.customer_limit_id, t.charge, t.own_discount, t.shipped, t.returned FROM ordering_order_item AS t WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
-
-SELECT t.id, t.order_id, t.status, t.amount, t.paid_at, t.reference, t.created_at, t.modified_at FROM ordering_payment AS t WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
-
-SELECT t.scope, t.command, t.idempotency_key, t.content, t.result_id, t.created_at FROM ordering_command_key AS t WHERE t.scope = ? AND t.command = ? AND t.idempotency_key = ? AND CURRENT_TIMESTAMP IS NOT NULL;
+SELECT t0.id, t0.user_id, t0.balance, t0.created_at, t0.modified_at, t1.id, t1.product_id, t1.option_value, t1.price, t1.stock, t1.on_sale, t1.external_id, t1.created_at, t1.modified_at, t1.item_name, t1.per_customer, t1.limit_option_id, t1.counted_at, t1.shortage, t1.count_version, t2.id, t2.user_id, t2.issued_coupon_id, t2.order_date, t2.status, t2.total_amount, t2.discount_amount, t2.payment_amount, t2.external_id, t2.expires_at, t2.version, t2.created_at, t2.modified_at, t2.shipped_at, t2.fee_amount, t2.balance_amount, t2.other_refunds, t2.outside_amount, t2.is_shared, t2.accepted_at, t2.kept_amount, t2.chosen_balance_amount, t2.deducted_amount, t2.settled_amount, t2.coupon_id, t2.is_expired, t2.own_discount, t2.open_payments, t3.id, t3.order_id, t3.product_detail_id, t3.unit_price, t3.quantity, t3.discount_share, t3.refunded, t3.restocked, t3.created_at, t3.modified_at, t3.name, t3.customer_limit_id, t3.charge, t3.own_discount, t3.shipped, t3.returned, t4.id, t4.order_id, t4.status, t4.amount, t4.paid_at, t4.reference, t4.created_at, t4.modified_at, t5.scope, t5.command, t5.idempotency_key, t5.content, t5.result_id, t5.created_at FROM UNNEST(CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS varchar ARRAY), CAST(? AS varchar ARRAY)) AS d(key0, key1, key2, key3, key4, key5, key6, key7) LEFT JOIN ordering_balance AS t0 ON t0.id = d.key0 LEFT JOIN ordering_product_details AS t1 ON t1.id = d.key1 LEFT JOIN ordering_order AS t2 ON t2.id = d.key2 LEFT JOIN ordering_order_item AS t3 ON t3.id = d.key3 LEFT JOIN ordering_payment AS t4 ON t4.id = d.key4 LEFT JOIN ordering_command_key AS t5 ON t5.scope = d.key5 AND t5.command = d.key6 AND t5.idempotency_key = d.key7 WHERE TRUE AND CURRENT_TIMESTAMP IS NOT NULL;
 
 SET LOCK_TIMEOUT 2000;
 

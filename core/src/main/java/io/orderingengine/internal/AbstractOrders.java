@@ -12,6 +12,7 @@ import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
 import io.orderingengine.internal.order.mapper.MetadataRows;
 import io.orderingengine.internal.order.mapper.OrderConverter;
+import io.orderingengine.internal.order.mapper.OrderVersions;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Exchange;
@@ -22,6 +23,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.MetadataText;
 import io.orderingengine.support.Require;
@@ -149,8 +151,12 @@ abstract class AbstractOrders {
     return calls
         .read(
             orderId,
-            (order, queries) ->
-                OrderConverter.shipments(order.shipmentItems(queries::shipmentItems)))
+            (order, queries) -> {
+              List<ShipmentItemRow> rows = order.shipmentItems(queries::shipmentItems);
+              OrderVersions.requireUnchanged(
+                  order.hasShipmentItems() ? List.of(order) : List.of(), queries);
+              return OrderConverter.shipments(rows);
+            })
         .orElse(List.of());
   }
 

@@ -103,12 +103,16 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   @Override
   public Quote quote(Checkout checkout) {
-    return gateway.dryRun(command(checkout, null).quote()).orElseThrow();
+    return quote(command(checkout, null));
   }
 
   @Override
   public Quote quotePlace(Checkout checkout) {
-    return gateway.dryRun(command(checkout, unpaidFor).quote()).orElseThrow();
+    return quote(command(checkout, unpaidFor));
+  }
+
+  private Quote quote(PlaceOrder command) {
+    return gateway.dryRun(queries -> command.quote()).orElseThrow();
   }
 
   private PlaceOrder placeCommand(Checkout checkout) {

@@ -9,6 +9,7 @@ import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.gateway.RefundTrackingResolver;
 import io.orderingengine.internal.job.RefundSender;
+import io.orderingengine.internal.order.mapper.OrderVersions;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.StoreCredits;
 import io.orderingengine.order.Order;
@@ -90,8 +91,9 @@ public final class EnginePayments implements Payments {
             orderId,
             (order, queries) -> {
               StoredLedger ledger = StoredLedger.read(order, queries);
-              return LedgerConverter.history(
-                  StoreCredits.among(ledger.entries(), queries).removeFrom(ledger));
+              StoreCredits credits = StoreCredits.among(ledger.entries(), queries);
+              OrderVersions.requireUnchanged(List.of(order), queries);
+              return LedgerConverter.history(credits.removeFrom(ledger));
             })
         .orElse(List.of());
   }

@@ -22,9 +22,10 @@ public interface OrderingStore extends AutoCloseable {
 
   /**
    * Reads committed rows. The rows are not locked unless the application's transaction requires
-   * locks. The store must either read all rows from one snapshot or read idempotency keys last.
-   * Otherwise a retried command could see the stock change from its first attempt, but not the
-   * idempotency key that was committed with that change.
+   * locks. The store should read all rows from one snapshot. Otherwise a call that meets a
+   * concurrent commit can get a rejection that fits neither the state before nor the state after
+   * it. Such a store must read idempotency keys last, or a retried command could see the stock
+   * change from its first attempt, but not the idempotency key that was committed with that change.
    *
    * @throws StoreUnavailableException if no connection is available, or the connection was lost
    */

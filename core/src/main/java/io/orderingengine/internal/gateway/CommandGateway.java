@@ -314,9 +314,9 @@ public final class CommandGateway {
   }
 
   /** Lets a command decide on one read of its rows, without locks, and discards its changes. */
-  public <T> Outcome<T> dryRun(Command<T> command) {
+  public <T> Outcome<T> dryRun(CommandLookup<T> lookup) {
     OrderingStore store = Objects.requireNonNullElse(context.store().joined(), context.store());
-    return read(queries -> DryRun.of(command, store::read, queries, now()));
+    return read(queries -> DryRun.of(lookup.command(queries), store::read, queries, now()));
   }
 
   /** Returns whether the application has a transaction open on the calling thread. */

@@ -71,9 +71,7 @@ public record OrderGateway(
     if (options.asCredit()) {
       gateway.requireTable(Table.STORE_CREDITS);
     }
-    return options.isDryRun()
-        ? gateway.read(queries -> DryRun.of(lookup, queries, gateway.now()))
-        : gateway.run(lookup);
+    return options.isDryRun() ? gateway.dryRun(lookup) : gateway.run(lookup);
   }
 
   public <T> CompletionStage<Outcome<T>> submit(

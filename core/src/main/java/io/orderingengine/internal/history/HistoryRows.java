@@ -3,6 +3,7 @@ package io.orderingengine.internal.history;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.StoredLedger;
+import io.orderingengine.internal.order.mapper.OrderVersions;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.WriteOffRows;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -70,9 +71,7 @@ record HistoryRows(
             changes(id, queries),
             balanceEntries(List.of(rows.order()), queries).getOrDefault(orderId, List.of()),
             queries.orderReasons(orderId));
-    if (!rows.order().equals(queries.find(Table.ORDERS, orderId))) {
-      throw new StoreConflictException("order " + orderId + " changed while it was read");
-    }
+    OrderVersions.requireUnchanged(List.of(rows), queries);
     return read;
   }
 

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.history;
 
+import io.orderingengine.internal.order.mapper.OrderVersions;
 import io.orderingengine.internal.order.model.PaidBy;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -48,17 +49,19 @@ public final class OrderHistories {
 
   /**
    * Passes each order and its history to the consumer. The amounts in a history might be inexact
-   * for the time before the order was paid. An order with inconsistent rows is read again, because
-   * it might have changed concurrently.
+   * for the time before the order was paid. An order that has changed during the read is read again
+   * by itself, and so is one whose history needs the remaining rows.
    */
   static void forEach(
       RowIds ids, StoreQueries queries, BiConsumer<HistoryRows, List<OrderHistoryEntry>> each) {
-    for (HistoryRows rows : HistoryRows.readMoney(ids, queries)) {
-      List<OrderHistoryEntry> history = HistoryReplay.of(rows);
-      if (history.get(history.size() - 1).type() == OrderHistoryType.UNEXPLAINED) {
-        HistoryRows again =
-            HistoryRows.read(
-                Objects.requireNonNull(queries.order(rows.rows().order().id())), queries);
+    List<HistoryRows> all = HistoryRows.readMoney(ids, queries);
+    RowIds changed = OrderVersions.changed(all.stream().map(HistoryRows::rows).toList(), queries);
+    for (HistoryRows rows : all) {
+      long id = rows.rows().order().id();
+      List<OrderHistoryEntry> history = changed.indexOf(id) < 0 ? HistoryReplay.of(rows) : null;
+      if (history == null
+          || history.get(history.size() - 1).type() == OrderHistoryType.UNEXPLAINED) {
+        HistoryRows again = HistoryRows.read(Objects.requireNonNull(queries.order(id)), queries);
         each.accept(again, HistoryReplay.of(again));
       } else {
         each.accept(rows, history);

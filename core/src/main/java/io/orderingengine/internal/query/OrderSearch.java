@@ -6,6 +6,7 @@ import static io.orderingengine.order.OrderStatus.PLACED;
 
 import io.orderingengine.internal.order.mapper.GracePeriodEncoding;
 import io.orderingengine.internal.order.mapper.OrderOutline;
+import io.orderingengine.internal.order.mapper.OrderVersions;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.mapper.WriteOffRows;
 import io.orderingengine.order.OrderQuery;
@@ -85,6 +86,7 @@ public record OrderSearch(OrderQuery query) {
   private static Stream<StoredOrder> pursued(Stream<StoredOrder> orders, StoreQueries queries) {
     List<StoredOrder> due = orders.filter(order -> order.facts().amountDue() > 0).toList();
     WriteOffRows writeOffs = WriteOffRows.read(RowIds.of(due, StoredOrder::id), queries);
+    OrderVersions.requireUnchanged(due.stream().map(StoredOrder::rows).toList(), queries);
     return due.stream().filter(order -> !writeOffs.cover(order.facts()));
   }
 

@@ -109,8 +109,8 @@ public interface Database {
   }
 
   /**
-   * Returns the statements that begin a read transaction. The transaction uses a single snapshot if
-   * the database provides one at no extra cost.
+   * Returns the statements that begin a read transaction. The transaction has a single snapshot.
+   * Returns none if the database reads faster without a transaction.
    */
   List<Simple> beginRead(Timeouts timeouts);
 

@@ -90,8 +90,8 @@ public final class H2 implements Database {
   }
 
   /**
-   * Returns no statements, because reads on H2 need no transaction. Each statement sees the latest
-   * commits, which is sufficient because the store reads idempotency keys after all other rows.
+   * Returns no statements, because reads on H2 need no transaction. The store reads a command's
+   * rows with one statement, which has its own snapshot.
    */
   @Override
   public List<Simple> beginRead(Timeouts timeouts) {
@@ -183,7 +183,7 @@ public final class H2 implements Database {
   }
 
   private static <T> void read(PreparedStatement statement, Select<T> select) throws SQLException {
-    if (select.columns().size() < 2) {
+    if (select.columns().size() < 2 || select.sql().contains(" FROM UNNEST(")) {
       ArrayEncoding.bind(statement, 1, select);
       executeQuery(statement, select);
     } else {

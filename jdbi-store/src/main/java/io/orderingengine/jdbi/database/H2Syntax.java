@@ -54,6 +54,12 @@ final class H2Syntax implements SqlSyntax {
                 Collectors.joining(" AND ", " FROM " + table + " AS t" + join + " WHERE ", ""));
   }
 
+  /** Returns the arrays without a subquery, which H2 would evaluate through a temporary index. */
+  @Override
+  public String itemTable(List<? extends SqlColumn<?>> columns) {
+    return ArrayEncoding.unnest(columns, "d");
+  }
+
   /**
    * Returns a CALL, because H2 would traverse a cached SELECT, with all its subqueries, whenever a
    * transaction first writes to a table.

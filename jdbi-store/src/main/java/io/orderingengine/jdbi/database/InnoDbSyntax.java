@@ -102,8 +102,33 @@ abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, M
   }
 
   @Override
-  public boolean prefersOneSelect() {
+  public boolean prefersConstantKeys() {
     return true;
+  }
+
+  @Override
+  public String itemTable(List<? extends SqlColumn<?>> columns) {
+    return json.table(columns);
+  }
+
+  @Override
+  public String outerJoinClause(String table, String alias, String condition, boolean isById) {
+    String index = isById ? " FORCE INDEX (PRIMARY)" : "";
+    return " LEFT JOIN " + table + " AS " + alias + index + " ON " + condition;
+  }
+
+  /** Overflows a sum unless every row meets the guard. */
+  @Override
+  public String sharedGuard(String table, List<? extends SqlColumn<?>> columns, String guard) {
+    return "SELECT ~0 + (COUNT(t.id) <> COUNT(*)) FROM "
+        + itemTable(columns)
+        + outerJoinClause(table, "t", "t.id = d.id AND " + guard, /* isById= */ true)
+        + sharedLockOfTarget();
+  }
+
+  /** Returns the clause that takes shared locks on the rows of {@code t}. */
+  String sharedLockOfTarget() {
+    return shareLockClause();
   }
 
   @Override

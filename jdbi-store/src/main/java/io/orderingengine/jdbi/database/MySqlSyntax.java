@@ -41,4 +41,9 @@ final class MySqlSyntax extends InnoDbSyntax {
   public String nthRowClause(int row) {
     return " LIMIT 1 OFFSET " + (row - 1);
   }
+
+  @Override
+  String sharedLockOfTarget() {
+    return " FOR SHARE OF t";
+  }
 }

@@ -72,6 +72,12 @@ final class PostgreSqlSyntax implements SqlSyntax {
     return lateral(table, alias, column + " = " + key);
   }
 
+  @Override
+  public String outerJoinClause(String table, String alias, String condition, boolean isById) {
+    return " LEFT JOIN LATERAL (SELECT * FROM %s AS %s WHERE %s OFFSET 0) AS %2$s ON TRUE"
+        .formatted(table, alias, condition);
+  }
+
   private static String lateral(String table, String alias, String where) {
     return " CROSS JOIN LATERAL (SELECT * FROM %s WHERE %s OFFSET 0) AS %s"
         .formatted(table, where, alias);

@@ -9,6 +9,7 @@ import io.orderingengine.spi.StoreGuardException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTimeoutException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -103,8 +104,22 @@ public enum SqlErrorKind {
     if (error == null) {
       return new StoreException(String.valueOf(e.getMessage()), e);
     }
-    SqlErrorKind kind = isGuardFailure(error) ? GUARD_FAILED : database.errors().classify(error);
+    SqlErrorKind kind =
+        isGuardFailure(error) || exceedsCounterLimit(error)
+            ? GUARD_FAILED
+            : database.errors().classify(error);
     return kind.exception(database.errors().message(error), error);
+  }
+
+  /**
+   * Returns whether a coupon would get more units than it has ever had. That happens if two commits
+   * release one claim, and the second updates the coupon before its order's guard can fail. No
+   * other counter has a constraint for its upper limit.
+   */
+  private static boolean exceedsCounterLimit(SQLException e) {
+    return String.valueOf(e.getMessage())
+        .toLowerCase(Locale.ROOT)
+        .contains("coupon_quantity_check");
   }
 
   /** Returns the first {@link SQLException} in the cause chain, or null if there is none. */

@@ -64,12 +64,36 @@ public interface SqlSyntax {
     return " JOIN %s AS %s ON %2$s.%s = %s".formatted(table, alias, column, key);
   }
 
+  /** Returns a FROM item for the batch items, with the alias {@code d}. */
+  default String itemTable(List<? extends SqlColumn<?>> columns) {
+    return ArrayEncoding.table(columns);
+  }
+
   /**
-   * Returns whether a few rows of several tables are read fastest with one SELECT. That statement
-   * has one batch item, and uses its {@linkplain #itemColumn columns} without a FROM item.
+   * Returns an outer join that looks up at most one row in an index.
+   *
+   * @param isById whether the index is the primary key
    */
-  default boolean prefersOneSelect() {
+  default String outerJoinClause(String table, String alias, String condition, boolean isById) {
+    return " LEFT JOIN " + table + " AS " + alias + " ON " + condition;
+  }
+
+  /**
+   * Returns whether a few rows of several tables are read fastest with one SELECT whose keys are
+   * constants. That statement has one batch item, and uses its {@linkplain #itemColumn columns}
+   * without a FROM item.
+   */
+  default boolean prefersConstantKeys() {
     return false;
+  }
+
+  /**
+   * Returns a SELECT that fails like an {@link #update} whose guard is not met, and takes only
+   * shared locks. Returns null if an update's lock does not block foreign key checks.
+   */
+  default @Nullable String sharedGuard(
+      String table, List<? extends SqlColumn<?>> columns, String guard) {
+    return null;
   }
 
   /** Returns the SQL expression for a column of the current batch item. */

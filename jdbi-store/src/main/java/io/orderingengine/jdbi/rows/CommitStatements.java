@@ -46,6 +46,7 @@ public final class CommitStatements {
           Table.OUTSIDE_PAYMENTS,
           Table.OPEN_PAYMENTS,
           Table.SHIPMENT_ITEMS,
+          Table.ORDER_REASONS,
           Table.ORDER_CHANGES,
           Table.WRITE_OFFS,
           Table.WRITE_OFF_ENDS,
@@ -219,8 +220,20 @@ public final class CommitStatements {
           texts.computeIfAbsent(
               List.of(writesStates, writesKeys, unused),
               shape -> new UpdateSql<>(rows, writesStates, writesKeys, unused, syntax));
-      return new SqlStatement.Update<>(text.sql, text.columns, updates);
+      return text.sharedGuard != null && onlyChecksUsers(table, updates)
+          ? new SqlStatement.Select<>(text.sharedGuard, text.columns, updates, row -> {})
+          : new SqlStatement.Update<>(text.sql, text.columns, updates);
     };
+  }
+
+  /**
+   * Returns whether a shared lock must be enough. A checkout's foreign key locks its user after the
+   * balance and the options. An exclusive lock, which is taken before them, would deadlock with the
+   * user's other checkouts.
+   */
+  private static <R extends Row> boolean onlyChecksUsers(Table<R> table, List<Update<R>> updates) {
+    return table == Table.USERS
+        && updates.stream().allMatch(each -> each.before().equals(each.after()));
   }
 
   /**

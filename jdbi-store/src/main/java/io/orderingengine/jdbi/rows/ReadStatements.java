@@ -1,7 +1,5 @@
 package io.orderingengine.jdbi.rows;
 
-import static java.util.Comparator.comparingInt;
-
 import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.sql.SqlColumn;
@@ -24,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -32,8 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the statements that read rows by key: one statement per table and key type, regardless of
- * the number of keys, or one {@link CombinedRead}. Idempotency keys are read last, as {@link
- * io.orderingengine.spi.OrderingStore#read} requires.
+ * the number of keys, or one {@link CombinedRead}. All rows of a read belong to one moment.
  */
 public final class ReadStatements {
   private static final List<SqlColumn<Long>> ID =
@@ -45,10 +42,24 @@ public final class ReadStatements {
   private final String skipLocked;
   private final SqlSyntax syntax;
   private final List<TableMapping<?>> mappings;
-  private final boolean combines;
+  private final Isolation isolation;
+  private final Map<List<CombinedRead.Join>, String> combinedTexts = new ConcurrentHashMap<>();
 
-  public ReadStatements(StoreTables tables) {
-    this(tables, "");
+  /** What keeps a commit from falling between the reads of two tables. */
+  private enum Isolation {
+    SNAPSHOT,
+    ONE_STATEMENT,
+    LOCKS
+  }
+
+  /** Returns the variant for a transaction whose statements share one snapshot. */
+  public static ReadStatements inSnapshot(StoreTables tables) {
+    return new ReadStatements(tables, Isolation.SNAPSHOT);
+  }
+
+  /** Returns the variant that works at every isolation level, and without a transaction. */
+  public static ReadStatements asOneStatement(StoreTables tables) {
+    return new ReadStatements(tables, Isolation.ONE_STATEMENT);
   }
 
   /**
@@ -56,13 +67,14 @@ public final class ReadStatements {
    * coupons to their coupons.
    */
   public static ReadStatements locking(StoreTables tables) {
-    return new ReadStatements(tables, tables.syntax().lockClause());
+    return new ReadStatements(tables, Isolation.LOCKS);
   }
 
-  private ReadStatements(StoreTables tables, String lock) {
+  private ReadStatements(StoreTables tables, Isolation isolation) {
+    this.isolation = isolation;
     syntax = tables.syntax();
     mappings = TableMapping.all(tables);
-    combines = lock.isEmpty() && syntax.prefersOneSelect();
+    String lock = isolation == Isolation.LOCKS ? syntax.lockClause() : "";
     byId =
         Table.WITH_ID.stream()
             .collect(Collectors.toMap(table -> table, table -> byId(table, tables, lock)));
@@ -170,19 +182,26 @@ public final class ReadStatements {
 
   /** Returns the statements that read the rows for {@code keys} into {@code found}. */
   public List<Select<?>> of(RowKeys keys, FoundRows found) {
-    if (combines && CombinedRead.fits(keys)) {
-      return List.of(new CombinedRead(syntax, mappings, found).of(keys));
+    if (combines(keys)) {
+      return List.of(new CombinedRead(syntax, mappings, keys, found).select(combinedTexts));
     }
     List<Select<?>> selects = new ArrayList<>();
     for (Table<?> table : keys.tables()) {
       selects.add(Objects.requireNonNull(byId.get(table)).of(keys, found));
     }
-    Map<Table<?>, List<UniqueKey<?>>> others = new TreeMap<>(comparingInt(Table::ordinal));
-    for (UniqueKey<?> key : keys.uniqueKeys()) {
-      others.computeIfAbsent(key.table(), none -> new ArrayList<>()).add(key);
-    }
-    others.forEach(
-        (table, own) -> selects.add(Objects.requireNonNull(byKey.get(table)).of(own, found)));
+    CombinedRead.uniqueKeysByTable(keys)
+        .forEach(
+            (table, own) -> selects.add(Objects.requireNonNull(byKey.get(table)).of(own, found)));
     return selects;
+  }
+
+  private boolean combines(RowKeys keys) {
+    return switch (isolation) {
+      case LOCKS -> false;
+      case SNAPSHOT -> CombinedRead.hasConstantKeys(syntax, keys);
+      case ONE_STATEMENT ->
+          CombinedRead.hasConstantKeys(syntax, keys)
+              || keys.tables().size() + keys.uniqueKeys().size() > 1;
+    };
   }
 }

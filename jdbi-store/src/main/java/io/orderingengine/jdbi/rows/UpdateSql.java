@@ -22,6 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class UpdateSql<R extends Row> {
   final List<SqlColumn<Update<R>>> columns = new ArrayList<>();
   final String sql;
+
+  /**
+   * The statement that only checks the guard, with a shared lock; null if the database has none.
+   */
+  final @Nullable String sharedGuard;
+
   private final List<SqlColumn<R>> states = new ArrayList<>();
   private final List<SqlColumn<R>> replaceableKeys = new ArrayList<>();
   private final boolean writesStates;
@@ -49,7 +55,9 @@ final class UpdateSql<R extends Row> {
         add(column, model);
       }
     }
-    sql = syntax.update(rows.name, columns, String.join(", ", set), String.join(" AND ", guards));
+    String guard = String.join(" AND ", guards);
+    sql = syntax.update(rows.name, columns, String.join(", ", set), guard);
+    sharedGuard = syntax.sharedGuard(rows.name, columns, guard);
   }
 
   /** Returns whether the UPDATE assigns at least one column. */

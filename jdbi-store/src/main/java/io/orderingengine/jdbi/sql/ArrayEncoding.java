@@ -72,14 +72,17 @@ public final class ArrayEncoding {
 
   /** Returns a FROM item that exposes the batch items as a table with the alias {@code d}. */
   public static String table(List<? extends SqlColumn<?>> columns) {
-    String arrays = list(columns, column -> "CAST(? AS " + arrayName(column.type()) + " ARRAY)");
     return "(SELECT "
         + list(columns, ArrayEncoding::value)
-        + " FROM UNNEST("
-        + arrays
-        + ") AS a("
-        + SqlColumn.names(columns)
-        + ")) AS d";
+        + " FROM "
+        + unnest(columns, "a")
+        + ") AS d";
+  }
+
+  /** Returns a FROM item for the arrays, in which timestamps are still numbers. */
+  public static String unnest(List<? extends SqlColumn<?>> columns, String alias) {
+    String arrays = list(columns, column -> "CAST(? AS " + arrayName(column.type()) + " ARRAY)");
+    return "UNNEST(" + arrays + ") AS " + alias + "(" + SqlColumn.names(columns) + ")";
   }
 
   private static String list(

@@ -90,7 +90,7 @@ public final class JoinedTransactions implements TransactionStrategy {
     database = tables.database();
     jdbi = StoreSessionFactory.jdbi(new JoinedConnectionFactory(), logger, database, timeouts);
     this.timeouts = timeouts;
-    reads = new ReadStatements(tables);
+    reads = ReadStatements.asOneStatement(tables);
     writes = new CommitStatements(tables);
     waits = new LockWaitDeadlines(lockTimeout);
     hotRows = new HotRowDetector(tables);
@@ -222,7 +222,7 @@ public final class JoinedTransactions implements TransactionStrategy {
     List<Select<?>> selects = reads.of(keys, rows);
     var known = settingsOfCall.get();
     if (known == null || known.get() != null || !database.readsIsolationWithToken()) {
-      join(step -> step.read(selects));
+      select(selects);
       return rows;
     }
     known.set(

@@ -62,7 +62,10 @@ public final class StoreManagedTransactions implements TransactionStrategy {
     sessions = to.apply(ConnectionPurpose.COMMAND);
     queries = to.apply(ConnectionPurpose.QUERY);
     reports = to.apply(ConnectionPurpose.REPORT);
-    reads = new ReadStatements(tables);
+    reads =
+        database.beginRead(timeouts).isEmpty()
+            ? ReadStatements.asOneStatement(tables)
+            : ReadStatements.inSnapshot(tables);
     writes = new CommitStatements(tables);
     markers = new CommitMarkers(sessions, new IdBlockAllocator(this, tables), tables, timeouts);
   }

@@ -1,7 +1,5 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.coupon.CouponAlreadyUsed;
-import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
@@ -39,25 +37,18 @@ public final class CouponOperations {
       new Use("pay", SalesOrder::checkPayable, SalesOrder::payWithCoupon);
 
   public static OrderOperation<Order> apply(ChosenCoupon.Choice choice) {
-    return of(APPLY, choice, null, false);
+    return of(APPLY, choice, null);
   }
 
   public static OrderOperation<Order> pay(ChosenCoupon.Choice choice) {
-    return of(PAY, choice, null, false);
+    return of(PAY, choice, null);
   }
 
   /**
    * Only the user's issued coupon tells the key of an earlier claim, so that takes a second read.
-   *
-   * @param isReread whether an earlier read has found the coupon taken. A store may read the order
-   *     before a concurrent call's commit and the coupon after it, so only a second read shows
-   *     whether this very order took the coupon.
    */
   private static OrderOperation<Order> of(
-      Use use,
-      ChosenCoupon.Choice choice,
-      @Nullable UniqueKey<CouponClaimRow> claim,
-      boolean isReread) {
+      Use use, ChosenCoupon.Choice choice, @Nullable UniqueKey<CouponClaimRow> claim) {
     return OrderOperation.<Order>deciding(
             use.kind,
             (order, keys) -> {
@@ -67,15 +58,9 @@ public final class CouponOperations {
             update -> {
               UniqueKey<CouponClaimRow> needed =
                   choice.claimKey(update.order().facts().userId(), update.context());
-              if (needed != null && !needed.equals(claim)) {
-                return update.continueWith(queries -> of(use, choice, needed, isReread));
-              }
-              Rejection rejection = call(use, choice, update);
-              boolean isTaken =
-                  rejection instanceof CouponAlreadyUsed || rejection instanceof CouponSoldOut;
-              return isTaken && !isReread
-                  ? update.continueWith(queries -> of(use, choice, claim, true))
-                  : update.decide(rejection);
+              return needed == null || needed.equals(claim)
+                  ? update.decide(call(use, choice, update))
+                  : update.continueWith(queries -> of(use, choice, needed));
             })
         .keyed(fingerprint -> describe(choice, fingerprint), OrderResults::readOrder);
   }

@@ -13,10 +13,11 @@ import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
-import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StoreQueries;
@@ -139,11 +140,7 @@ public record PrefetchedOrder(
   }
 
   public static boolean hasProviderPayments(OrderRows rows) {
-    return hasProviderPayments(rows.order(), rows.payment());
-  }
-
-  private static boolean hasProviderPayments(OrderRow order, PaymentRow payment) {
-    return order.outsideAmount() != null || payment.reference() != null;
+    return rows.order().outsideAmount() != null || rows.payment().reference() != null;
   }
 
   /** Reads the rows again, except the claim. */
@@ -190,65 +187,53 @@ public record PrefetchedOrder(
         : keys.row(Table.BALANCES, rows.order().userId());
   }
 
-  /** Returns whether the prefetched rows still include every row that the order needs. */
+  /**
+   * Returns whether the lookup still holds for a command's rows. An order that consists only of its
+   * own rows may have changed, so that one group can pay and cancel it. An order with a ledger or
+   * shipments must be unchanged: the lookup reads the order's row first, so an equal row proves
+   * that its other queries saw the same moment.
+   */
   public boolean isCurrent(DecisionContext context) {
-    OrderRow order = context.get(Table.ORDERS, rows.order().id());
-    return (order.issuedCouponId() == null
-            || order.issuedCouponId().equals(rows.order().issuedCouponId()))
-        && NullableAmounts.zeroIfNull(order.openPayments())
+    OrderRows now = current(context);
+    boolean hasOtherRows = hasLedger || hasProviderPayments(now) || now.hasShipmentItems();
+    Long coupon = now.order().issuedCouponId();
+    return (coupon == null || coupon.equals(rows.order().issuedCouponId()))
+        && NullableAmounts.zeroIfNull(now.order().openPayments())
             == NullableAmounts.zeroIfNull(rows.order().openPayments())
         && openPayments.stream()
             .allMatch(row -> context.get(Table.OPEN_PAYMENTS, row.id()).checkAt() != null)
-        && areShipmentsCurrent(order, context)
-        && isLedgerCurrent(order, context);
+        && (!hasOtherRows || isUnchanged(now, context));
   }
 
   /**
-   * Returns whether the prefetched shipments are complete. Every shipment increments the order's
-   * version.
+   * Compares all rows, and not only the order's. Schema version 5 records an overpayment without
+   * changing the order, and somebody's own store might read the tables at different moments.
    */
-  private boolean areShipmentsCurrent(OrderRow order, DecisionContext context) {
-    return order.version() == rows.order().version() || !current(context).hasShipmentItems();
+  private boolean isUnchanged(OrderRows now, Rows others) {
+    return now.equals(rows)
+        && areUnchanged(Table.SHIPMENT_ITEMS, shipmentItems, others)
+        && areUnchanged(Table.OUTSIDE_PAYMENTS, ledger.payments(), others)
+        && areUnchanged(Table.REPAYMENTS, ledger.entries(), others);
   }
 
-  /**
-   * Returns whether the prefetched ledger is up to date. Payments are compared in addition to the
-   * order's version, because engines on schema version 5 record an overpayment without incrementing
-   * the version.
-   */
-  private boolean isLedgerCurrent(OrderRow order, DecisionContext context) {
-    return hasLedger
-        ? order.version() == rows.order().version()
-            && ledger.payments().stream()
-                .allMatch(row -> row.equals(context.find(Table.OUTSIDE_PAYMENTS, row.id())))
-        : !hasProviderPayments(order, context.get(Table.PAYMENTS, rows.payment().id()));
-  }
-
-  /**
-   * Loads the ledger. The prefetched ledger entries are replaced by their current rows from {@code
-   * context}.
-   */
-  LedgerPersistence loadLedger(OrderRows current, DecisionContext context) {
-    List<RepaymentRow> entries =
-        ledger.entries().stream().map(row -> context.get(Table.REPAYMENTS, row.id())).toList();
-    return load(
-        current, new StoredLedger(ledger.payments(), entries, ledger.paymentIds()), context);
+  private static <R extends Row> boolean areUnchanged(Table<R> table, List<R> known, Rows now) {
+    return known.stream().allMatch(row -> row.equals(now.find(table, row.id())));
   }
 
   /** Returns the order at the time of the read. */
   public StoredOrder stored() {
     return new StoredOrder(
-        rows, OrderDecoder.decode(rows, exchanges).with(load(rows, ledger, null).ledger()));
+        rows, OrderDecoder.decode(rows, exchanges).with(loadLedger(rows, null).ledger()));
   }
 
-  private static LedgerPersistence load(
-      OrderRows rows, StoredLedger stored, @Nullable DecisionContext context) {
-    var loaded = new LedgerPersistence(rows, stored, context);
-    String paymentId = rows.payment().reference();
-    int payments = stored.payments().size();
+  /** Loads the ledger, which is read-only without a context. */
+  LedgerPersistence loadLedger(OrderRows current, @Nullable DecisionContext context) {
+    var loaded = new LedgerPersistence(current, ledger, context);
+    String paymentId = current.payment().reference();
+    int payments = ledger.payments().size();
     if (paymentId != null
-        && (payments == 0 || (payments == 1 && rows.order().outsideAmount() == null))) {
-      var outline = new OrderOutline(rows);
+        && (payments == 0 || (payments == 1 && current.order().outsideAmount() == null))) {
+      var outline = new OrderOutline(current);
       loaded.assumePaid(paymentId, outline.providerPart(), outline.held());
     }
     return loaded;

@@ -19,7 +19,12 @@ public record StoredOrder(OrderRows rows, OrderFacts facts) {
   /** Reads the ledger and the exchanges of an order only if its facts depend on them. */
   public static StoredOrder read(OrderRows rows, StoreQueries queries) {
     StoredOrder plain = ofNew(rows);
-    return plain.needsMoreRows() ? PrefetchedOrder.of(rows, true, queries).stored() : plain;
+    if (!plain.needsMoreRows()) {
+      return plain;
+    }
+    PrefetchedOrder whole = PrefetchedOrder.of(rows, true, queries);
+    OrderVersions.requireUnchanged(List.of(rows), queries);
+    return whole.stored();
   }
 
   /** Reads the required ledgers and exchanges of several orders in one batch. */
@@ -27,8 +32,10 @@ public record StoredOrder(OrderRows rows, OrderFacts facts) {
     List<StoredOrder> plain = orders.stream().map(StoredOrder::ofNew).toList();
     List<OrderRows> unsure =
         plain.stream().filter(StoredOrder::needsMoreRows).map(StoredOrder::rows).toList();
+    List<PrefetchedOrder> whole = PrefetchedOrder.withLedgers(unsure, queries);
+    OrderVersions.requireUnchanged(unsure, queries);
     Map<Long, StoredOrder> exact =
-        PrefetchedOrder.withLedgers(unsure, queries).stream()
+        whole.stream()
             .map(PrefetchedOrder::stored)
             .collect(Collectors.toMap(StoredOrder::id, order -> order));
     return plain.stream().map(order -> exact.getOrDefault(order.id(), order)).toList();
