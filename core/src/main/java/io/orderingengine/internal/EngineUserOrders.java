@@ -42,8 +42,7 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
   public Optional<Order> findByKey(String key) {
     UniqueKey<CommandKeyRow> used =
         Table.COMMAND_KEYS.key(calls.scope(), PlaceOrder.KIND, Require.key(key));
-    return calls.find(
-        queries -> Optional.ofNullable(queries.find(used)).map(CommandKeyRow::resultId));
+    return calls.findByKey(used);
   }
 
   @Deprecated

@@ -122,6 +122,9 @@ public interface UserOrders {
    * does not prove that the checkout failed, because its commit may still be in progress. To get a
    * definite result, retry the checkout with the same key.
    *
+   * <p>If PostgreSQL has synchronous standbys, waits until they have the order, and throws {@link
+   * io.orderingengine.exception.OutcomeUnknownException} if that wait fails.
+   *
    * @param key identifies the request, so that a retry takes effect once; only the shop can store a
    *     note, with {@link Orders#withReason}
    */

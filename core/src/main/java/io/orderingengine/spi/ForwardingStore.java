@@ -99,6 +99,11 @@ public abstract class ForwardingStore implements OrderingStore {
   }
 
   @Override
+  public void awaitDurability() {
+    store.awaitDurability();
+  }
+
+  @Override
   public void close() {
     store.close();
   }

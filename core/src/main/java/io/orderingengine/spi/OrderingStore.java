@@ -166,6 +166,16 @@ public interface OrderingStore extends AutoCloseable {
    */
   default void abort(HostTransactionLostException lost) {}
 
+  /**
+   * Waits until the rows that earlier reads have returned are as durable as a successful {@link
+   * #commit}. The engine calls this method before it reports an earlier call's result, because a
+   * database may show a commit that its replicas lack. A {@linkplain #joined joined} store may
+   * instead make the application's commit wait. The default implementation does nothing.
+   *
+   * @throws OutcomeUnknownException if the wait fails or times out
+   */
+  default void awaitDurability() {}
+
   /** Releases the resources that the store itself has opened. */
   @Override
   void close();

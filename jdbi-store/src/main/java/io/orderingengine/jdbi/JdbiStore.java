@@ -3,6 +3,7 @@ package io.orderingengine.jdbi;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.rows.SqlStoreQueries;
+import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.transaction.IdBlockAllocator;
 import io.orderingengine.jdbi.transaction.JoinedTransactions;
 import io.orderingengine.jdbi.transaction.TransactionStrategy;
@@ -17,6 +18,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.support.Require;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -171,6 +173,14 @@ public final class JdbiStore implements OrderingStore {
   @Override
   public void requireUnused(UniqueKey<CommandKeyRow> key) {
     transactions.requireUnused(key);
+  }
+
+  @Override
+  public void awaitDurability() {
+    List<SqlStatement> barrier = tables.database().replicationBarrier();
+    if (!barrier.isEmpty()) {
+      transactions.awaitStandbys(barrier);
+    }
   }
 
   @Override

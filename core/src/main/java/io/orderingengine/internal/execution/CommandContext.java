@@ -1,5 +1,6 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.IdGenerator;
 import io.orderingengine.internal.sales.SalesRecorder;
@@ -57,6 +58,13 @@ public record CommandContext(
 
   DecisionContext decision(Rows rows, Instant now) {
     return new DecisionContext(rows, now, this, sold != null);
+  }
+
+  /** Waits until the commit that a replay reports is durable. Other decisions do not wait. */
+  void awaitIfReplay(Decision<?> decision) {
+    if (decision instanceof Decision.Replay) {
+      store.awaitDurability();
+    }
   }
 
   void commit(Changes changes) {

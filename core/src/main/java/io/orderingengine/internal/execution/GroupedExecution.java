@@ -96,6 +96,7 @@ public final class GroupedExecution implements ExecutionStrategy {
   }
 
   private <T> Outcome<T> outcome(Decision<T> decision) {
+    context.awaitIfReplay(decision);
     return decision.outcome(this::readResult, context::now);
   }
 

@@ -319,6 +319,11 @@ public final class CommandGateway {
     return read(queries -> DryRun.of(lookup.command(queries), store::read, queries, now()));
   }
 
+  /** Waits until the rows that were read are durable; see {@link OrderingStore#awaitDurability}. */
+  public void awaitDurability() {
+    Objects.requireNonNullElse(context.store().joined(), context.store()).awaitDurability();
+  }
+
   /** Returns whether the application has a transaction open on the calling thread. */
   public boolean isJoined() {
     return context.store().joined() != null;

@@ -15,12 +15,14 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.support.Require;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
@@ -149,6 +151,20 @@ public record OrderGateway(
             id.apply(queries)
                 .map(found -> visible(found, queries))
                 .map(rows -> OrderConverter.order(rows, tracking(), queries)));
+  }
+
+  /**
+   * Finds the order that a checkout's key has created. Reads the order after the wait for
+   * durability, so that an order that a failover has lost meanwhile is not found.
+   */
+  public Optional<Order> findByKey(UniqueKey<CommandKeyRow> key) {
+    return gateway
+        .find(queries -> queries.find(key), CommandKeyRow::resultId)
+        .flatMap(
+            id -> {
+              gateway.awaitDurability();
+              return find(queries -> Optional.of(id));
+            });
   }
 
   /** Runs a query on an order, if the order exists and is visible to the caller. */

@@ -120,6 +120,25 @@ public interface Database {
    */
   List<Simple> beginWrite(Timeouts timeouts);
 
+  /**
+   * Returns statements after which a transaction's commit waits until the synchronous standbys have
+   * all earlier commits. Returns no statements if the server has no such standbys, or never shows a
+   * commit that they lack.
+   */
+  default List<SqlStatement> replicationBarrier() {
+    return List.of();
+  }
+
+  /** Returns whether {@link #replicationBarrier} depends on what the latest transaction found. */
+  default boolean probesStandbys() {
+    return false;
+  }
+
+  /** Returns the statements that end a refused commit, and refresh {@link #replicationBarrier}. */
+  default List<Simple> rollbackOfCommit() {
+    return List.of(Simple.ROLLBACK);
+  }
+
   /** Returns whether a failure in the driver can leave a part of a response on a socket. */
   default boolean needsConnectionGuard() {
     return true;

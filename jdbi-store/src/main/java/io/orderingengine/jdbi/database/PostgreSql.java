@@ -46,6 +46,7 @@ public final class PostgreSql implements Database {
   /** The cached SQL text of each round trip, keyed by its statements and row counts. */
   private final Map<List<Object>, String> sqlCache = new ConcurrentHashMap<>();
 
+  private final PostgreSqlStandbys standbys = new PostgreSqlStandbys();
   private final Duration deadlockTimeout;
   private final boolean mayQueue;
 
@@ -86,8 +87,11 @@ public final class PostgreSql implements Database {
             "SELECT e FROM current_setting('server_encoding') AS e WHERE e <> 'UTF8'",
             "the database cannot store all characters: create one with ENCODING 'UTF8'");
     requireMultiStatements(handle.getConnection());
-    return new PostgreSql(
-        PostgreSqlSettings.deadlockTimeout(handle), PostgreSqlHotRowQueue.isPermitted(handle));
+    var checked =
+        new PostgreSql(
+            PostgreSqlSettings.deadlockTimeout(handle), PostgreSqlHotRowQueue.isPermitted(handle));
+    checked.standbys.inspect(handle);
+    return checked;
   }
 
   /** Checks that the driver can send statements with different result columns in one round trip. */
@@ -158,6 +162,21 @@ public final class PostgreSql implements Database {
   }
 
   @Override
+  public List<SqlStatement> replicationBarrier() {
+    return standbys.barrier();
+  }
+
+  @Override
+  public boolean probesStandbys() {
+    return true;
+  }
+
+  @Override
+  public List<Simple> rollbackOfCommit() {
+    return List.of(Simple.ROLLBACK, PostgreSqlStandbys.PROBE);
+  }
+
+  @Override
   public JoinedStepSettings joinedSettings(Handle handle, boolean isLockingQuery) {
     return PostgreSqlSettings.join(handle, deadlockTimeout);
   }
@@ -207,7 +226,11 @@ public final class PostgreSql implements Database {
         if (step.parts().get(0) instanceof Select<?> select) {
           JdbcStatements.read(statement, select);
         }
+        standbys.observe(step.parts().get(0), statement);
         statement.getMoreResults();
+      }
+      if (statements.contains(Simple.COMMIT)) {
+        standbys.requireConfirmed(statement);
       }
     } catch (SQLException e) {
       throw isGuardFailure(e) ? SqlErrorKind.guardFailure(e) : e;

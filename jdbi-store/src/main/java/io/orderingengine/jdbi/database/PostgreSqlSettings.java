@@ -63,7 +63,8 @@ final class PostgreSqlSettings {
    */
   static Simple set(Duration statement, Timeouts timeouts) {
     return new Simple(
-        "SELECT "
+        PostgreSqlStandbys.PROBE.sql()
+            + ", "
             + local("statement_timeout", String.valueOf(statement.toMillis()))
             + ", "
             + local("lock_timeout", String.valueOf(timeouts.lock().toMillis()))

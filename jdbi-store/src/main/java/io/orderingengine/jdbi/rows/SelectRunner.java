@@ -2,7 +2,10 @@ package io.orderingengine.jdbi.rows;
 
 import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.spi.FoundRows;
+import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.time.Instant;
@@ -26,10 +29,15 @@ final class SelectRunner {
 
   private final QueryRunner runner;
   private final List<TableMapping<?>> mappings;
+  private final StoreTables tables;
+
+  /** Created on first use, because most instances serve a single report. */
+  private volatile @Nullable ReadStatements reads;
 
   SelectRunner(QueryRunner runner, StoreTables tables, String lock) {
     this.runner = runner;
     this.lock = lock;
+    this.tables = tables;
     syntax = tables.syntax();
     mappings = TableMapping.all(tables);
   }
@@ -57,6 +65,22 @@ final class SelectRunner {
         "SELECT " + columnsFrom(table) + clauses,
         arguments,
         (results, context) -> mapping(table).read(results, 1));
+  }
+
+  /**
+   * Finds a row as a command's read does: in one round trip, with the statements that begin the
+   * store's transactions.
+   */
+  <R> @Nullable R findInTransaction(UniqueKey<R> key) {
+    ReadStatements statements = reads;
+    if (statements == null) {
+      statements = new ReadStatements(tables);
+      reads = statements;
+    }
+    RowKeys keys = RowKeys.builder().row(key).build();
+    var found = new FoundRows(keys);
+    runner.select(statements.of(keys, found));
+    return found.find(key);
   }
 
   <R> List<R> list(String sql, List<?> arguments, RowMapper<R> mapper) {

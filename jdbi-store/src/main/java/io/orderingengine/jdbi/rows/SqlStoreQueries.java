@@ -59,6 +59,7 @@ import org.jspecify.annotations.Nullable;
 public final class SqlStoreQueries implements StoreQueries {
   private final SelectRunner runner;
   private final SqlSyntax syntax;
+  private final boolean probesStandbys;
   private final OrderBatchReader batches;
   private final OrderQueries orders;
   private final StockQueries stock;
@@ -77,6 +78,7 @@ public final class SqlStoreQueries implements StoreQueries {
   private SqlStoreQueries(QueryRunner runner, StoreTables tables, String lock) {
     this.runner = new SelectRunner(runner, tables, lock);
     syntax = tables.syntax();
+    probesStandbys = tables.database().probesStandbys();
     batches = new OrderBatchReader(runner, tables);
     orders = new OrderQueries(this.runner);
     stock = new StockQueries(this.runner);
@@ -100,6 +102,9 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public <R> @Nullable R find(UniqueKey<R> key) {
+    if (probesStandbys && key.table().equals(Table.COMMAND_KEYS)) {
+      return runner.findInTransaction(key); // the caller then needs a current replication barrier
+    }
     String where =
         key.table().keyColumns().stream()
             .map(column -> "t." + column.name() + " = " + parameter(column))

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>After a failed guard or constraint, the rollback reads the row in its own round trip.
  *   <li>After a lock wait, a locking read also waits for a copy that is still running.
  *   <li>After any other error, or if these reads fail, the store raises the row past {@code n}
- *       unless it holds {@code n}, so that the statements fail if they arrive late.
+ *       unless it holds {@code n}, so that the statements fail if they arrive late. It writes the
+ *       row in either case, because only a commit that writes waits for synchronous standbys.
  * </ul>
  *
  * <p>A marker also records the schema version of its process. To stop processes of an incompatible
@@ -249,8 +250,9 @@ final class CommitMarkers {
     sessions.commit(
         List.of(
             new Simple(
-                "UPDATE %s SET transaction_number = %s WHERE id = %s AND transaction_number < %s"
-                    .formatted(table, marker.number + 1, marker.id, marker.number)),
+                ("UPDATE %s SET transaction_number = CASE WHEN transaction_number < %s THEN %s"
+                        + " ELSE transaction_number END WHERE id = %s")
+                    .formatted(table, marker.number, marker.number + 1, marker.id)),
             Select.of(selectNumber(marker), row -> found.set(row.getLong(1)))));
     if (found.get() == null) {
       throw new StoreException("row " + marker.id + " of " + table + " was deleted");

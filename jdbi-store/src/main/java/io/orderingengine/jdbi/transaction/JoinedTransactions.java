@@ -304,6 +304,11 @@ public final class JoinedTransactions implements TransactionStrategy {
   }
 
   @Override
+  public void awaitStandbys(List<SqlStatement> barrier) {
+    run(barrier);
+  }
+
+  @Override
   public void abort(HostTransactionLostException lost) {
     try {
       if (!(connectionSource instanceof JtaConnectionSource jta && jta.markForRollback())) {

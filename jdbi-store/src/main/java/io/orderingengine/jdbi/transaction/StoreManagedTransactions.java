@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.ResponseToken;
@@ -107,6 +108,19 @@ public final class StoreManagedTransactions implements TransactionStrategy {
     markers.release(marker);
   }
 
+  /** Makes one attempt, because a second could reach a promoted standby that lacks the rows. */
+  @Override
+  public void awaitStandbys(List<SqlStatement> barrier) {
+    try {
+      queries.commit(barrier);
+    } catch (StoreException e) {
+      throw new OutcomeUnknownException(
+          "an earlier call has committed, but the synchronous standbys have not confirmed it, so a"
+              + " failover may lose it: retry with the same idempotency key",
+          e);
+    }
+  }
+
   @Override
   public RowKeys lockedRows(RowKeys keys) {
     Map<Table<? extends Row>, Set<Long>> held = new HashMap<>();
@@ -154,12 +168,13 @@ public final class StoreManagedTransactions implements TransactionStrategy {
           statements,
           error ->
               isRefusal(error) && !isLockWait(error)
-                  ? number.addTo(ROLLBACK, database.syntax(), markers.selectNumber(marker))
+                  ? number.addTo(
+                      database.rollbackOfCommit(), database.syntax(), markers.selectNumber(marker))
                   : ROLLBACK);
       return null;
     } catch (SQLException e) {
       if (number.hasArrived()) {
-        return marker.isCommitted(number.value()) ? null : new Failure(e, true);
+        return afterCopy(e, marker.isCommitted(number.value()));
       }
       return isRefusal(e) && isLockWait(e)
           ? afterLockWait(e, session, marker)
@@ -172,10 +187,20 @@ public final class StoreManagedTransactions implements TransactionStrategy {
   private @Nullable Failure afterLockWait(
       SQLException error, StoreSession session, CommitMarker marker) {
     try {
-      return markers.isCommittedWhenUnlocked(marker, session) ? null : new Failure(error, true);
+      return afterCopy(error, markers.isCommittedWhenUnlocked(marker, session));
     } catch (SQLException | JdbiException | StoreException stillLocked) {
       return new Failure(error, false);
     }
+  }
+
+  /**
+   * Returns the result of a refused commit, of which another copy may have committed. Synchronous
+   * standbys may lack that copy, so the outcome then remains to be resolved.
+   */
+  private @Nullable Failure afterCopy(SQLException error, boolean isCommitted) {
+    return isCommitted && database.replicationBarrier().isEmpty()
+        ? null
+        : new Failure(error, !isCommitted);
   }
 
   /** Returns whether the server refused the copy of the commit that the error belongs to. */

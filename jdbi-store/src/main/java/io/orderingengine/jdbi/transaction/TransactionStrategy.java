@@ -47,6 +47,9 @@ public interface TransactionStrategy extends QueryRunner {
     return calls.get();
   }
 
+  /** Runs a replication barrier, so that the commit of its transaction waits for the standbys. */
+  void awaitStandbys(List<SqlStatement> barrier);
+
   /** Prevents the application from committing its transaction. */
   default void abort(HostTransactionLostException lost) {}
 

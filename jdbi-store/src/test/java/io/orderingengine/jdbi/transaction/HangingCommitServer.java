@@ -38,8 +38,23 @@ final class HangingCommitServer implements AutoCloseable {
     CompletableFuture<Void> probe = CompletableFuture.runAsync(() -> commitUntil(seen));
     Polling.until("a commit hangs", () -> hangingCommits() == 1);
     seen.set(true);
-    sql("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+    endWait("pg_cancel_backend");
     probe.get();
+  }
+
+  /**
+   * Ends the wait of the only hanging commit, which becomes visible although no standby has it.
+   *
+   * @param function {@code pg_cancel_backend} or {@code pg_terminate_backend}
+   */
+  void endWait(String function) throws Exception {
+    long pid = count("SELECT max(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+    String waiting = " FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND pid = " + pid;
+    long transaction = count("SELECT CAST(CAST(backend_xid AS TEXT) AS BIGINT)" + waiting);
+    sql("SELECT " + function + "(pid)" + waiting);
+    Polling.until(
+        "the wait has ended",
+        () -> count("SELECT count(*)" + waiting + " AND backend_xid = '" + transaction + "'") == 0);
   }
 
   private void commitUntil(AtomicBoolean seen) {

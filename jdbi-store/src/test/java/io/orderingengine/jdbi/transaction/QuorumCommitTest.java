@@ -1,0 +1,217 @@
+package io.orderingengine.jdbi.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
+import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.TransactionFramework;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.value.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Tests that no call reports an order that a synchronous standby lacks. PostgreSQL shows such an
+ * order once the commit's wait for the standby is interrupted. Starts its own server.
+ */
+@Tag("everything")
+class QuorumCommitTest {
+  private static final String KEY = "cart-17";
+  private static final String TERMINATE = "pg_terminate_backend";
+  private static final String CANCEL = "pg_cancel_backend";
+
+  private static HangingCommitServer hanging;
+
+  private final AtomicBoolean repeatsCommit = new AtomicBoolean();
+  private final List<String> sent = new CopyOnWriteArrayList<>();
+  private HikariDataSource pool;
+  private MugShopFixture shop;
+
+  @BeforeAll
+  static void start() throws Exception {
+    hanging = new HangingCommitServer();
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    hanging.close();
+  }
+
+  @BeforeEach
+  void open() {
+    String prefix = TestDatabase.newPrefix();
+    Schema.in(hanging.server.dataSource()).tablePrefix(prefix).createIfMissing();
+    DataSource repeating =
+        JdbcProxy.statements(
+            hanging.server.dataSource(),
+            (sql, proceed) -> {
+              sent.add(sql);
+              if (sql.endsWith("COMMIT") && repeatsCommit.getAndSet(false)) {
+                proceed.call();
+              }
+              return proceed.call();
+            });
+    pool = TestDatabase.pool(repeating);
+    shop =
+        new MugShopFixture(
+            JdbiStore.of(pool)
+                .tablePrefix(prefix)
+                .outcomeTimeout(Duration.ofMillis(1))
+                .joining(() -> TransactionFramework.currentSpringConnection(pool))
+                .build());
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    hanging.releaseCommits();
+    shop.close();
+    pool.close();
+  }
+
+  /** Starts a checkout, and interrupts its wait for the standby. */
+  private CompletableFuture<Outcome<Order>> buyAndEndWait(String function) throws Exception {
+    hanging.hangCommits();
+    CompletableFuture<Outcome<Order>> outcome = inBackground(() -> shop.buy(KEY));
+    assertWaits(outcome);
+    hanging.endWait(function);
+    return outcome;
+  }
+
+  private void leaveUnreplicatedOrder() throws Exception {
+    CompletableFuture<Outcome<Order>> outcome = buyAndEndWait(TERMINATE);
+    Polling.until("the call waits again", () -> outcome.isDone() || hanging.hangingCommits() > 0);
+    if (!outcome.isDone()) {
+      hanging.endWait(TERMINATE);
+    }
+    Polling.until("the call has ended", outcome::isDone);
+    assertThat(MugShopFixture.orders(shop.store)).as("visible orders").hasSize(2);
+  }
+
+  private static <T> CompletableFuture<T> inBackground(Supplier<T> call) {
+    return CompletableFuture.supplyAsync(call, task -> new Thread(task).start());
+  }
+
+  private static void assertWaits(CompletableFuture<?> call) throws Exception {
+    Polling.until("the call waits or ends", () -> call.isDone() || hanging.hangingCommits() > 0);
+    assertThat(call).as("the call, while the standby is missing").isNotDone();
+  }
+
+  private static <T> T afterStandbyReturns(CompletableFuture<T> call) throws Exception {
+    assertWaits(call);
+    hanging.releaseCommits();
+    return call.get();
+  }
+
+  private void assertSoldAfterStandbyReturns(CompletableFuture<Outcome<Order>> call)
+      throws Exception {
+    assertThat(afterStandbyReturns(call).rejection()).isEmpty();
+    shop.assertSold(shop.store, 1);
+  }
+
+  private <T> T inTransaction(boolean isReadOnly, Supplier<T> call) {
+    var transactions = new TransactionTemplate(new DataSourceTransactionManager(pool));
+    transactions.setReadOnly(isReadOnly);
+    return transactions.execute(status -> call.get());
+  }
+
+  private Optional<Order> findByKey() {
+    return shop.engine.orders().forUser(shop.user).findByKey(KEY);
+  }
+
+  @Test
+  void checkoutWaitsAgainAfterItsSessionIsTerminated() throws Exception {
+    assertSoldAfterStandbyReturns(buyAndEndWait(TERMINATE));
+  }
+
+  @Test
+  void checkoutWaitsAgainAfterItsWaitIsCancelled() throws Exception {
+    assertSoldAfterStandbyReturns(buyAndEndWait(CANCEL));
+  }
+
+  @Test
+  void commitThatWasSentTwiceWaitsAgain() throws Exception {
+    repeatsCommit.set(true);
+    assertSoldAfterStandbyReturns(buyAndEndWait(CANCEL));
+  }
+
+  @Test
+  void retryWaits() throws Exception {
+    leaveUnreplicatedOrder();
+    assertSoldAfterStandbyReturns(inBackground(() -> shop.buy(KEY)));
+  }
+
+  @Test
+  void asyncRetryWaits() throws Exception {
+    leaveUnreplicatedOrder();
+    Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
+    assertSoldAfterStandbyReturns(
+        shop.engine.orders().checkoutAsync(cart, KEY).toCompletableFuture());
+  }
+
+  @Test
+  void outcomeOfRetryIsUnknownIfItsWaitIsInterrupted() throws Exception {
+    leaveUnreplicatedOrder();
+    for (String function : List.of(TERMINATE, CANCEL)) {
+      CompletableFuture<Outcome<Order>> retry = inBackground(() -> shop.buy(KEY));
+      assertWaits(retry);
+      hanging.endWait(function);
+      assertThatThrownBy(retry::join).hasCauseInstanceOf(OutcomeUnknownException.class);
+    }
+  }
+
+  @Test
+  void transactionWithRetryWaitsAtItsCommit() throws Exception {
+    leaveUnreplicatedOrder();
+    assertSoldAfterStandbyReturns(inBackground(() -> inTransaction(false, () -> shop.buy(KEY))));
+  }
+
+  @Test
+  void findByKeyWaits() throws Exception {
+    leaveUnreplicatedOrder();
+    assertThat(afterStandbyReturns(inBackground(this::findByKey))).isPresent();
+  }
+
+  @Test
+  void readOnlyTransactionWithFindByKeyWaitsAtItsCommit() throws Exception {
+    leaveUnreplicatedOrder();
+    assertThat(afterStandbyReturns(inBackground(() -> inTransaction(true, this::findByKey))))
+        .isPresent();
+  }
+
+  @Test
+  void rejectionAndUnusedKeyDoNotWait() throws Exception {
+    hanging.hangCommits();
+    assertThat(shop.buyTooMany().rejection()).isPresent();
+    assertThat(findByKey()).isEmpty();
+  }
+
+  @Test
+  void retrySendsNoBarrierWithoutSynchronousStandbys() {
+    shop.buy(KEY).orElseThrow();
+    assertThat(shop.buy(KEY).wasReplayed()).isTrue();
+    assertThat(findByKey()).isPresent();
+    assertThat(sent).noneMatch(sql -> sql.contains("pg_logical_emit_message"));
+  }
+}
