@@ -55,6 +55,22 @@ record InnoDbErrorClassifier(
           // to a read-only server or transaction.
           Set.of(1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1290, 1792, 1836));
 
+  /**
+   * The errors that quote a value or a part of the SQL text: a duplicate key, a syntax error, and
+   * values that cannot be converted.
+   */
+  private static final Set<Integer> QUOTING =
+      Set.of(1062, 1586, 1064, 1292, 1300, 1366, 1367, 1411, 1525, 3141, 3854);
+
+  /** Also drops the SQL text, which MariaDB's driver can append in a line of its own. */
+  @Override
+  public String withoutValues(SQLException e) {
+    String message = String.valueOf(e.getMessage()).replaceFirst("(?s)\nQuery is: .*", "");
+    return QUOTING.contains(e.getErrorCode())
+        ? message.replaceFirst("(?s)'(.*'(?= for (key|column) )|.*)", "'...'")
+        : message;
+  }
+
   @Override
   public SqlErrorKind classify(SQLException e) {
     return SqlErrorKind.of(e, e.getErrorCode(), errorKinds);
@@ -62,7 +78,7 @@ record InnoDbErrorClassifier(
 
   @Override
   public boolean provesNotCommitted(SQLException e) {
-    return notCommittedCodes.contains(e.getErrorCode());
+    return notCommittedCodes.contains(e.getErrorCode()) || SqlErrorKind.isNotSent(e);
   }
 
   /**

@@ -47,15 +47,17 @@ public final class MariaDb extends InnoDb {
   private static final String NO_RETRY = "wsrep_retry_autocommit=0";
 
   private final SqlSyntax syntax;
+  private final PacketLimit packets;
   private final boolean isCluster;
   private final boolean hasSnapshotIsolation;
 
   /** Creates an instance that has not inspected the server's settings yet. */
   public MariaDb() {
-    this(false, false);
+    this(false, false, PacketLimit.UNKNOWN);
   }
 
-  private MariaDb(boolean isCluster, boolean hasSnapshotIsolation) {
+  private MariaDb(boolean isCluster, boolean hasSnapshotIsolation, PacketLimit packets) {
+    this.packets = packets;
     syntax = new MariaDbSyntax(isCluster, hasSnapshotIsolation);
     this.isCluster = isCluster;
     this.hasSnapshotIsolation = hasSnapshotIsolation;
@@ -98,7 +100,10 @@ public final class MariaDb extends InnoDb {
         "SELECT 'off' WHERE NOT (@@foreign_key_checks AND @@check_constraint_checks)",
         "foreign keys and checks would not be enforced: set foreign_key_checks and"
             + " check_constraint_checks to 1");
-    return new MariaDb(settings.returnsRow(CLUSTER), settings.returnsRow(SNAPSHOT_ISOLATION));
+    return new MariaDb(
+        settings.returnsRow(CLUSTER),
+        settings.returnsRow(SNAPSHOT_ISOLATION),
+        PacketLimit.of(handle.getConnection()));
   }
 
   /**
@@ -145,9 +150,10 @@ public final class MariaDb extends InnoDb {
   public void send(
       Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
       throws SQLException {
-    String prefix = settingsPrefix(timeouts, statements);
+    String sql = compoundSql(settingsPrefix(timeouts, statements), statements);
+    packets.requireFits(connection, sql);
     try (Statement statement = JdbcStatements.fetchingAllRows(connection.createStatement())) {
-      statement.execute(compoundSql(prefix, statements));
+      statement.execute(sql);
       for (SqlStatement each : statements) {
         if (each instanceof Select<?> select) {
           JdbcStatements.read(statement, select);

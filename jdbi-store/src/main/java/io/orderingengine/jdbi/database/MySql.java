@@ -62,15 +62,20 @@ public final class MySql extends InnoDb {
 
   private static final SqlSyntax SYNTAX = new MySqlSyntax();
 
+  private final PacketLimit packets;
   private final boolean allowsMultiQueries;
   private final @Nullable MultiQuerySwitch multiQuerySwitch;
 
   /** Creates an instance that has not inspected the server's settings yet. */
   public MySql() {
-    this(false, null);
+    this(false, null, PacketLimit.UNKNOWN);
   }
 
-  private MySql(boolean allowsMultiQueries, @Nullable MultiQuerySwitch multiQuerySwitch) {
+  private MySql(
+      boolean allowsMultiQueries,
+      @Nullable MultiQuerySwitch multiQuerySwitch,
+      PacketLimit packets) {
+    this.packets = packets;
     this.multiQuerySwitch = multiQuerySwitch;
     this.allowsMultiQueries = allowsMultiQueries;
   }
@@ -128,7 +133,7 @@ public final class MySql extends InnoDb {
           "the pool's connections are read-only, so Connector/J sends no updates: add"
               + " allowMultiQueries=true to the URL, or make the connections writable");
     }
-    return new MySql(multiQueries, null);
+    return new MySql(multiQueries, null, PacketLimit.of(connection));
   }
 
   @Override
@@ -145,7 +150,7 @@ public final class MySql extends InnoDb {
               + " and set allowMultiQueries=true in the URL",
           "false");
     }
-    return new MySql(allowsMultiQueries, working);
+    return new MySql(allowsMultiQueries, working, packets);
   }
 
   /**
@@ -240,7 +245,7 @@ public final class MySql extends InnoDb {
     try {
       run(connection, all, InnoDbSyntax::inlinedSql);
     } catch (SQLException e) {
-      if (!SqlErrorKind.isConnectionLost(e)) {
+      if (!SqlErrorKind.isConnectionLost(e) && !SqlErrorKind.isNotSent(e)) {
         restoreTimeouts(connection, e);
       }
       throw e.getErrorCode() == OUT_OF_RANGE ? SqlErrorKind.guardFailure(e) : e;
@@ -321,7 +326,7 @@ public final class MySql extends InnoDb {
     return statement;
   }
 
-  private static void sendTogether(
+  private void sendTogether(
       Connection connection, List<? extends SqlStatement> statements, List<String> texts)
       throws SQLException {
     var all = new StringJoiner(";\n");
@@ -331,8 +336,10 @@ public final class MySql extends InnoDb {
         all.add(GUARD.formatted(update.items().size()));
       }
     }
+    String sql = all.toString();
+    packets.requireFits(connection, sql);
     try (Statement statement = statement(connection)) {
-      statement.execute(all.toString());
+      statement.execute(sql);
       for (SqlStatement each : statements) {
         if (each instanceof Select<?> select) {
           JdbcStatements.read(statement, select);

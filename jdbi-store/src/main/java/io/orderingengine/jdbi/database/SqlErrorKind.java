@@ -36,6 +36,9 @@ public enum SqlErrorKind {
    */
   static final String GUARD = "OE001";
 
+  /** The custom SQL state for statements that the store has refused to send. */
+  static final String NOT_SENT = "OE002";
+
   /**
    * The SQL states for a write in a read-only transaction: the standard 25006, and S1009, with
    * which Connector/J rejects the write on the client.
@@ -90,6 +93,11 @@ public enum SqlErrorKind {
 
   public static boolean isGuardFailure(SQLException e) {
     return GUARD.equals(e.getSQLState());
+  }
+
+  /** Returns whether the store refused a round trip before it sent any of its statements. */
+  public static boolean isNotSent(Exception e) {
+    return e instanceof SQLException error && NOT_SENT.equals(error.getSQLState());
   }
 
   /** Returns whether a write failed because the server or the transaction is read-only. */

@@ -266,6 +266,8 @@ final class JoinedStep {
       RuntimeException failure = isReadOnly(e) ? readOnly(e) : failure(e, database);
       if (failure instanceof HostTransactionLostException lost) {
         abort(lost);
+      } else if (SqlErrorKind.isNotSent(e)) {
+        mayBePartial = false; // not even the savepoint was set
       } else {
         rollBackAfter(failure);
       }

@@ -1,42 +1,52 @@
 package io.orderingengine.jdbi.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.contract.StoreInvariants;
+import io.orderingengine.jdbi.DatabaseException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.TransactionFramework;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Tests that expiring many large orders does not exceed {@code max_allowed_packet} on MariaDB and
- * MySQL. Creating the orders takes several seconds, so the test lowers the packet size to need
- * fewer orders.
+ * Tests large commits against {@code max_allowed_packet} on MariaDB and MySQL. Creating the orders
+ * takes several seconds, so the tests lower the packet size to need fewer orders.
  */
 @Tag("everything")
 @Isolated("it changes a setting of the server")
 class PacketSizeTest {
   private static final int PACKET = 256 * 1024;
+  private static final int SMALL_PACKET = 64 * 1024;
   private static final int ORDERS = 400;
   private static final int LINES = 20;
 
@@ -77,6 +87,66 @@ class PacketSizeTest {
       assertThat(List.of(engine.orders().expireUnpaid(1_000), engine.orders().expireUnpaid(1_000)))
           .containsExactly(ORDERS, 0);
       StoreInvariants.assertHolds(store);
+    } finally {
+      setPacket(database, before);
+    }
+  }
+
+  private static Checkout withMetadata(MugShopFixture shop, int keys) {
+    Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
+    for (int i = 0; i < keys; i++) {
+      cart = cart.metadata("k" + i, "😀".repeat(500));
+    }
+    return cart;
+  }
+
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void oversizedGroupIsSplitAndOversizedCommandFailsAlone(DatabaseKind kind) throws SQLException {
+    DataSource database = kind.newDatabase();
+    Schema.in(database).createIfMissing();
+    long before = setPacket(database, SMALL_PACKET);
+    try (HikariDataSource pool = TestDatabase.pool(database);
+        var shop = new MugShopFixture(JdbiStore.of(pool).build(), Duration.ofSeconds(10))) {
+      List<CompletableFuture<Outcome<Order>>> outcomes = new ArrayList<>();
+      for (int i = 0; i <= 40; i++) {
+        Checkout cart = withMetadata(shop, i == 20 ? Checkout.MAX_METADATA_KEYS : i % 2 * 4);
+        outcomes.add(shop.engine.orders().checkoutAsync(cart).toCompletableFuture());
+      }
+
+      assertThatThrownBy(outcomes.remove(20)::join)
+          .cause()
+          .isInstanceOf(DatabaseException.class)
+          .hasMessageContaining("max_allowed_packet");
+      outcomes.forEach(MugShopFixture::assertSold);
+      shop.assertSold(shop.store, 40);
+    } finally {
+      setPacket(database, before);
+    }
+  }
+
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void oversizedCommandLeavesTheApplicationsTransactionUsable(DatabaseKind kind)
+      throws SQLException {
+    DataSource database = kind.newDatabase();
+    Schema.in(database).createIfMissing();
+    long before = setPacket(database, SMALL_PACKET);
+    try (HikariDataSource pool = TestDatabase.pool(database);
+        var shop =
+            new MugShopFixture(
+                JdbiStore.of(pool)
+                    .joining(() -> TransactionFramework.currentSpringConnection(pool))
+                    .build())) {
+      Checkout oversized = withMetadata(shop, Checkout.MAX_METADATA_KEYS);
+      new TransactionTemplate(new DataSourceTransactionManager(pool))
+          .executeWithoutResult(
+              status -> {
+                shop.buy().orElseThrow();
+                assertThatThrownBy(() -> shop.engine.orders().checkout(oversized).orElseThrow())
+                    .isInstanceOf(DatabaseException.class)
+                    .hasMessageContaining("max_allowed_packet");
+                shop.buy().orElseThrow();
+              });
+      shop.assertSold(shop.store, 2);
     } finally {
       setPacket(database, before);
     }
