@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when the database reports an error. The cause is the {@link SQLException}. Nothing was
- * written.
+ * written. The message omits the values of rows, but the cause may contain them.
  */
 public final class DatabaseException extends StoreException {
   private static final long serialVersionUID = 1;

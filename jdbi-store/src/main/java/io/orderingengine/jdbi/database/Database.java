@@ -200,6 +200,14 @@ public interface Database {
   }
 
   /**
+   * Returns whether a transaction that reads from a snapshot fails to update a row that a newer
+   * commit has only guarded, that is, updated without changing a value.
+   */
+  default boolean detectsNewerGuards() {
+    return true;
+  }
+
+  /**
    * Returns the lock that serializes the write transactions of this process, if the database needs
    * one.
    */

@@ -135,6 +135,12 @@ public final class H2 implements Database {
     return false;
   }
 
+  /** Returns false: H2 compares the values of a row, and not its versions. */
+  @Override
+  public boolean detectsNewerGuards() {
+    return false;
+  }
+
   @Override
   public WriteLock writeLock() {
     return writeLock;

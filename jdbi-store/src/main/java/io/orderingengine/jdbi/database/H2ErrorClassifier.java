@@ -12,6 +12,8 @@ final class H2ErrorClassifier implements SqlErrorClassifier {
    */
   private static final String ALREADY_EXISTS = "object already exists";
 
+  private static final int TOO_LONG = 22_001;
+
   static final int LOCK_TIMEOUT = 50_200;
 
   private static final Map<SqlErrorKind, Set<Integer>> ERROR_KINDS =
@@ -35,6 +37,21 @@ final class H2ErrorClassifier implements SqlErrorClassifier {
     return String.valueOf(e.getMessage()).contains(ALREADY_EXISTS)
         ? SqlErrorKind.GUARD_FAILED
         : SqlErrorKind.of(e, e.getErrorCode(), ERROR_KINDS);
+  }
+
+  /**
+   * Cuts the message of a data error or a constraint violation at its first value. A violation
+   * quotes names in double quotes, and values in single quotes.
+   */
+  @Override
+  public String withoutValues(SQLException e) {
+    String message = String.valueOf(e.getMessage());
+    return switch (e.getErrorCode() / 1_000) {
+      case 22 ->
+          message.replaceFirst(e.getErrorCode() == TOO_LONG ? "(?s)'.*" : "(?s)['\"].*", "...");
+      case 23 -> message.replaceFirst("(?s)(U&)?'.*", "...");
+      default -> message;
+    };
   }
 
   /**

@@ -8,6 +8,11 @@ import java.util.Set;
 final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
   private static final String DEADLOCK = "40P01";
 
+  /** The classes of SQL states whose details describe the schema, and not rows. */
+  private static final String SCHEMA_ERROR = "42";
+
+  private static final String DEPENDENT_OBJECTS = "2B";
+
   private static final String LOCK_TIMEOUT = "55P03";
 
   /**
@@ -62,6 +67,22 @@ final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
     return e.getSQLState() != null
         && !SqlErrorKind.isConnectionLost(e)
         && (e.getCause() == null || e.getCause() instanceof SQLException);
+  }
+
+  /**
+   * Drops the lines after the first, which hold the failing row, key or parameter under localized
+   * labels. A data error also quotes the value in its first line.
+   */
+  @Override
+  public String withoutValues(SQLException e) {
+    String state = String.valueOf(e.getSQLState());
+    String message = String.valueOf(e.getMessage());
+    if (state.startsWith("22")) {
+      return message.replaceFirst("(?s)[: ]*[\"«»\n].*", "");
+    }
+    return state.startsWith(SCHEMA_ERROR) || state.startsWith(DEPENDENT_OBJECTS)
+        ? message
+        : message.replaceFirst("(?s)\n.*", "");
   }
 
   @Override

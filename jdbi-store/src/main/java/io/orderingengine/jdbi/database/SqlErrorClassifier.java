@@ -25,8 +25,11 @@ public interface SqlErrorClassifier {
     return false;
   }
 
+  /** Returns the driver's message without the values of rows, which may be personal data. */
+  String withoutValues(SQLException e);
+
   /** Returns the exception message for an error, including the likely cause if known. */
   default String message(SQLException e) {
-    return e.getMessage() + " (SQL state " + e.getSQLState() + ")";
+    return withoutValues(e) + " (SQL state " + e.getSQLState() + ")";
   }
 }

@@ -258,6 +258,7 @@ public final class JoinedTransactions implements TransactionStrategy {
   public void commit(Changes changes) {
     join(
         step -> {
+          requireCompleteErasure(changes, step);
           if (connectionSource instanceof LegacySpringJoining spring) {
             spring.beforeWrite(database);
           }
@@ -268,6 +269,21 @@ public final class JoinedTransactions implements TransactionStrategy {
             written.add(step.connection());
           }
         });
+  }
+
+  /**
+   * Refuses to erase a user if the snapshot could hide newer metadata. A commit that stores
+   * metadata only guards the user's row, so the erasure must conflict with that guard.
+   */
+  private void requireCompleteErasure(Changes changes, JoinedStep step) {
+    if (!database.detectsNewerGuards()
+        && step.reads() == ReadVisibility.SNAPSHOT
+        && changes.updates(Table.USERS).stream()
+            .anyMatch(user -> !user.before().name().isEmpty() && user.after().name().isEmpty())) {
+      throw new IllegalStateException(
+          "above READ COMMITTED, H2 could hide newer metadata from the erasure: call erase outside"
+              + " of the transaction, or at READ COMMITTED");
+    }
   }
 
   private List<SqlStatement> statements(

@@ -14,6 +14,7 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserErased;
 import io.orderingengine.user.UserId;
@@ -22,6 +23,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -90,6 +93,69 @@ class MetadataInTransactionsTest {
             () -> engine.users().erase(ada))
         .orElseThrow();
     assertThat(storedValues()).isZero();
+  }
+
+  @OnEachDatabase
+  void erasureLeavesNoNewerMetadataAtRepeatableRead(DatabaseKind kind) {
+    open(kind);
+    OrderId old = engine.orders().checkout(cart).orElseThrow().id();
+    Orders other = shop.otherProcess.orders();
+    assertClearsOrRefuses(kind, ada, () -> other.checkout(cart).orElseThrow());
+
+    UserId bob = shop.user(1_000);
+    OrderId plain =
+        other.checkout(Checkout.by(bob).item(shop.option(1).id(), 1)).orElseThrow().id();
+    assertClearsOrRefuses(
+        kind, bob, () -> other.changeMetadata(plain, Map.of("address", ADDRESS)).orElseThrow());
+    assertThat(engine.orders().metadata(old)).isEmpty();
+  }
+
+  /** Erases a user in a transaction whose snapshot is older than {@code change}. */
+  private void assertClearsOrRefuses(DatabaseKind kind, UserId user, Runnable change) {
+    var transactions =
+        new TransactionTemplate(new DataSourceTransactionManager(shop.tables.dataSource()));
+    transactions.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+    Throwable refusal =
+        catchThrowable(
+            () ->
+                transactions.executeWithoutResult(
+                    status -> {
+                      assertThat(engine.users().find(user)).isPresent();
+                      assertThat(engine.orders().forUser(user).findByKey("none")).isEmpty();
+                      assertThat(storedValues()).isNotNegative();
+                      change.run();
+                      engine.users().erase(user).orElseThrow();
+                    }));
+    if (refusal != null) {
+      assertThat(refusal)
+          .isInstanceOf(
+              kind == DatabaseKind.H2
+                  ? IllegalStateException.class
+                  : HostTransactionLostException.class);
+      assertThat(engine.users().find(user).orElseThrow().name()).isEqualTo("Ada");
+      shop.inTransaction(() -> engine.users().erase(user)).orElseThrow();
+    }
+    assertThat(storedValues()).isZero();
+  }
+
+  @OnEachDatabase
+  void violatedConstraintIsNamedWithoutTheValue(DatabaseKind kind) {
+    open(kind);
+    String alter = "ALTER TABLE " + shop.tables.prefix() + "order_metadata ";
+    String name = shop.tables.prefix() + "own";
+    engine.orders().checkout(cart).orElseThrow();
+    for (String constraint :
+        List.of("UNIQUE (metadata_value)", "CHECK (metadata_key <> 'refused')")) {
+      shop.jdbc.execute(alter + "ADD CONSTRAINT " + name + " " + constraint);
+      Checkout refused = cart.metadata("refused", ADDRESS + "\n'Flat' 2");
+      Throwable failure =
+          catchThrowable(() -> shop.inTransaction(() -> engine.orders().checkout(refused)));
+      shop.jdbc.execute(alter + "DROP CONSTRAINT " + name);
+
+      assertThat(failure.getMessage())
+          .containsIgnoringCase(name)
+          .doesNotContain("Analytical", "Flat");
+    }
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL_PLAIN_URL})
