@@ -74,7 +74,7 @@ final class SelectRunner {
   <R> @Nullable R findInTransaction(UniqueKey<R> key) {
     ReadStatements statements = reads;
     if (statements == null) {
-      statements = new ReadStatements(tables);
+      statements = ReadStatements.inSnapshot(tables);
       reads = statements;
     }
     RowKeys keys = RowKeys.builder().row(key).build();
