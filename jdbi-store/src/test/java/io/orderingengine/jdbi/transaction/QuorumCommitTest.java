@@ -14,6 +14,7 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TransactionFramework;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.util.List;
@@ -78,6 +79,7 @@ class QuorumCommitTest {
         new MugShopFixture(
             JdbiStore.of(pool)
                 .tablePrefix(prefix)
+                .lockTimeout(Duration.ofSeconds(10))
                 .outcomeTimeout(Duration.ofMillis(1))
                 .joining(() -> TransactionFramework.currentSpringConnection(pool))
                 .build());
@@ -92,15 +94,24 @@ class QuorumCommitTest {
 
   /** Starts a checkout, and interrupts its wait for the standby. */
   private CompletableFuture<Outcome<Order>> buyAndEndWait(String function) throws Exception {
+    return callAndEndWait(() -> shop.buy(KEY), function);
+  }
+
+  private CompletableFuture<Outcome<Order>> callAndEndWait(
+      Supplier<Outcome<Order>> call, String function) throws Exception {
     hanging.hangCommits();
-    CompletableFuture<Outcome<Order>> outcome = inBackground(() -> shop.buy(KEY));
+    CompletableFuture<Outcome<Order>> outcome = inBackground(call);
     assertWaits(outcome);
     hanging.endWait(function);
     return outcome;
   }
 
   private void leaveUnreplicatedOrder() throws Exception {
-    CompletableFuture<Outcome<Order>> outcome = buyAndEndWait(TERMINATE);
+    leaveUnreplicated(() -> shop.buy(KEY));
+  }
+
+  private void leaveUnreplicated(Supplier<Outcome<Order>> call) throws Exception {
+    CompletableFuture<Outcome<Order>> outcome = callAndEndWait(call, TERMINATE);
     Polling.until("the call waits again", () -> outcome.isDone() || hanging.hangingCommits() > 0);
     if (!outcome.isDone()) {
       hanging.endWait(TERMINATE);
@@ -168,6 +179,16 @@ class QuorumCommitTest {
     Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
     assertSoldAfterStandbyReturns(
         shop.engine.orders().checkoutAsync(cart, KEY).toCompletableFuture());
+  }
+
+  @Test
+  void repeatedPaymentEventWaits() throws Exception {
+    Order order =
+        shop.engine.orders().place(Checkout.by(shop.user).item(shop.mug, 1)).orElseThrow();
+    PaymentEvent payment = PaymentEvent.received("pi_1", order.toPay());
+    Supplier<Outcome<Order>> webhook = () -> shop.engine.payments().record(order.id(), payment);
+    leaveUnreplicated(webhook);
+    assertThat(afterStandbyReturns(inBackground(webhook)).wasReplayed()).isTrue();
   }
 
   @Test
