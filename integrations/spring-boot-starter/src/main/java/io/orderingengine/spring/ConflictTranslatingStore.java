@@ -85,8 +85,13 @@ final class ConflictTranslatingStore extends ForwardingStore {
     if (cause instanceof CannotAcquireLockException) {
       return failure;
     }
-    var conflict = new CannotAcquireLockException(String.valueOf(cause.getMessage()), cause);
     String message = String.valueOf(failure.getMessage());
+    // Unlike the store's own message, a driver's message may contain the values of a row.
+    String reason =
+        failure instanceof HostTransactionLostException
+            ? String.valueOf(cause.getMessage())
+            : message;
+    var conflict = new CannotAcquireLockException(reason, cause);
     StoreException copy;
     if (failure instanceof HostTransactionLostException) {
       copy = new HostTransactionLostException(conflict);

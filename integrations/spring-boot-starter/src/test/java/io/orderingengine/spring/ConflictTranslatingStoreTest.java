@@ -138,4 +138,13 @@ final class ConflictTranslatingStoreTest {
     assertThat(catchThrowable(() -> joined.queries().find(Table.ORDERS, 1)))
         .hasCauseInstanceOf(ConcurrencyFailureException.class);
   }
+
+  @Test
+  void addedCauseDoesNotRepeatTheDriversMessage() {
+    var driver = new SQLException("Duplicate entry '12 Analytical Row'");
+    assertThat(ConflictTranslatingStore.retryable(new StoreGuardException("a duplicate", driver)))
+        .cause()
+        .hasMessage("a duplicate")
+        .hasCause(driver);
+  }
 }
