@@ -1,5 +1,6 @@
 package io.orderingengine.explorer;
 
+import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.HostConnection;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -84,12 +85,27 @@ final class DatabaseStage implements Stage, AutoCloseable {
     return lastRows;
   }
 
+  /**
+   * At MySQL's REPEATABLE READ, the application must repeat a transaction whose snapshot is stale.
+   * A deadlock is not repeated, because one call per transaction must not cause any.
+   */
   @Override
   public Object run(OrderingStore store, Supplier<Object> call) {
     if (!joins) {
       return call.get();
     }
     DataSource source = store.equals(first) ? pausing.dataSource() : database.dataSource();
+    try {
+      return inTransaction(source, call);
+    } catch (HostTransactionLostException lost) {
+      if (!kind.isMySql() || lost.getMessage().contains("Deadlock")) {
+        throw lost;
+      }
+      return inTransaction(source, call);
+    }
+  }
+
+  private static Object inTransaction(DataSource source, Supplier<Object> call) {
     try (Connection connection = source.getConnection()) {
       connection.setAutoCommit(false);
       TRANSACTION.set(connection);
