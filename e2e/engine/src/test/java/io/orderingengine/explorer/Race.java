@@ -26,9 +26,9 @@ record Race(Stage stage, PairStart start) {
 
   private static final long FIRST_IDS = 7_100_000_000L;
   private static final long SECOND_IDS = 7_200_000_000L;
-  private static final Pattern NEW_ID = Pattern.compile("\\b7([12])0000\\d{4}\\b");
+  private static final Pattern NEW_ID = Pattern.compile("7([12])0000\\d{4}");
   private static final Pattern RANDOM =
-      Pattern.compile("\\b\\p{XDigit}{8}-[-0-9a-f]{27}|(?<=bucket=)\\d+");
+      Pattern.compile("([= ])(?:[0-9a-f]{8}-[-0-9a-f]{27}|bucket=\\d+)");
   private static final String THROWN = "threw ";
 
   /** The answers of both calls, and the changes of the stored rows. */
@@ -43,7 +43,7 @@ record Race(Stage stage, PairStart start) {
    * again.
    */
   static String withoutRandomValues(Object value) {
-    return RANDOM.matcher(NEW_ID.matcher(value.toString()).replaceAll("new$1")).replaceAll("?");
+    return RANDOM.matcher(NEW_ID.matcher(value.toString()).replaceAll("new$1")).replaceAll("$1?");
   }
 
   boolean changesRows(Call call) {
