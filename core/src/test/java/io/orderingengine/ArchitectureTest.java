@@ -124,11 +124,17 @@ class ArchitectureTest {
   static final ArchRule packagesHaveNoCycles =
       slices().matching(ROOT + ".(**)").should().beFreeOfCycles();
 
+  /** Takes each top-level package of {@code internal} together with its subpackages. */
+  @ArchTest
+  static final ArchRule internalHasOneDirection =
+      slices().matching(ROOT + ".internal.(*)..").should().beFreeOfCycles();
+
   @ArchTest
   static final ArchRule commandsDoNotDependOnStore =
       noClasses()
           .that()
-          .resideInAnyPackage(ROOT + ".internal.command..", ROOT + ".internal.order..")
+          .resideInAnyPackage(
+              ROOT + ".internal.command..", ROOT + ".internal.order..", ROOT + ".internal.rows")
           .should()
           .dependOnClassesThat()
           .haveFullyQualifiedName(ROOT + ".spi.OrderingStore");
@@ -138,7 +144,7 @@ class ArchitectureTest {
   static final ArchRule orderModelKnowsNoRows =
       noClasses()
           .that()
-          .resideInAPackage(ROOT + ".internal.order.model")
+          .resideInAnyPackage(ROOT + ".internal.order.model", ROOT + ".internal.order.ledger")
           .should()
           .transitivelyDependOnClassesThat()
           .resideInAPackage(ROOT + ".spi");
@@ -147,7 +153,8 @@ class ArchitectureTest {
   static final ArchRule commandsUseNoClockOrRandomness =
       noClasses()
           .that()
-          .resideInAnyPackage(ROOT + ".internal.command..", ROOT + ".internal.order..")
+          .resideInAnyPackage(
+              ROOT + ".internal.command..", ROOT + ".internal.order..", ROOT + ".internal.rows")
           .should()
           .dependOnClassesThat(nameMatching(UNPREDICTABLE_TYPES))
           .orShould()

@@ -214,12 +214,12 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   @Override
   public Outcome<Order> returnUnpaid(OrderId orderId) {
-    return calls.run(orderId, OrderOperation.returnUnpaid());
+    return calls.run(orderId, OrderOperation.returnUnpaid(OrderHistories::paidBy));
   }
 
   @Override
   public Outcome<Order> returnAllUnpaid(OrderId orderId) {
-    return calls.run(orderId, OrderOperation.returnAllUnpaid());
+    return calls.run(orderId, OrderOperation.returnAllUnpaid(OrderHistories::paidBy));
   }
 
   @Override

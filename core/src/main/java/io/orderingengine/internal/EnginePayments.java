@@ -1,7 +1,5 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.internal.command.ledger.LedgerConverter;
-import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PaymentOperations;
@@ -9,9 +7,11 @@ import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.gateway.RefundTrackingResolver;
 import io.orderingengine.internal.job.RefundSender;
+import io.orderingengine.internal.order.mapper.LedgerConverter;
 import io.orderingengine.internal.order.mapper.OrderVersions;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.StoreCredits;
+import io.orderingengine.internal.order.mapper.StoredLedger;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;

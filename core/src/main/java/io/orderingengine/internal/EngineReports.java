@@ -2,13 +2,13 @@ package io.orderingengine.internal;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.DelayedEvents;
-import io.orderingengine.internal.command.ledger.LedgerConverter;
-import io.orderingengine.internal.command.ledger.RefundRetryState;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.ReportDays;
 import io.orderingengine.internal.history.TotalsQuery;
 import io.orderingengine.internal.history.Waivers;
+import io.orderingengine.internal.order.ledger.RefundRetryState;
+import io.orderingengine.internal.order.mapper.LedgerConverter;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;

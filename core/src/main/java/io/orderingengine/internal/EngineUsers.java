@@ -1,10 +1,10 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.job.UserErasure;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
 import io.orderingengine.user.NewUser;

@@ -2,14 +2,14 @@ package io.orderingengine.internal.audit;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
-import io.orderingengine.internal.command.ledger.LedgerPersistence;
-import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.ProviderPayment;
-import io.orderingengine.internal.command.ledger.ProviderRefund;
-import io.orderingengine.internal.command.ledger.StoredLedger;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.ProviderPayment;
+import io.orderingengine.internal.order.ledger.ProviderRefund;
 import io.orderingengine.internal.order.mapper.ClosedMarkEncoding;
+import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
+import io.orderingengine.internal.order.mapper.LedgerPersistence;
 import io.orderingengine.internal.order.mapper.OrderOutline;
+import io.orderingengine.internal.order.mapper.StoredLedger;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.mapper.WriteOffRows;
 import io.orderingengine.spi.OrderRows;

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command;
 
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
@@ -50,13 +51,13 @@ public interface ChangeExternalId<R extends Row, T> extends ReadBackCommand<T> {
     }
     if (Objects.equals(table().keyColumns().get(0).get(row), externalId())) {
       context.guard(table(), row);
-      return context.acceptAndRead(this, id());
+      return Decision.acceptAndRead(context, this, id());
     }
     Rejection taken = new AssignedIds(table(), 0, externalId()).checkUnused(context);
     if (taken != null) {
       return Decision.reject(taken);
     }
     write(row, context);
-    return context.acceptAndRead(this, id());
+    return Decision.acceptAndRead(context, this, id());
   }
 }

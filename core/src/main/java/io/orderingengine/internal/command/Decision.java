@@ -3,6 +3,7 @@ package io.orderingengine.internal.command;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.StoreQueries;
@@ -133,5 +134,21 @@ public sealed interface Decision<T> {
    */
   static <T> Decision<T> reject(Rejection reason) {
     return new Reject<>(reason, null, Changes.none());
+  }
+
+  /** Accepts the command with the changes that the context has collected. */
+  static <T> Decision<T> accept(DecisionContext context, T value, long resultId) {
+    return new Accept<>(value, resultId, context.changes());
+  }
+
+  /** Accepts the command with the context's changes. The result is read after the commit. */
+  static <T> Decision<T> acceptAndRead(
+      DecisionContext context, ReadBackCommand<T> command, long resultId) {
+    return new AcceptAndRead<>(command, resultId, context.changes());
+  }
+
+  /** Rejects the command, but still writes the context's changes. */
+  static <T> Decision<T> rejectAndWrite(DecisionContext context, Rejection reason) {
+    return new Reject<>(reason, null, context.changes());
   }
 }

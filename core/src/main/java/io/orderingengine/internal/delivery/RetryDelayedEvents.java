@@ -2,7 +2,7 @@ package io.orderingengine.internal.delivery;
 
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
@@ -37,6 +37,6 @@ public record RetryDelayedEvents(List<EventDelayRow> delays) implements Command<
         retried++;
       }
     }
-    return context.accept(retried, 0);
+    return Decision.accept(context, retried, 0);
   }
 }

@@ -2,7 +2,7 @@ package io.orderingengine.internal.delivery;
 
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.RowKeys;
@@ -47,9 +47,9 @@ public record RetrySubjectEvents(long subjectId, long eventId) implements Comman
             .max(Comparator.comparing(one -> one.eventId() == eventId))
             .orElse(null);
     if (delay == null || Outbox.isLeased(delay, context.now())) {
-      return context.accept(delay != null, 0);
+      return Decision.accept(context, delay != null, 0);
     }
     context.update(Table.EVENT_DELAYS, delay, delay.afresh(context.now()));
-    return context.accept(true, delay.id());
+    return Decision.accept(context, true, delay.id());
   }
 }

@@ -1,8 +1,8 @@
 package io.orderingengine.internal.execution;
 
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.IdGenerator;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.IdGenerator;
 import io.orderingengine.internal.sales.SalesRecorder;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OptionalTables;

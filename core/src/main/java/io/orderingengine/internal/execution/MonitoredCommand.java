@@ -2,7 +2,7 @@ package io.orderingengine.internal.execution;
 
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.RowKeys;

@@ -5,7 +5,7 @@ import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.support.ExponentialBackoff;

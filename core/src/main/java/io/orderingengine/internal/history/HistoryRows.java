@@ -1,10 +1,10 @@
 package io.orderingengine.internal.history;
 
 import io.orderingengine.exception.StoreConflictException;
-import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
-import io.orderingengine.internal.command.ledger.StoredLedger;
+import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
 import io.orderingengine.internal.order.mapper.OrderVersions;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.StoredLedger;
 import io.orderingengine.internal.order.mapper.WriteOffRows;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.PaymentStatus;

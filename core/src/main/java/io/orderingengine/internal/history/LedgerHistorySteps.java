@@ -7,12 +7,12 @@ import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
 import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
 import static io.orderingengine.order.OrderHistoryType.REINSTATED;
 
-import io.orderingengine.internal.command.ledger.LedgerEntry;
-import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
-import io.orderingengine.internal.command.ledger.ProviderRefund;
-import io.orderingengine.internal.command.ledger.Reinstatement;
-import io.orderingengine.internal.command.ledger.Reversal;
-import io.orderingengine.internal.command.ledger.StoredLedger;
+import io.orderingengine.internal.order.ledger.LedgerEntry;
+import io.orderingengine.internal.order.ledger.ProviderRefund;
+import io.orderingengine.internal.order.ledger.Reinstatement;
+import io.orderingengine.internal.order.ledger.Reversal;
+import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
+import io.orderingengine.internal.order.mapper.StoredLedger;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.RepaymentReason;

@@ -1,8 +1,8 @@
 package io.orderingengine.internal.job;
 
 import io.orderingengine.catalog.BestSeller;
-import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.internal.sales.SalesLedger;
 import io.orderingengine.internal.sales.SalesLedger.Sales;
 import io.orderingengine.spi.SalesRow;

@@ -1,13 +1,13 @@
 package io.orderingengine.internal.job;
 
-import io.orderingengine.internal.command.ledger.FailedAttemptRecorder;
-import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
-import io.orderingengine.internal.command.ledger.RefundScheduler;
-import io.orderingengine.internal.command.ledger.RefundScheduler.Attempt;
-import io.orderingengine.internal.command.ledger.RefundScheduler.Lease;
 import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.order.ledger.FailedAttemptRecorder;
+import io.orderingengine.internal.order.ledger.RefundScheduler;
+import io.orderingengine.internal.order.ledger.RefundScheduler.Attempt;
+import io.orderingengine.internal.order.ledger.RefundScheduler.Lease;
+import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;

@@ -1,7 +1,7 @@
 package io.orderingengine.internal.job;
 
-import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.PageRequest;

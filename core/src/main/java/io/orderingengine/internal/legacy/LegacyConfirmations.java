@@ -2,10 +2,10 @@ package io.orderingengine.internal.legacy;
 
 import io.orderingengine.internal.PaymentConfirmations;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.order.OrderUpdate;
 import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.order.NotPayable;

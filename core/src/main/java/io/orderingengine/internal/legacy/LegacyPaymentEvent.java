@@ -1,12 +1,12 @@
 package io.orderingengine.internal.legacy;
 
-import io.orderingengine.internal.command.ledger.LedgerEntry;
-import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
-import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.ProviderPayment;
-import io.orderingengine.internal.command.ledger.ProviderRefund;
-import io.orderingengine.internal.command.ledger.ProviderRefund.State;
-import io.orderingengine.internal.command.ledger.UnidentifiedRefundMatcher;
+import io.orderingengine.internal.order.ledger.LedgerEntry;
+import io.orderingengine.internal.order.ledger.PaymentEventRecorder;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.ProviderPayment;
+import io.orderingengine.internal.order.ledger.ProviderRefund;
+import io.orderingengine.internal.order.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.ledger.UnidentifiedRefundMatcher;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;

@@ -1,6 +1,6 @@
 package io.orderingengine.internal.legacy;
 
-import io.orderingengine.internal.command.ledger.ProviderRefund;
+import io.orderingengine.internal.order.ledger.ProviderRefund;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

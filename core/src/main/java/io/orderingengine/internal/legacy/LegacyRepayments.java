@@ -1,14 +1,14 @@
 package io.orderingengine.internal.legacy;
 
-import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
-import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
-import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.ProviderRefund;
-import io.orderingengine.internal.command.ledger.ProviderRefund.State;
 import io.orderingengine.internal.command.order.OrderUpdate;
 import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.order.ledger.PaymentEventRecorder;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.ProviderRefund;
+import io.orderingengine.internal.order.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.PaymentNotFound;

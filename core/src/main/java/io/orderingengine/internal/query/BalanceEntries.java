@@ -2,7 +2,7 @@ package io.orderingengine.internal.query;
 
 import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OptionalTables;

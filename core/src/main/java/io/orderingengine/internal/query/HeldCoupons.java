@@ -1,8 +1,8 @@
 package io.orderingengine.internal.query;
 
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.internal.command.coupon.CouponIssuer;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.rows.CouponIssuer;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OptionalTables;

@@ -5,10 +5,10 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductNotFound;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.RowKeys;
@@ -49,7 +49,7 @@ public record AddOption(ProductId productId, NewProductOption option)
     }
     context.guard(Table.PRODUCTS, product); // the option stores a copy of the product name
     ProductOptionRow row = NewOptionWriter.insert(product, option, context);
-    return context.accept(RowConverter.productOption(row), row.id());
+    return Decision.accept(context, RowConverter.productOption(row), row.id());
   }
 
   @Override

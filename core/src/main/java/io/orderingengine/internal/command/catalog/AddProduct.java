@@ -6,10 +6,10 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -72,7 +72,7 @@ public record AddProduct(NewProduct product) implements IdempotentCommand<Produc
     for (NewProductOption option : product.options()) {
       options.add(NewOptionWriter.insert(row, option, context));
     }
-    return context.accept(RowConverter.product(new ProductRows(row, options)), id);
+    return Decision.accept(context, RowConverter.product(new ProductRows(row, options)), id);
   }
 
   @Override

@@ -8,8 +8,9 @@ import io.orderingengine.catalog.StockChanged;
 import io.orderingengine.catalog.StockOutOfRange;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.StockEditor;
 import io.orderingengine.spi.ProductOptionRow;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,6 @@ public record AdjustStock(
       stock.markCounted(context.now());
     }
     context.emit(EventType.STOCK_ADJUSTED, row.id(), 0, added);
-    return context.acceptAndRead(this, row.id());
+    return Decision.acceptAndRead(context, this, row.id());
   }
 }

@@ -5,9 +5,9 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.IdempotentCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -47,7 +47,7 @@ interface ProductOptionCommand extends IdempotentCommand<ProductOption> {
       DecisionContext context) {
     context.update(Table.PRODUCT_OPTIONS, before, after);
     context.emit(type, before.id(), 0, amount);
-    return context.acceptAndRead(this, before.id());
+    return Decision.acceptAndRead(context, this, before.id());
   }
 
   /**
@@ -56,6 +56,6 @@ interface ProductOptionCommand extends IdempotentCommand<ProductOption> {
    */
   default Decision<ProductOption> unchanged(ProductOptionRow row, DecisionContext context) {
     context.guard(Table.PRODUCT_OPTIONS, row);
-    return context.acceptAndRead(this, row.id());
+    return Decision.acceptAndRead(context, this, row.id());
   }
 }

@@ -5,8 +5,9 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ReadBackCommand;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.StockEditor;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StockMovements;
@@ -91,7 +92,7 @@ public record RecordStockCount(
     } else {
       apply(correction(), countedAt, stock);
     }
-    return context.acceptAndRead(this, row.id());
+    return Decision.acceptAndRead(context, this, row.id());
   }
 
   /**

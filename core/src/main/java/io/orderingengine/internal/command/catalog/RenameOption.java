@@ -5,9 +5,9 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ReadBackCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.RowKeys;
@@ -53,7 +53,7 @@ public record RenameOption(ProductOptionId id, String value, @Nullable Long prod
       context.update(Table.PRODUCT_OPTIONS, option, after);
       context.emit(EventType.PRODUCT_RENAMED, product.id(), 0, 0);
     }
-    return context.acceptAndRead(this, option.id());
+    return Decision.acceptAndRead(context, this, option.id());
   }
 
   @Override

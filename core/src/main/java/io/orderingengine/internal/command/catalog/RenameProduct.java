@@ -3,9 +3,9 @@ package io.orderingengine.internal.command.catalog;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ReadBackCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -67,7 +67,7 @@ public record RenameProduct(ProductRows prefetched, @Nullable String name, @Null
         context.update(Table.PRODUCT_OPTIONS, option, option.withItemName(next, context.now()));
       }
     }
-    return context.acceptAndRead(this, id);
+    return Decision.acceptAndRead(context, this, id);
   }
 
   @Override

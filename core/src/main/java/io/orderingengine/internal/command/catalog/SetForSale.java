@@ -4,8 +4,8 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.ProductOptionRow;
 
 /** Puts an option on sale or takes it off sale. Does nothing if the value is unchanged. */

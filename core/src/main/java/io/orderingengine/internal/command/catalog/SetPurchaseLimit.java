@@ -6,9 +6,9 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ReadBackCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
@@ -62,7 +62,7 @@ public record SetPurchaseLimit(List<ProductOptionId> ids, @Nullable Long units)
         context.emit(EventType.STOCK_ADJUSTED, EventSubtype.LIMIT_CHANGED, row.id());
       }
     }
-    return context.acceptAndRead(this, first);
+    return Decision.acceptAndRead(context, this, first);
   }
 
   @Override

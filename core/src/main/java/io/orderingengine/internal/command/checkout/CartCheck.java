@@ -2,12 +2,12 @@ package io.orderingengine.internal.command.checkout;
 
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.coupon.BelowMinimumOrder;
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.catalog.PurchaseLimits;
-import io.orderingengine.internal.command.catalog.StockEditor;
 import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.model.Discounts;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.PurchaseLimits;
+import io.orderingengine.internal.rows.StockEditor;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.PaymentAmountChanged;

@@ -2,12 +2,12 @@ package io.orderingengine.internal.command.checkout;
 
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.order.mapper.BalanceWriter;
 import io.orderingengine.internal.order.mapper.MetadataRows;
 import io.orderingengine.internal.order.mapper.NullableAmounts;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.StoredOrder;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderReason;
@@ -68,7 +68,8 @@ record OrderDraft(PlaceOrder command, CartCheck cart, DecisionContext context) {
           Table.ORDER_REASONS,
           new OrderReasonRow(context.nextId(), orderId, 1, OrderReason.Change.PLACED, reason, now));
     }
-    return context.accept(
+    return Decision.accept(
+        context,
         OrderConverter.order(StoredOrder.ofNew(new OrderRows(order, items, payment)), false),
         orderId);
   }

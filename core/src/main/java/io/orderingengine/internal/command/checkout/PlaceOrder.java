@@ -5,12 +5,12 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
@@ -213,7 +213,7 @@ public record PlaceOrder(
         return Decision.continueWith(next.quote());
       }
       cart.checkTerms();
-      return context.accept(cart.quote(), 0);
+      return Decision.accept(context, cart.quote(), 0);
     }
   }
 

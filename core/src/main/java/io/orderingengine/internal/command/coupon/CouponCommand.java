@@ -6,9 +6,9 @@ import io.orderingengine.coupon.CouponNotFound;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ReadBackCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -38,7 +38,7 @@ interface CouponCommand extends ReadBackCommand<Coupon> {
       CouponRow before, CouponRow after, EventType type, long amount, DecisionContext context) {
     context.update(Table.COUPONS, before, after);
     context.emit(type, before.id(), 0, amount);
-    return context.acceptAndRead(this, before.id());
+    return Decision.acceptAndRead(context, this, before.id());
   }
 
   /**
@@ -49,13 +49,13 @@ interface CouponCommand extends ReadBackCommand<Coupon> {
       CouponRow before, CouponRow after, EventSubtype change, DecisionContext context) {
     context.update(Table.COUPONS, before, after);
     context.emit(EventType.COUPON_EXTENDED, change, before.id());
-    return context.acceptAndRead(this, before.id());
+    return Decision.acceptAndRead(context, this, before.id());
   }
 
   /** Accepts the command without changes, and guards the coupon against concurrent changes. */
   default Decision<Coupon> unchanged(CouponRow row, DecisionContext context) {
     context.guard(Table.COUPONS, row);
-    return context.acceptAndRead(this, row.id());
+    return Decision.acceptAndRead(context, this, row.id());
   }
 
   @Override

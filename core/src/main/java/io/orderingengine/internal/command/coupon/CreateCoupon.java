@@ -6,10 +6,10 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -66,7 +66,7 @@ public record CreateCoupon(NewCoupon coupon) implements IdempotentCommand<Coupon
             .validFor(coupon.lastsUntilEnd() ? null : coupon.validity());
     context.insert(Table.COUPONS, row);
     context.emit(EventType.COUPON_CREATED, row.id(), 0, row.openingQuantity());
-    return context.accept(RowConverter.coupon(row), row.id());
+    return Decision.accept(context, RowConverter.coupon(row), row.id());
   }
 
   /**

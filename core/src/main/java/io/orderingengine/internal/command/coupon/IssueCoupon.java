@@ -5,10 +5,11 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.CouponIssuer;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -103,8 +104,8 @@ public record IssueCoupon(CouponId couponId, UserId userId, @Nullable RowIds cla
     }
     IssuedCouponRow issued = issuer.draft();
     issuer.issue(issued, null);
-    return context.accept(
-        RowConverter.issuedCoupon(issued, issuer.coupon(), context.now()), issued.id());
+    return Decision.accept(
+        context, RowConverter.issuedCoupon(issued, issuer.coupon(), context.now()), issued.id());
   }
 
   @Override

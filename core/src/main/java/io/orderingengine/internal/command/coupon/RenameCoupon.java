@@ -4,7 +4,7 @@ import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.CouponRow;
 
 /** Renames a coupon. Does nothing if the name is unchanged. */

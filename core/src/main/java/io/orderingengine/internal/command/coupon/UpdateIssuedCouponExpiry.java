@@ -2,8 +2,8 @@ package io.orderingengine.internal.command.coupon;
 
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.RowIds;
@@ -62,7 +62,7 @@ public record UpdateIssuedCouponExpiry(
     CouponRow current = context.get(Table.COUPONS, coupon.id());
     if (!Objects.equals(current.usableUntil(), coupon.usableUntil())
         || !Objects.equals(current.earlierEnd(), coupon.earlierEnd())) {
-      return context.accept(false, 0);
+      return Decision.accept(context, false, 0);
     }
     if (isLastBatch) {
       context.update(Table.COUPONS, current, current.ended());
@@ -76,7 +76,7 @@ public record UpdateIssuedCouponExpiry(
         context.update(Table.ISSUED_COUPONS, row, row.expiringAt(end));
       }
     }
-    return context.accept(true, 0);
+    return Decision.accept(context, true, 0);
   }
 
   /**

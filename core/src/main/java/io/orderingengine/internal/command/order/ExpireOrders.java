@@ -2,13 +2,13 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.order.mapper.BalanceWriter;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.model.GracePeriod;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.SalesOrder;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public record ExpireOrders(
         expired++;
       }
     }
-    return context.accept(new Result(expired, broken), 0);
+    return Decision.accept(context, new Result(expired, broken), 0);
   }
 
   private static boolean isBroken(OrderFacts order, DecisionContext context) {

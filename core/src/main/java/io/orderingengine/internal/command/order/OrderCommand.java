@@ -1,11 +1,11 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.OrderRow;

@@ -1,6 +1,6 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.internal.command.catalog.PurchaseLimits;
+import io.orderingengine.internal.rows.PurchaseLimits;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.OrderItemRow;

@@ -3,8 +3,6 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.catalog.PurchaseLimits;
-import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.order.mapper.OrderResults;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
@@ -13,8 +11,10 @@ import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.PaidBy;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.order.model.Shipments;
+import io.orderingengine.internal.rows.PurchaseLimits;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
@@ -75,6 +75,12 @@ public record OrderOperation<T>(
     @Nullable T read(long resultId, RefundTrackingMode tracking, StoreQueries queries);
   }
 
+  /** Reads what has paid an order. */
+  @FunctionalInterface
+  public interface PaidByQuery {
+    PaidBy read(OrderId id, StoreQueries queries);
+  }
+
   /** A call of the model that returns a rejection, or null on success. */
   @FunctionalInterface
   private interface Verb {
@@ -105,17 +111,19 @@ public record OrderOperation<T>(
         (order, update) -> order.cancelUnpaid(update.disposal()));
   }
 
-  public static OrderOperation<Order> returnUnpaid() {
-    return endInvoice(paidBy -> (order, update) -> order.returnUnpaid(update.disposal(), paidBy));
+  public static OrderOperation<Order> returnUnpaid(PaidByQuery history) {
+    return endInvoice(
+        history, paidBy -> (order, update) -> order.returnUnpaid(update.disposal(), paidBy));
   }
 
-  public static OrderOperation<Order> returnAllUnpaid() {
+  public static OrderOperation<Order> returnAllUnpaid(PaidByQuery history) {
     return endInvoice(
-        paidBy -> (order, update) -> order.returnAllUnpaid(update.disposal(), paidBy));
+        history, paidBy -> (order, update) -> order.returnAllUnpaid(update.disposal(), paidBy));
   }
 
   /** Only the history tells what has paid an invoice. That never changes, so it needs no guard. */
-  private static OrderOperation<Order> endInvoice(Function<PaidBy, Verb> verb) {
+  private static OrderOperation<Order> endInvoice(
+      PaidByQuery history, Function<PaidBy, Verb> verb) {
     return deciding(
         CANCEL,
         OrderKeys::addCancellationKeys,
@@ -127,7 +135,7 @@ public record OrderOperation<T>(
                       of(
                           CANCEL,
                           OrderKeys::addCancellationKeys,
-                          verb.apply(OrderHistories.paidBy(order.id(), queries))))
+                          verb.apply(history.read(order.id(), queries))))
               : update.decide(verb.apply(PaidBy.CUSTOMER).apply(update.order(), update));
         });
   }

@@ -1,9 +1,8 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.ledger.LedgerPersistence;
-import io.orderingengine.internal.command.ledger.RefundScheduler;
+import io.orderingengine.internal.order.ledger.RefundScheduler;
+import io.orderingengine.internal.order.mapper.LedgerPersistence;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.OrderCoupons;
 import io.orderingengine.internal.order.mapper.OrderWriter;
@@ -14,6 +13,7 @@ import io.orderingengine.internal.order.model.Disposal;
 import io.orderingengine.internal.order.model.GrantedRefund;
 import io.orderingengine.internal.order.model.RefundRoute;
 import io.orderingengine.internal.order.model.SalesOrder;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Refund;
@@ -159,7 +159,8 @@ public final class OrderUpdate {
           RefundRow row =
               writer.writeRefund(
                   id, GrantedRefund.between(order.factsBefore(), order.facts(), received));
-          return context.accept(
+          return Decision.accept(
+              context,
               OrderConverter.refund(
                   row, writer.rows().payment(), order.effects().storeCredit(), hidesToReturn()),
               id);
@@ -176,7 +177,7 @@ public final class OrderUpdate {
     return save(
         () -> {
           Shipment shipment = OrderConverter.shipments(writer.shipment()).get(0);
-          return context.accept(shipment, shipment.id());
+          return Decision.accept(context, shipment, shipment.id());
         });
   }
 
@@ -186,7 +187,7 @@ public final class OrderUpdate {
   }
 
   private <T> Decision<T> accepted(T result) {
-    return context.accept(result, order.facts().id().value());
+    return Decision.accept(context, result, order.facts().id().value());
   }
 
   /** Decides again with another operation, which may need more rows or a query. */
@@ -206,7 +207,7 @@ public final class OrderUpdate {
         writer.write(
             change == LedgerPersistence.Change.BOOKKEEPING ? LedgerPersistence.Change.NONE : change,
             null);
-    return refusal == null ? context.rejectAndWrite(rejection) : Decision.reject(refusal);
+    return refusal == null ? Decision.rejectAndWrite(context, rejection) : Decision.reject(refusal);
   }
 
   /** Saves the order in a batch. The caller must have checked that no effect is refused. */

@@ -1,8 +1,8 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.ledger.FailedAttemptRecorder;
-import io.orderingengine.internal.command.ledger.RefundScheduler;
+import io.orderingengine.internal.order.ledger.FailedAttemptRecorder;
+import io.orderingengine.internal.order.ledger.RefundScheduler;
 import io.orderingengine.internal.order.mapper.OrderResults;
 import io.orderingengine.internal.order.model.GracePeriod;
 import io.orderingengine.internal.order.model.OpenPayments;

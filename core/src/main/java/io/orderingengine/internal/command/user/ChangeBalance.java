@@ -5,10 +5,10 @@ import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.RowKeys;
@@ -70,7 +70,7 @@ public record ChangeBalance(
   public Decision<Balance> decide(DecisionContext context) {
     Rejection rejection = apply(context);
     return rejection == null
-        ? context.acceptAndRead(this, userId.value())
+        ? Decision.acceptAndRead(context, this, userId.value())
         : Decision.reject(rejection);
   }
 

@@ -3,8 +3,8 @@ package io.orderingengine.internal.command.user;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
@@ -50,12 +50,12 @@ public record ChangeUser(UserId id, @Nullable String name, @Nullable String emai
     UserRow after = name == null ? row.erased(context.now()) : row.with(name, email, context.now());
     if (isSame(row, after)) {
       context.guard(Table.USERS, row);
-      return context.accept(RowConverter.user(row), row.id());
+      return Decision.accept(context, RowConverter.user(row), row.id());
     }
     context.update(Table.USERS, row, after);
     context.emit(
         name == null ? EventType.USER_ERASED : EventType.USER_CHANGED, row.id(), row.id(), 0);
-    return context.accept(RowConverter.user(after), row.id());
+    return Decision.accept(context, RowConverter.user(after), row.id());
   }
 
   private static boolean isSame(UserRow row, UserRow other) {

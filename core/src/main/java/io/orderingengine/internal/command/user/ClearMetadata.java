@@ -2,7 +2,7 @@ package io.orderingengine.internal.command.user;
 
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.OrderMetadataRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
@@ -38,6 +38,6 @@ public record ClearMetadata(List<OrderMetadataRow> found) implements Command<Int
           row,
           new OrderMetadataRow(row.id(), row.orderId(), null, null, row.createdAt()));
     }
-    return context.accept(found.size(), 0);
+    return Decision.accept(context, found.size(), 0);
   }
 }

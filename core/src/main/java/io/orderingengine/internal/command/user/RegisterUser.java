@@ -4,10 +4,10 @@ import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
-import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.RowKeys;
@@ -54,7 +54,7 @@ public record RegisterUser(NewUser user) implements IdempotentCommand<User> {
     String externalId = user.externalId();
     UserRow known =
         taken != null || externalId == null ? taken : context.find(Table.USERS.key(externalId));
-    return known == null ? open(context) : context.acceptAndRead(this, known.id());
+    return known == null ? open(context) : Decision.acceptAndRead(context, this, known.id());
   }
 
   /**
@@ -87,7 +87,7 @@ public record RegisterUser(NewUser user) implements IdempotentCommand<User> {
             /* orderId= */ null,
             /* reason= */ null));
     context.emit(EventType.USER_REGISTERED, id, id, amount);
-    return context.accept(RowConverter.user(row), id);
+    return Decision.accept(context, RowConverter.user(row), id);
   }
 
   @Override

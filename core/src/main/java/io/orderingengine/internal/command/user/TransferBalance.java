@@ -2,9 +2,9 @@ package io.orderingengine.internal.command.user;
 
 import io.orderingengine.balance.Balance;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -45,7 +45,7 @@ public record TransferBalance(ChangeBalance withdrawal, ChangeBalance topUp)
       rejection = topUp.apply(context);
     }
     return rejection == null
-        ? context.acceptAndRead(this, withdrawal.userId().value())
+        ? Decision.acceptAndRead(context, this, withdrawal.userId().value())
         : Decision.reject(rejection);
   }
 

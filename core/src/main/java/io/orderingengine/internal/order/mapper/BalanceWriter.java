@@ -2,8 +2,8 @@ package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.InsufficientBalance;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.order.model.Effects;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.StoreCreditRow;

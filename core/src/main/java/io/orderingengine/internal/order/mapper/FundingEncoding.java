@@ -2,7 +2,7 @@ package io.orderingengine.internal.order.mapper;
 
 import static io.orderingengine.internal.order.mapper.NullableAmounts.zeroIfNull;
 
-import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.internal.order.model.Funding;
 import io.orderingengine.internal.order.model.Goods;
 import io.orderingengine.internal.order.model.Lifecycle;

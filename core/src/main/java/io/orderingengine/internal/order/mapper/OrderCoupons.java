@@ -2,12 +2,12 @@ package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.RowConverter;
-import io.orderingengine.internal.command.coupon.CouponIssuer;
 import io.orderingengine.internal.order.model.CustomerCoupon;
 import io.orderingengine.internal.order.model.Effects;
 import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.rows.CouponIssuer;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;

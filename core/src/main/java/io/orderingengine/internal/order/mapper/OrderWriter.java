@@ -1,7 +1,5 @@
 package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.ledger.LedgerPersistence;
 import io.orderingengine.internal.order.model.ChangeType;
 import io.orderingengine.internal.order.model.Effects;
 import io.orderingengine.internal.order.model.GrantedRefund;
@@ -10,6 +8,7 @@ import io.orderingengine.internal.order.model.OpenPayment;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.order.model.Shipments;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.OpenPaymentRow;

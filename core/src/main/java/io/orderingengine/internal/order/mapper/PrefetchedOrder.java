@@ -1,10 +1,7 @@
 package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.coupon.CouponIssuer;
-import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
-import io.orderingengine.internal.command.ledger.LedgerPersistence;
-import io.orderingengine.internal.command.ledger.StoredLedger;
+import io.orderingengine.internal.rows.CouponIssuer;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.CouponClaimRow;

@@ -1,7 +1,5 @@
 package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
-import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RepaymentRow;

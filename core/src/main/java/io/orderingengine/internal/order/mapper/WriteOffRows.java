@@ -1,8 +1,8 @@
 package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.WriteOffs;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;

@@ -1,6 +1,6 @@
 package io.orderingengine.internal.order.model;
 
-import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.order.OrderStatus;
 
 /**

@@ -1,6 +1,6 @@
 package io.orderingengine.internal.order.model;
 
-import io.orderingengine.internal.command.ledger.ProviderPayment;
+import io.orderingengine.internal.order.ledger.ProviderPayment;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.CloseRequest;
 import io.orderingengine.support.Require;

@@ -4,7 +4,7 @@ import static io.orderingengine.order.OrderStatus.PAID;
 import static io.orderingengine.order.OrderStatus.PLACED;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;

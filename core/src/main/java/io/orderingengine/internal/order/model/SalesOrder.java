@@ -6,9 +6,9 @@ import static io.orderingengine.order.OrderStatus.PLACED;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
-import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.RefundScheduler;
+import io.orderingengine.internal.order.ledger.PaymentEventRecorder;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.RefundScheduler;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.NewShipment;

@@ -1,8 +1,8 @@
 package io.orderingengine.internal.order.model;
 
-import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.PendingRefundReconciler;
-import io.orderingengine.internal.command.ledger.ProviderRefund;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.PendingRefundReconciler;
+import io.orderingengine.internal.order.ledger.ProviderRefund;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.RepaymentReason;
 import org.jspecify.annotations.Nullable;

@@ -5,16 +5,17 @@ import static io.orderingengine.order.ReturnedItem.toStock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.IdGenerator;
-import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.TestLedgers;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.TestLedgers;
 import io.orderingengine.internal.order.model.ItemReturns;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.RefundRoute;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.order.model.Shipments;
 import io.orderingengine.internal.order.model.WriteOffs;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.IdGenerator;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
@@ -146,7 +147,7 @@ final class TestRows {
   private void writeGoods(SalesOrder change, List<ShipmentItemRow> shipped) {
     var context = new DecisionContext(new OnlyCups(), NOW, ids, false);
     items = new GoodsWriter(rows(), change, context).write(shipped, item -> null);
-    Changes changes = context.accept("written", 0).changes();
+    Changes changes = Decision.accept(context, "written", 0).changes();
     exchangeRows.addAll(changes.inserts(Table.ITEM_EXCHANGES));
     shipmentRows.addAll(changes.inserts(Table.SHIPMENT_ITEMS));
     changes

@@ -1,8 +1,7 @@
-package io.orderingengine.internal.command.catalog;
+package io.orderingengine.internal.rows;
 
 import io.orderingengine.catalog.CustomerLimitReached;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.spi.CustomerLimitRow;
 import io.orderingengine.spi.OrderItemRow;

@@ -1,6 +1,6 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.ledger;
 
-import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.ledger.ProviderRefund.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +124,7 @@ public final class ProviderPayment {
    * Forces the available amount to {@code amount}. Any reduction is attributed to refunds that have
    * no ledger entry.
    */
-  void assumeAvailable(long amount) {
+  public void assumeAvailable(long amount) {
     unrecordedRefunds = available() - amount;
   }
 

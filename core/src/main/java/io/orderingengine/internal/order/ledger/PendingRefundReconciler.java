@@ -1,4 +1,4 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.ledger;
 
 import io.orderingengine.order.RepaymentReason;
 import java.util.ArrayList;

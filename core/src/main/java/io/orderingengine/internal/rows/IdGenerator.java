@@ -1,4 +1,4 @@
-package io.orderingengine.internal.command;
+package io.orderingengine.internal.rows;
 
 /** The source of new ids. */
 public interface IdGenerator {

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.ledger;
 
 import java.time.Instant;
 
@@ -11,7 +11,7 @@ public final class RefundMatch {
   private long amount;
   private boolean isUntyped;
 
-  RefundMatch(long amount, boolean isUntyped, Instant changedAt) {
+  public RefundMatch(long amount, boolean isUntyped, Instant changedAt) {
     this.amount = amount;
     this.isUntyped = isUntyped;
     this.changedAt = changedAt;

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;

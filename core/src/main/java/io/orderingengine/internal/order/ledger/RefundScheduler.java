@@ -1,4 +1,4 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.ledger;
 
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.RefundInProgress;
@@ -59,7 +59,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
         && !refund.attempts().isBackingOff(now);
   }
 
-  static boolean isRunning(ProviderRefund refund, Instant now) {
+  public static boolean isRunning(ProviderRefund refund, Instant now) {
     return refund.isLeased(now) && refund.attempts().retryAt() == null;
   }
 

@@ -1,7 +1,7 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.ledger;
 
-import io.orderingengine.internal.command.ledger.RefundScheduler.Attempt;
-import io.orderingengine.internal.command.ledger.RefundScheduler.Lease;
+import io.orderingengine.internal.order.ledger.RefundScheduler.Attempt;
+import io.orderingengine.internal.order.ledger.RefundScheduler.Lease;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.spi.RepaymentRow;
 import java.time.Instant;

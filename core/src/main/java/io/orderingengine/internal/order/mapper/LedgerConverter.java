@@ -1,6 +1,11 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.ledger.LedgerEntry;
+import io.orderingengine.internal.order.ledger.ProviderRefund;
+import io.orderingengine.internal.order.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.ledger.RefundScheduler;
+import io.orderingengine.internal.order.ledger.Reinstatement;
+import io.orderingengine.internal.order.ledger.Reversal;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;

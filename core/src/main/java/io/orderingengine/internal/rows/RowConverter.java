@@ -1,4 +1,4 @@
-package io.orderingengine.internal.command;
+package io.orderingengine.internal.rows;
 
 import io.orderingengine.balance.Balance;
 import io.orderingengine.catalog.Product;

@@ -1,6 +1,6 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.ledger;
 
-import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.ledger.ProviderRefund.State;
 import io.orderingengine.order.RepaymentReason;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -140,12 +140,12 @@ public final class PaymentLedger {
     return refunds().filter(refund -> refund.id() == id).findAny().orElseThrow();
   }
 
-  List<LedgerEntry> entries() {
+  public List<LedgerEntry> entries() {
     return entries;
   }
 
   /** Returns the payment with this id, adding it first if it is absent. */
-  ProviderPayment open(String id, long received, boolean isRefused) {
+  public ProviderPayment open(String id, long received, boolean isRefused) {
     return payments.computeIfAbsent(
         id, unknown -> new ProviderPayment(id, received, isRefused, entries));
   }

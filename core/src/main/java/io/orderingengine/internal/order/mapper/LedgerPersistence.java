@@ -1,6 +1,10 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.order.ledger.LedgerEntry;
+import io.orderingengine.internal.order.ledger.LedgerEntryId;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.ProviderPayment;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;

@@ -1,12 +1,10 @@
-package io.orderingengine.internal.command.coupon;
+package io.orderingengine.internal.rows;
 
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotOpen;
 import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.ledger;
 
 /** A refund, reversal or reinstatement of a provider payment. */
 public sealed interface LedgerEntry permits ProviderRefund, Reversal, Reinstatement {

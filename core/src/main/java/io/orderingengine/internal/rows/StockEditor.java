@@ -1,11 +1,10 @@
-package io.orderingengine.internal.command.catalog;
+package io.orderingengine.internal.rows;
 
 import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockLevel;
-import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.Row;
@@ -48,7 +47,7 @@ public record StockEditor(long optionId, DecisionContext context) {
    * Returns the number of units on hand. The number is negative if more units were shipped than the
    * last stock count found.
    */
-  static long onHand(StockRows rows) {
+  public static long onHand(StockRows rows) {
     return rows.option().stock() - shortage(rows.option()) + rows.reserved();
   }
 
@@ -66,7 +65,7 @@ public record StockEditor(long optionId, DecisionContext context) {
         : null;
   }
 
-  static long shortage(ProductOptionRow row) {
+  public static long shortage(ProductOptionRow row) {
     return row.shortage() == null ? 0 : row.shortage();
   }
 
@@ -76,7 +75,7 @@ public record StockEditor(long optionId, DecisionContext context) {
   }
 
   /** Adds or removes physical units, and returns the change in available stock. */
-  long adjust(long units, @Nullable String reason) {
+  public long adjust(long units, @Nullable String reason) {
     return add(units, new Cause(null, reason, units));
   }
 
@@ -84,7 +83,7 @@ public record StockEditor(long optionId, DecisionContext context) {
    * Applies the difference between the counted units and the recorded units. Returns the change in
    * available stock.
    */
-  long correct(long units, @Nullable String reason) {
+  public long correct(long units, @Nullable String reason) {
     return add(units, new Cause(null, reason, 0));
   }
 
@@ -145,7 +144,7 @@ public record StockEditor(long optionId, DecisionContext context) {
    * Records the time of a stock count. Concurrent stock counts conflict on this update, so only one
    * of them corrects the stock.
    */
-  void markCounted(Instant at) {
+  public void markCounted(Instant at) {
     ProductOptionRow row = row();
     Instant last = row.countedAt();
     context.update(

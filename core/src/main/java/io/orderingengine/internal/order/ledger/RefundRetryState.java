@@ -1,4 +1,4 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.ledger;
 
 import io.orderingengine.support.ExponentialBackoff;
 import java.time.Duration;
@@ -33,9 +33,9 @@ public final class RefundRetryState {
   private @Nullable Instant retryAt;
   private @Nullable String lastError;
 
-  RefundRetryState() {}
+  public RefundRetryState() {}
 
-  RefundRetryState(
+  public RefundRetryState(
       long count,
       @Nullable Instant unresolvedSince,
       @Nullable Instant leasedUntil,
@@ -48,7 +48,7 @@ public final class RefundRetryState {
     this.lastError = lastError;
   }
 
-  long count() {
+  public long count() {
     return count;
   }
 
@@ -72,7 +72,7 @@ public final class RefundRetryState {
   }
 
   /** Returns the start time of the first request whose outcome is unknown, or null. */
-  @Nullable Instant unresolvedSince() {
+  public @Nullable Instant unresolvedSince() {
     return unresolvedSince;
   }
 
@@ -80,15 +80,15 @@ public final class RefundRetryState {
     return leasedUntil;
   }
 
-  @Nullable Instant retryAt() {
+  public @Nullable Instant retryAt() {
     return retryAt;
   }
 
-  @Nullable String lastError() {
+  public @Nullable String lastError() {
     return lastError;
   }
 
-  boolean isExhausted() {
+  public boolean isExhausted() {
     return count >= MAX_ATTEMPTS;
   }
 

@@ -1,4 +1,5 @@
-package io.orderingengine.internal.command;
+package io.orderingengine.internal.rows;
+
 
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
@@ -12,7 +13,6 @@ import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.SalesRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
-import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inputs and outputs of one {@link Command#decide} call. Provides the command's rows, the
- * current time and new ids, and collects the changes to write. Not thread-safe.
+ * The inputs and outputs of one decision of a command. Provides the command's rows, the current
+ * time and new ids, and collects the changes to write. Not thread-safe.
  */
 public final class DecisionContext implements Rows {
   /**
@@ -40,7 +40,7 @@ public final class DecisionContext implements Rows {
   /**
    * Creates a context.
    *
-   * @param rows the rows for {@link Command#keys()}; they are not locked, so they may become stale
+   * @param rows the rows that the command has named; they are not locked, so they may become stale
    * @param now the current time, taken after the rows were read
    */
   public DecisionContext(Rows rows, Instant now, IdGenerator ids, boolean countsSales) {
@@ -174,18 +174,8 @@ public final class DecisionContext implements Rows {
     }
   }
 
-  /** Accepts the command with the changes collected so far. */
-  public <T> Decision<T> accept(T value, long resultId) {
-    return new Decision.Accept<>(value, resultId, changes.build());
-  }
-
-  /** Accepts the command with the changes collected so far. The result is read after the commit. */
-  public <T> Decision<T> acceptAndRead(ReadBackCommand<T> command, long resultId) {
-    return new Decision.AcceptAndRead<>(command, resultId, changes.build());
-  }
-
-  /** Rejects the command, but still writes the changes collected so far. */
-  public <T> Decision<T> rejectAndWrite(Rejection reason) {
-    return new Decision.Reject<>(reason, null, changes.build());
+  /** Returns the changes collected so far. */
+  public Changes changes() {
+    return changes.build();
   }
 }

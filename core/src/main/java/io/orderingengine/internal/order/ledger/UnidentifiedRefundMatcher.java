@@ -1,6 +1,6 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.ledger;
 
-import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.ledger.ProviderRefund.State;
 import io.orderingengine.order.RepaymentReason;
 import java.time.Instant;
 import java.util.Objects;

@@ -1,7 +1,15 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.internal.command.ledger.ProviderRefund.Progress;
-import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.ledger.LedgerEntry;
+import io.orderingengine.internal.order.ledger.LedgerEntryId;
+import io.orderingengine.internal.order.ledger.ProviderPayment;
+import io.orderingengine.internal.order.ledger.ProviderRefund;
+import io.orderingengine.internal.order.ledger.ProviderRefund.Progress;
+import io.orderingengine.internal.order.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.ledger.RefundMatch;
+import io.orderingengine.internal.order.ledger.RefundRetryState;
+import io.orderingengine.internal.order.ledger.Reinstatement;
+import io.orderingengine.internal.order.ledger.Reversal;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.RepaymentRow;
 import java.time.Instant;

@@ -1,6 +1,6 @@
-package io.orderingengine.internal.command.ledger;
+package io.orderingengine.internal.order.ledger;
 
-import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.ledger.ProviderRefund.State;
 import io.orderingengine.payment.ConflictingPaymentEvent;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
