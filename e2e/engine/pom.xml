@@ -140,7 +140,7 @@
     <profile>
       <id>mutations</id>
       <properties>
-        <mutations.classes>*.internal.order.*,*.internal.command.order.*,*.internal.command.checkout.*,*.PurchaseLimits*,*.internal.command.ledger.*,*.CouponIssuer,*.internal.history.TotalsQuery*,*.internal.history.OrderRevenue*</mutations.classes>
+        <mutations.classes>*.internal.order.*,*.internal.command.order.*,*.internal.command.checkout.*,*.PurchaseLimits*,*.CouponIssuer,*.internal.history.TotalsQuery*,*.internal.history.OrderRevenue*</mutations.classes>
         <mutations.percent>90</mutations.percent>
       </properties>
       <build>

@@ -8,6 +8,7 @@ import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.job.OrderExpiry;
+import io.orderingengine.internal.order.mapper.NewOrderWriter;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
@@ -139,8 +140,8 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     if (!checkout.metadata().isEmpty()) {
       gateway.requireTable(Table.ORDER_METADATA);
     }
-    return new PlaceOrder(
-        checkout, unpaidFor, sharesRefunds, calls.tracking(), calls.options().reason());
+    var terms = new NewOrderWriter.Terms(unpaidFor, sharesRefunds, calls.options().reason());
+    return new PlaceOrder(checkout, terms, calls.tracking());
   }
 
   @Deprecated

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.rows;
 
-
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.spi.BalanceRow;

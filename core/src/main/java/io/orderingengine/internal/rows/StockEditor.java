@@ -60,8 +60,13 @@ public record StockEditor(long optionId, DecisionContext context) {
     if (!option.onSale()) {
       return new NotForSale(item.optionId());
     }
-    return option.stock() < item.quantity()
-        ? new OutOfStock(item.optionId(), item.quantity(), option.stock())
+    return checkStock(option, item.quantity());
+  }
+
+  /** Returns why this many units cannot be taken from the stock, or null. */
+  public static @Nullable Rejection checkStock(ProductOptionRow option, long units) {
+    return option.stock() < units
+        ? new OutOfStock(ProductOptionId.of(option.id()), units, option.stock())
         : null;
   }
 

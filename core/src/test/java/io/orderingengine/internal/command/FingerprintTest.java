@@ -6,6 +6,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.checkout.PlaceOrder;
 import io.orderingengine.internal.command.user.RegisterUser;
+import io.orderingengine.internal.order.mapper.NewOrderWriter;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.user.NewUser;
@@ -30,15 +31,13 @@ class FingerprintTest {
   void differentArgumentsHaveDifferentDigests() {
     List<IdempotentCommand<?>> commands =
         List.of(
-            new PlaceOrder(CART, null, false, RefundTrackingMode.OFF, null),
-            new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTrackingMode.OFF, null),
-            new PlaceOrder(CART.item(ONE, 1), null, false, RefundTrackingMode.OFF, null),
-            new PlaceOrder(CART.item(TWO, 1), null, false, RefundTrackingMode.OFF, null),
-            new PlaceOrder(
-                CART.coupon(IssuedCouponId.of(3)), null, false, RefundTrackingMode.OFF, null),
-            new PlaceOrder(
-                CART.expectTotal(Money.of(3)), null, false, RefundTrackingMode.OFF, null),
-            new PlaceOrder(CART.externalId("3"), null, false, RefundTrackingMode.OFF, null),
+            order(CART, null),
+            order(CART, Duration.ofMinutes(1)),
+            order(CART.item(ONE, 1), null),
+            order(CART.item(TWO, 1), null),
+            order(CART.coupon(IssuedCouponId.of(3)), null),
+            order(CART.expectTotal(Money.of(3)), null),
+            order(CART.externalId("3"), null),
             new RegisterUser(NewUser.named("a").email("b")),
             new RegisterUser(NewUser.named("a").externalId("b")),
             new RegisterUser(NewUser.named("a;s1:b")),
@@ -50,32 +49,24 @@ class FingerprintTest {
 
   @Test
   void digestIgnoresPaymentDeadlineAndItemOrder() {
-    assertThat(
-            Fingerprint.digest(
-                new PlaceOrder(CART.item(TWO, 1), null, false, RefundTrackingMode.OFF, null)))
+    assertThat(Fingerprint.digest(order(CART.item(TWO, 1), null)))
         .isEqualTo(
-            Fingerprint.digest(
-                new PlaceOrder(
-                    Checkout.by(UserId.of(7)).item(TWO, 1).item(ONE, 2),
-                    null,
-                    false,
-                    RefundTrackingMode.OFF,
-                    null)));
-    assertThat(
-            Fingerprint.digest(
-                new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTrackingMode.OFF, null)))
-        .isEqualTo(
-            Fingerprint.digest(
-                new PlaceOrder(CART, Duration.ofMinutes(2), false, RefundTrackingMode.OFF, null)));
+            Fingerprint.digest(order(Checkout.by(UserId.of(7)).item(TWO, 1).item(ONE, 2), null)));
+    assertThat(Fingerprint.digest(order(CART, Duration.ofMinutes(1))))
+        .isEqualTo(Fingerprint.digest(order(CART, Duration.ofMinutes(2))));
   }
 
   @Test
   void digestIsSha256OfCanonicalForm() throws Exception {
     byte[] canonical = "s5:order;t;-;-;-;n1;n2;".getBytes(StandardCharsets.UTF_8);
     byte[] digest = MessageDigest.getInstance("SHA-256").digest(canonical);
-    String stored =
-        Fingerprint.digest(new PlaceOrder(CART, null, false, RefundTrackingMode.OFF, null));
+    String stored = Fingerprint.digest(order(CART, null));
     assertThat(stored).hasSize(43);
     assertThat(Base64.getDecoder().decode(stored)).isEqualTo(digest);
+  }
+
+  private static PlaceOrder order(Checkout cart, Duration unpaidFor) {
+    return new PlaceOrder(
+        cart, new NewOrderWriter.Terms(unpaidFor, false, null), RefundTrackingMode.OFF);
   }
 }

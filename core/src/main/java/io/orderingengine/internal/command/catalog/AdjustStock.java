@@ -1,7 +1,6 @@
 package io.orderingengine.internal.command.catalog;
 
 import io.orderingengine.catalog.NewProductOption;
-import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockChanged;
@@ -12,6 +11,7 @@ import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.StockEditor;
 import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.value.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +50,9 @@ public record AdjustStock(
       return Decision.reject(new StockChanged(id, expected, row.stock()));
     }
     long more = isCounted ? units - row.stock() : units;
-    if (more < -row.stock()) {
-      return Decision.reject(new OutOfStock(id, -more, row.stock()));
+    Rejection lacking = StockEditor.checkStock(row, -more);
+    if (lacking != null) {
+      return Decision.reject(lacking);
     }
     if (more > 0 && more > NewProductOption.MAX_STOCK - row.stock()) {
       return Decision.reject(new StockOutOfRange(id, row.stock(), more));

@@ -1,10 +1,12 @@
 package io.orderingengine.internal.command.checkout;
 
-import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.coupon.BelowMinimumOrder;
 import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
-import io.orderingengine.internal.order.model.Discounts;
+import io.orderingengine.internal.order.mapper.NewOrderWriter;
+import io.orderingengine.internal.order.model.CartPrice;
+import io.orderingengine.internal.order.model.Line;
+import io.orderingengine.internal.rows.BalanceLimits;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.PurchaseLimits;
 import io.orderingengine.internal.rows.StockEditor;
@@ -33,8 +35,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prices a cart, and collects everything that would reject it. A checkout takes the first problem,
- * and a quote lists all of them. Used for one decision; not thread-safe.
+ * Gives a cart's rows to {@link CartPrice}, and collects everything that would reject the cart. A
+ * checkout takes the first problem, and a quote lists all of them. Used for one decision; not
+ * thread-safe.
  */
 final class CartCheck {
   private final PlaceOrder command;
@@ -46,12 +49,9 @@ final class CartCheck {
   private final List<CheckoutItem> items;
 
   private final List<ProductOptionRow> options;
-  private final Discounts discounts;
+  private final CartPrice price;
   private final @Nullable BalanceRow balance;
   private @Nullable ChosenCoupon coupon;
-
-  /** The price of the goods plus charges and the fee, before discounts. */
-  private long total;
 
   private long fromBalance;
 
@@ -62,7 +62,7 @@ final class CartCheck {
     checkout = command.checkout();
     items = new ArrayList<>(checkout.items().size());
     options = new ArrayList<>(checkout.items().size());
-    discounts = new Discounts(checkout.items().size());
+    price = new CartPrice(checkout.items().size());
     balance = command.debits() ? context.find(Table.BALANCES, userId()) : null;
     if (balance != null) {
       context.follow(balance.modifiedAt());
@@ -114,100 +114,87 @@ final class CartCheck {
 
   /** Checks the purchase limits and the amounts. The rows must include the {@link #laterKeys}. */
   void checkTerms() {
-    problems.addAll(limits().check());
-    calculateTotal();
+    problems.addAll(new PurchaseLimits(checkout.userId(), items, options, context).check());
+    priceItems();
     boolean isWhole = items.size() == checkout.items().size();
     report(isWhole ? checkExpectedTotal() : null);
     coupon = new ChosenCoupon(command.coupon(), userId(), context);
-    Rejection unusable = coupon.applyTo(discounts);
+    Rejection unusable = coupon.applyTo(price);
     // An amount that lacks an item or the coupon says nothing about what the customer expects.
     report(isWhole || !(unusable instanceof BelowMinimumOrder) ? unusable : null);
     report(isWhole && unusable == null ? checkExpectedPayment() : null);
     fromBalance =
-        command.paysNow() ? payment() : Math.min(payment(), checkout.fromBalance().amount());
+        price.balancePart(command.paysNow() ? price.payment() : checkout.fromBalance().amount());
     report(checkRemainder());
-    report(checkBalance());
-  }
-
-  PurchaseLimits limits() {
-    return new PurchaseLimits(checkout.userId(), items, options, context);
+    report(balance == null ? null : BalanceLimits.checkDebit(balance, fromBalance));
   }
 
   /** Leaves out any item that does not fit into the total. */
-  private void calculateTotal() {
-    total = checkout.fee().amount();
+  private void priceItems() {
+    price.addFee(checkout.fee().amount());
     int priced = 0;
     while (priced < items.size()) {
       CheckoutItem item = items.get(priced);
       try {
-        long price = Math.multiplyExact(options.get(priced).price(), item.quantity());
-        total =
-            Math.addExact(total, Math.addExact(price, checkout.charge(item.optionId()).amount()));
-        discounts.addItem(priced++, price, checkout.discount(item.optionId()).amount());
+        price.addLine(
+            options.get(priced).price(),
+            item.quantity(),
+            checkout.discount(item.optionId()).amount(),
+            checkout.charge(item.optionId()).amount());
+        priced++;
       } catch (ArithmeticException beyond64Bits) {
         items.remove(priced);
         report(
             new AmountOutOfRange("total of the order", Money.of(options.remove(priced).price())));
       }
     }
-    discounts.discountOrder(checkout.discount().amount());
+    price.discountOrder(checkout.discount().amount());
   }
 
   private @Nullable Rejection checkExpectedTotal() {
     Money expected = checkout.expectedTotal();
-    return expected == null || expected.amount() == total
+    return expected == null || expected.amount() == price.total()
         ? null
-        : new TotalChanged(expected, Money.of(total));
+        : new TotalChanged(expected, Money.of(price.total()));
   }
 
   private @Nullable Rejection checkExpectedPayment() {
     Money expected = checkout.expectedPayment();
-    return expected == null || expected.amount() == payment()
+    return expected == null || expected.amount() == price.payment()
         ? null
-        : new PaymentAmountChanged(expected, Money.of(payment()));
+        : new PaymentAmountChanged(expected, Money.of(price.payment()));
   }
 
   /** Checks that the order takes no more from the balance than the user allowed. */
   private @Nullable Rejection checkRemainder() {
     return checkout.limitsBalance() && checkout.fromBalance().amount() < fromBalance
-        ? new RemainderUnpaid(Money.of(payment()), checkout.fromBalance())
+        ? new RemainderUnpaid(Money.of(price.payment()), checkout.fromBalance())
         : null;
   }
 
-  private @Nullable Rejection checkBalance() {
-    return balance == null || balance.balance() >= fromBalance
-        ? null
-        : new InsufficientBalance(
-            checkout.userId(), Money.of(fromBalance), Money.of(balance.balance()));
-  }
-
   Quote quote() {
-    long[] shares = discounts.shares();
     List<QuoteLine> lines = new ArrayList<>();
-    for (int i = 0; i < items.size(); i++) {
-      CheckoutItem item = items.get(i);
-      ProductOptionRow option = options.get(i);
-      Money charge = checkout.charge(item.optionId());
-      Money payment = Money.of(option.price() * item.quantity() - shares[i]).plus(charge);
+    for (Line.Price line : price.lines()) {
+      CheckoutItem item = items.get(lines.size());
       lines.add(
           new QuoteLine(
               item.optionId(),
-              option.itemName(),
-              Money.of(option.price()),
+              options.get(lines.size()).itemName(),
+              Money.of(line.perUnit()),
               item.quantity(),
-              Money.of(shares[i]),
-              charge,
-              payment));
+              Money.of(line.discountShare()),
+              Money.of(line.charge()),
+              Money.of(line.perUnit() * item.quantity() - line.discountShare() + line.charge())));
     }
     return new Quote(
         lines,
-        Money.of(total),
-        Money.of(discounts.total()),
-        Money.of(discounts.ofCoupon()),
-        checkout.fee(),
-        Money.of(payment()),
+        Money.of(price.total()),
+        Money.of(price.discount()),
+        Money.of(price.couponDiscount()),
+        Money.of(price.fee()),
+        Money.of(price.payment()),
         Money.of(fromBalance),
-        Money.of(payment() - fromBalance),
+        Money.of(price.payment() - fromBalance),
         problems);
   }
 
@@ -215,32 +202,15 @@ final class CartCheck {
     return problems;
   }
 
-  ProductOptionRow option(int index) {
-    return options.get(index);
-  }
-
-  Discounts discounts() {
-    return discounts;
-  }
-
-  ChosenCoupon coupon() {
-    return Objects.requireNonNull(coupon, "the terms were not checked");
-  }
-
-  /** Returns the user's balance, or null if the order does not debit it. */
-  @Nullable BalanceRow balance() {
-    return balance;
-  }
-
-  long total() {
-    return total;
-  }
-
-  long payment() {
-    return total - discounts.total();
-  }
-
-  long fromBalance() {
-    return fromBalance;
+  /** Returns the writer of the order. The cart must have no problems. */
+  NewOrderWriter writer() {
+    return new NewOrderWriter(
+        checkout,
+        options,
+        price,
+        Objects.requireNonNull(coupon, "the terms were not checked"),
+        balance,
+        fromBalance,
+        context);
   }
 }

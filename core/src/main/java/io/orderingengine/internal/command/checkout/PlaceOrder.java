@@ -8,8 +8,10 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
+import io.orderingengine.internal.order.mapper.NewOrderWriter;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
+import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
@@ -20,7 +22,6 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -33,19 +34,11 @@ import org.jspecify.annotations.Nullable;
  * the same {@link #kind}, so that one idempotency key cannot create both a paid and an unpaid
  * order.
  *
- * @param unpaidFor how long the order may stay unpaid, or null to pay it now
- * @param isShared whether refunds are split proportionally between the balance and the provider
- * @param reason the caller's explanation, which is stored with the order, or null
  * @param laterKeys the keys of the customer's purchase limit counters and coupon claim; empty until
  *     the options are read
  */
 public record PlaceOrder(
-    Checkout checkout,
-    @Nullable Duration unpaidFor,
-    boolean isShared,
-    RefundTrackingMode tracking,
-    @Nullable String reason,
-    RowKeys laterKeys)
+    Checkout checkout, NewOrderWriter.Terms terms, RefundTrackingMode tracking, RowKeys laterKeys)
     implements IdempotentCommand<Order> {
   /** The command kind, which is stored with idempotency keys. */
   public static final String KIND = "order";
@@ -56,13 +49,8 @@ public record PlaceOrder(
       Comparator.comparingLong(item -> item.optionId().value());
 
   /** Creates the initial command, without later keys. */
-  public PlaceOrder(
-      Checkout checkout,
-      @Nullable Duration unpaidFor,
-      boolean isShared,
-      RefundTrackingMode tracking,
-      @Nullable String reason) {
-    this(checkout, unpaidFor, isShared, tracking, reason, NO_KEYS);
+  public PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTrackingMode tracking) {
+    this(checkout, terms, tracking, NO_KEYS);
   }
 
   @Override
@@ -123,7 +111,7 @@ public record PlaceOrder(
   }
 
   boolean paysNow() {
-    return unpaidFor == null;
+    return terms.unpaidFor() == null;
   }
 
   /** Returns whether part of the order is paid from the balance now and the rest later. */
@@ -176,16 +164,19 @@ public record PlaceOrder(
       }
       cart.checkTerms();
     }
-    return cart.problems().isEmpty()
-        ? new OrderDraft(this, cart, context).accept()
-        : Decision.reject(cart.problems().get(0));
+    if (!cart.problems().isEmpty()) {
+      return Decision.reject(cart.problems().get(0));
+    }
+    StoredOrder order = cart.writer().write(terms);
+    return Decision.accept(
+        context, OrderConverter.order(order, /* hidesToReturn= */ false), order.id());
   }
 
   /** Returns the command that reads these later keys, or null if this command does. */
   private @Nullable PlaceOrder withKeys(RowKeys needed) {
     return needed.uniqueKeys().equals(laterKeys.uniqueKeys())
         ? null
-        : new PlaceOrder(checkout, unpaidFor, isShared, tracking, reason, needed);
+        : new PlaceOrder(checkout, terms, tracking, needed);
   }
 
   /** Returns the command that runs this command's checks, and changes nothing. */

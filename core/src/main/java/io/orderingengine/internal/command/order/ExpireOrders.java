@@ -2,12 +2,12 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.order.mapper.BalanceWriter;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.model.GracePeriod;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.SalesOrder;
+import io.orderingengine.internal.rows.BalanceLimits;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
@@ -85,6 +85,8 @@ public record ExpireOrders(
             .anyMatch(line -> context.find(Table.PRODUCT_OPTIONS, line.optionId()) == null)
         || (order.pricing().issuedCouponId() != null
             && context.find(Table.ISSUED_COUPONS, order.pricing().issuedCouponId()) == null)
-        || (points > 0 && !BalanceWriter.fits(context.get(Table.BALANCES, order.userId()), points));
+        || (points > 0
+            && BalanceLimits.checkCredit(context.get(Table.BALANCES, order.userId()), points)
+                != null);
   }
 }

@@ -2,11 +2,11 @@ package io.orderingengine.internal.command.user;
 
 import io.orderingengine.balance.Balance;
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.rows.BalanceLimits;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -16,7 +16,6 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
-import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
@@ -81,11 +80,12 @@ public record ChangeBalance(
       return new UserNotFound(userId);
     }
     long moved = direction == Direction.IN ? amount.amount() : -amount.amount();
-    if (moved < 0 && balance.balance() < -moved) {
-      return new InsufficientBalance(userId, amount, Money.of(balance.balance()));
-    }
-    if (moved > 0 && balance.balance() > Long.MAX_VALUE - moved) {
-      return new AmountOutOfRange("balance", amount);
+    Rejection rejection =
+        moved < 0
+            ? BalanceLimits.checkDebit(balance, -moved)
+            : BalanceLimits.checkCredit(balance, moved);
+    if (rejection != null) {
+      return rejection;
     }
     long id = balance.id();
     context.follow(balance.modifiedAt());

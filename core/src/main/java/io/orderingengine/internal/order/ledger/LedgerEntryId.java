@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The identity of a ledger entry. Entries are ordered by creation time, then by id.
  *
- * @param key the idempotency key for the provider; null for a lump-sum refund and for entries from
- *     before schema version 5
+ * @param key the idempotency key for the provider; null for a lump-sum refund and for an entry that
+ *     was stored without a key
  */
 public record LedgerEntryId(long value, @Nullable String key, Instant createdAt)
     implements Comparable<LedgerEntryId> {

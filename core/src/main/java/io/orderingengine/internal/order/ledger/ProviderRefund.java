@@ -63,7 +63,8 @@ public final class ProviderRefund implements LedgerEntry {
   private Progress progress;
 
   /** Creates a pending refund. */
-  ProviderRefund(LedgerEntryId entryId, String paymentId, long amount, RepaymentReason reason) {
+  public ProviderRefund(
+      LedgerEntryId entryId, String paymentId, long amount, RepaymentReason reason) {
     this(
         entryId,
         paymentId,
@@ -74,7 +75,7 @@ public final class ProviderRefund implements LedgerEntry {
         new RefundMatch(0, false, entryId.createdAt()));
   }
 
-  ProviderRefund(
+  public ProviderRefund(
       LedgerEntryId entryId,
       String paymentId,
       long amount,

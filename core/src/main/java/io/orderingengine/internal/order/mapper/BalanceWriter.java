@@ -1,28 +1,20 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.internal.order.model.Effects;
+import io.orderingengine.internal.rows.BalanceLimits;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.StoreCreditRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.CanIgnoreReturnValue;
-import io.orderingengine.user.UserId;
-import io.orderingengine.value.AmountOutOfRange;
-import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Writes an order's effects on a user's balance, with their history entries. */
-public record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) {
-
-  /** Returns whether an amount can be added to a balance without an overflow. */
-  public static boolean fits(BalanceRow balance, long more) {
-    return more <= Long.MAX_VALUE - balance.balance();
-  }
+record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) {
 
   /**
    * Writes an effect, or returns why it is refused.
@@ -32,19 +24,19 @@ public record BalanceWriter(BalanceRow balance, long orderId, DecisionContext co
   @Nullable Rejection write(
       Effects.OnBalance effect, @Nullable Long issuedCouponId, @Nullable Long refundId) {
     if (effect instanceof Effects.Debit debit) {
-      if (balance.balance() < debit.amount()) {
-        return new InsufficientBalance(
-            UserId.of(balance.userId()), Money.of(debit.amount()), Money.of(balance.balance()));
+      Rejection lacking = BalanceLimits.checkDebit(balance, debit.amount());
+      if (lacking == null) {
+        debit(debit.amount(), issuedCouponId);
       }
-      debit(debit.amount(), issuedCouponId);
-      return null;
+      return lacking;
     }
     long amount =
         effect instanceof Effects.StoreCredit credit
             ? credit.amount()
             : ((Effects.Credit) effect).amount();
-    if (!fits(balance, amount)) {
-      return new AmountOutOfRange("balance", Money.of(amount));
+    Rejection overflow = BalanceLimits.checkCredit(balance, amount);
+    if (overflow != null) {
+      return overflow;
     }
     if (effect instanceof Effects.StoreCredit credit) {
       // Processes of schema version 8 get the right sums from a top-up; see StoreCreditRow.
@@ -66,7 +58,7 @@ public record BalanceWriter(BalanceRow balance, long orderId, DecisionContext co
   }
 
   /** Takes an amount that the balance is known to have. */
-  public void debit(long amount, @Nullable Long issuedCouponId) {
+  void debit(long amount, @Nullable Long issuedCouponId) {
     move(-amount, BalanceEntryType.USE, issuedCouponId, orderId);
   }
 

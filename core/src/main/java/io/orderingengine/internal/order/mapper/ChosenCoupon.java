@@ -4,8 +4,8 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.internal.order.model.CartPrice;
 import io.orderingengine.internal.order.model.CustomerCoupon;
-import io.orderingengine.internal.order.model.Discounts;
 import io.orderingengine.internal.rows.CouponIssuer;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.CouponClaimRow;
@@ -120,16 +120,16 @@ public final class ChosenCoupon {
   }
 
   /**
-   * Applies the coupon to a new order's discounts, or returns a rejection. If the coupon was never
-   * issued to the user, the rejection has the coupon's own id, which is the same in every call.
+   * Applies the coupon to a cart's price, or returns a rejection. If the coupon was never issued to
+   * the user, the rejection has the coupon's own id, which is the same in every call.
    */
-  public @Nullable Rejection applyTo(Discounts discounts) {
+  public @Nullable Rejection applyTo(CartPrice price) {
     if (id == null) {
       return unavailable;
     }
     IssuedCouponId named =
         issuer == null || issuer.earlier() != null ? id : IssuedCouponId.of(issuer.coupon().id());
-    return discounts.applyCoupon(named, coupon, userId, context.clockTime());
+    return price.applyCoupon(named, coupon, userId, context.clockTime());
   }
 
   /**

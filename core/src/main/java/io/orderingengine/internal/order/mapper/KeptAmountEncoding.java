@@ -4,6 +4,7 @@ import static io.orderingengine.internal.order.mapper.NullableAmounts.zeroIfNull
 
 import io.orderingengine.internal.order.model.Goods;
 import io.orderingengine.internal.order.model.Refunds;
+import io.orderingengine.internal.order.model.Refunds.Deduction;
 import io.orderingengine.spi.OrderRow;
 
 /**
@@ -18,13 +19,13 @@ final class KeptAmountEncoding {
     return refunds.withheld() + passedOn(price - refunds.ofMoney(), goods);
   }
 
-  static Refunds decode(OrderRow row, Goods goods, boolean isWaiver) {
+  static Refunds decode(OrderRow row, Goods goods, Deduction lastDeduction) {
     long ofMoney = zeroIfNull(row.otherRefunds());
     long passedOn = passedOn(row.paymentAmount() - ofMoney, goods);
     long withheld = zeroIfNull(row.keptAmount()) - passedOn;
     long repair = passedOn > 0 ? refundedByVersion8(withheld) : 0;
     return new Refunds(
-        ofMoney + repair, withheld + repair, zeroIfNull(row.deductedAmount()), isWaiver);
+        ofMoney + repair, withheld + repair, zeroIfNull(row.deductedAmount()), lastDeduction);
   }
 
   /** Returns the money-only refunds that version 8 has paid out of the replacements' value. */

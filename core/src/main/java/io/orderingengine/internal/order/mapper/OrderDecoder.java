@@ -41,7 +41,8 @@ final class OrderDecoder {
         new Pricing(
             row.paymentAmount(), row.discountAmount(), row.ownDiscount(), row.issuedCouponId());
     Goods goods = goods(rows, exchanges);
-    Refunds refunds = KeptAmountEncoding.decode(row, goods, PaymentStatusEncoding.isWaiver(rows));
+    Refunds refunds =
+        KeptAmountEncoding.decode(row, goods, PaymentStatusEncoding.lastDeduction(rows));
     Funding funding = FundingEncoding.decode(row, lifecycle, goods, refunds);
     return new OrderFacts(
         OrderId.of(row.id()),
@@ -51,7 +52,7 @@ final class OrderDecoder {
         pricing,
         refunds,
         funding,
-        Chargebacks.NONE);
+        Chargebacks.UNREAD);
   }
 
   static Goods goods(OrderRows rows, List<Exchange> exchanges) {

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.internal.order.model.Refunds;
+import io.orderingengine.internal.order.model.Refunds.Deduction;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.OrderRows;
@@ -13,12 +14,13 @@ import java.util.List;
 public final class PaymentStatusEncoding {
   private PaymentStatusEncoding() {}
 
-  /** Returns {@link Refunds#isWaiver}. It matters only once nothing is left to pay. */
-  static boolean isWaiver(OrderRows rows) {
-    PaymentStatus stored = rows.payment().status();
-    return stored == PaymentStatus.PENDING
-        ? rows.order().shippedAt() == null
-        : stored != PaymentStatus.REFUNDED;
+  /** Returns {@link Refunds#lastDeduction}. It matters only once nothing is left to pay. */
+  static Deduction lastDeduction(OrderRows rows) {
+    return switch (rows.payment().status()) {
+      case PENDING -> Deduction.ofRefund(rows.order().shippedAt());
+      case REFUNDED -> Deduction.REFUND;
+      default -> Deduction.WAIVER;
+    };
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.catalog.NotForSale;
-import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.internal.order.model.Effects;
@@ -78,10 +77,8 @@ final class StockWriter {
     if (!option.onSale() && sale.optionId() != sale.oldOptionId()) {
       return new NotForSale(id);
     }
-    if (option.stock() < sale.units()) {
-      return new OutOfStock(id, sale.units(), option.stock());
-    }
-    Rejection rejection = countTowardsLimit(option, sale);
+    Rejection rejection = StockEditor.checkStock(option, sale.units());
+    rejection = rejection == null ? countTowardsLimit(option, sale) : rejection;
     if (rejection == null) {
       context.update(Table.PRODUCT_OPTIONS, option, option.plus(-sale.units(), context.now()));
       context.countSold(option.productId(), sale.units(), context.now());

@@ -2,35 +2,50 @@ package io.orderingengine.internal.order.model;
 
 import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.order.OrderStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What an order's ledger says about money that the shop has lost again. A paid order's shortfall
- * beyond these amounts comes from refunds outside the engine, which the customer does not owe.
+ * The money that the shop has lost after an order was paid. The customer owes at most that much
+ * again. Any further shortfall comes from refunds that the shop made outside the engine.
  *
- * @param reversed the chargebacks, plus any amount that an imported order never received
- * @param refundedTwice see {@link PaymentLedger#refundedTwice}
+ * @param losses null if nothing limits the amount due: the order was never paid, or its ledger was
+ *     not read
  * @param count the number of reversals, including reinstated ones
  */
-public record Chargebacks(long reversed, long refundedTwice, long count) {
-  /** The value for an order that was never paid or has no shortfall, and has no reversals. */
-  public static final Chargebacks NONE = new Chargebacks(Long.MAX_VALUE, 0, 0);
+public record Chargebacks(@Nullable Losses losses, long count) {
+  /** The value before the ledger is read. It is exact for an order without a shortfall. */
+  public static final Chargebacks UNREAD = new Chargebacks(null, 0);
+
+  /**
+   * The two kinds of loss.
+   *
+   * @param reversed the chargebacks, plus any amount that an imported order never received
+   * @param refundedTwice see {@link PaymentLedger#refundedTwice}
+   */
+  public record Losses(long reversed, long refundedTwice) {}
 
   static Chargebacks of(OrderFacts order, PaymentLedger ledger) {
     if (!order.lifecycle().wasPaid()) {
-      return new Chargebacks(Long.MAX_VALUE, 0, ledger.reversals());
+      return new Chargebacks(null, ledger.reversals());
     }
     long neverReceived =
         order.status() == OrderStatus.PAID
             ? Math.max(0, order.money().providerPart() - ledger.received())
             : 0;
     return new Chargebacks(
-        Math.addExact(ledger.chargedBack(), neverReceived),
-        ledger.refundedTwice(),
+        new Losses(Math.addExact(ledger.chargedBack(), neverReceived), ledger.refundedTwice()),
         ledger.reversals());
   }
 
-  /** Returns the most that can become due. */
-  long maxDueAgain() {
-    return Math.addExact(reversed, refundedTwice);
+  /** Returns {@code amount}, but at most the losses that the balance has not yet covered. */
+  long limit(long amount, long covered) {
+    return losses == null
+        ? amount
+        : Math.min(amount, Math.addExact(losses.reversed, losses.refundedTwice) - covered);
+  }
+
+  /** Returns false if the ledger shows that no payment is reversed. */
+  boolean mayHaveReversed() {
+    return losses == null || losses.reversed > 0;
   }
 }

@@ -4,7 +4,7 @@ import io.orderingengine.coupon.CouponTerms;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A coupon that was issued to a customer, as far as an order needs it. */
+/** The values of an issued coupon that pricing needs. */
 public record CustomerCoupon(long userId, boolean isUsed, Instant expiresAt, CouponTerms terms) {
 
   /** Finds issued coupons. */

@@ -142,10 +142,10 @@ public record Goods(List<Line> lines, List<Exchange> exchanges, @Nullable Instan
         shippedAt);
   }
 
-  /** Returns the goods with each line's share of the discounts. */
-  Goods sharing(long[] discounts) {
+  /** Returns the goods with a new price for each line. */
+  Goods repriced(List<Line.Price> prices) {
     return new Goods(
-        IntStream.range(0, lines.size()).mapToObj(i -> lines.get(i).sharing(discounts[i])).toList(),
+        IntStream.range(0, lines.size()).mapToObj(i -> lines.get(i).with(prices.get(i))).toList(),
         exchanges,
         shippedAt);
   }

@@ -5,9 +5,9 @@ import io.orderingengine.order.OrderStatus;
 /**
  * The parts of one refund.
  *
- * @param toBalance what the balance gets back of an order that a provider payment has paid
+ * @param toBalance the part that goes to the balance, if a provider payment has paid the order
  * @param deducted what lowered the amount due of an unpaid order
- * @param released what the balance gets back of the money that it paid after a chargeback
+ * @param released the part that repays what the balance covered after a chargeback
  * @param alreadyReturned what a chargeback or a refund outside the engine had returned already
  * @param units the number of units that were taken back
  */
@@ -17,8 +17,8 @@ public record GrantedRefund(
   /**
    * Returns the refund between two states of an order.
    *
-   * @param received the ledger's net amount before the refund. The order's own amount may subtract
-   *     a refund that version 5 left pending after a chargeback
+   * @param received the ledger's net amount before the refund. The order's own amount can be lower,
+   *     because it subtracts the refunds that are still pending after a chargeback
    */
   public static GrantedRefund between(OrderFacts before, OrderFacts after, long received) {
     OrderMoney was = before.money();

@@ -6,13 +6,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * The statements that are true of every order. {@link SalesOrder} asserts them after each change.
- */
+/** The invariants of an order. {@link SalesOrder} asserts them after each change. */
 final class Invariants {
   private Invariants() {}
 
-  /** Returns the statements that a change has made false. Damaged data is left to the audit. */
+  /** Returns the invariants that a change has broken. Damaged data is left to the audit. */
   static List<String> brokenBy(OrderFacts before, OrderFacts after) {
     List<String> broken = broken(after);
     broken.removeAll(broken(before));

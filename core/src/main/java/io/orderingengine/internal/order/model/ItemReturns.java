@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class ItemReturns {
   private final List<ReturnedItem> items;
 
-  /** Those with an origin come first, so that the others take what is left. */
+  /**
+   * The groups that name an origin come first, so that the other groups take the remaining units.
+   */
   private final List<Group> groups;
 
   /**
@@ -73,7 +75,10 @@ public final class ItemReturns {
     return null;
   }
 
-  /** Returns the units at a place that a group can take, and that no other group has named. */
+  /**
+   * Returns how many units with this origin a group can take, without those that other groups have
+   * named.
+   */
   private long available(Goods goods, Group group, Origin place) {
     if (!group.includes(place)) {
       return 0;

@@ -18,9 +18,8 @@ public record Line(long id, long optionId, Price price, Units units) {
     return new Line(id, optionId, price, next);
   }
 
-  Line sharing(long discount) {
-    return new Line(
-        id, optionId, new Price(price.perUnit, price.ownDiscount, discount, price.charge), units);
+  Line with(Price next) {
+    return new Line(id, optionId, next, units);
   }
 
   /**

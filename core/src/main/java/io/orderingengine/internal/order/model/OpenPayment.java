@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param checkAt when maintenance asks the provider to close the payment. During a check, this is
  *     the end of a short lease
- * @param graceStart when the {@link GracePeriod} began, or null. A later deadline outdates it
+ * @param graceStart when the {@link GracePeriod} began, or null. It no longer counts once the
+ *     deadline has moved past it
  * @param extensions how often an outage has moved {@code graceStart} forward
  */
 public record OpenPayment(

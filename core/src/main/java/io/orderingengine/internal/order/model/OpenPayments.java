@@ -72,7 +72,7 @@ public final class OpenPayments {
       return Optional.empty();
     }
     if (checkAt(order.facts()).isAfter(now)) {
-      // The deadline has moved during a check, or a version 6 process has called acceptUnpaid.
+      // The deadline has moved or ended since this check was scheduled.
       put(payment.checkedAt(checkAt(order.facts())));
       return Optional.empty();
     }
@@ -104,7 +104,8 @@ public final class OpenPayments {
   /**
    * Schedules a retry after a failed check, unless the payment was rescheduled meanwhile.
    *
-   * @param orderChangedAt when the order last changed, which ended its need for the payment
+   * @param orderChangedAt when the order last changed. If nothing is due, the backoff counts from
+   *     that time
    */
   public void backOff(Check check, GracePeriod grace, Instant orderChangedAt) {
     if (awaitsPayment()) {
@@ -144,8 +145,9 @@ public final class OpenPayments {
   }
 
   /**
-   * Follows a change of the order. Closes a payment that has just paid the order, and reschedules
-   * the others if the check time has changed: a partly paid one can still take money.
+   * Updates the payments after a change of the order. Closes a payment that has just paid the
+   * order, and reschedules the others if the check time has changed: a partly paid one can still
+   * take money.
    */
   void follow(OrderFacts before) {
     for (OpenPayment each : all()) {
@@ -168,7 +170,10 @@ public final class OpenPayments {
             && order.ledger().payment(paymentId).received() >= wholePrice());
   }
 
-  /** Ignores waivers and returns, because a payment may have been created before them. */
+  /**
+   * Returns the price less the balance's part. Ignores waivers and returns, because a payment may
+   * have been created before them.
+   */
   private long wholePrice() {
     return Math.max(
         1, order.facts().pricing().price() - order.facts().funding().chosenBalancePart());

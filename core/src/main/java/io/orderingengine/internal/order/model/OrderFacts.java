@@ -5,13 +5,14 @@ import static io.orderingengine.order.OrderStatus.PLACED;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.internal.order.model.Refunds.Deduction;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 
-/** An order at one moment, and everything that follows from it. Immutable. */
+/** An order at one moment, with the amounts and states that are derived from it. Immutable. */
 public record OrderFacts(
     OrderId id,
     long userId,
@@ -61,13 +62,12 @@ public record OrderFacts(
    * Chargebacks}.
    */
   public long amountDue() {
-    return Math.max(
-        0, Math.min(money().shortfall(), chargebacks.maxDueAgain() - funding.settled()));
+    return Math.max(0, chargebacks.limit(money().shortfall(), funding.settled()));
   }
 
-  /** A double refund alone does not count, because it has reversed no payment. */
+  /** Returns whether a chargeback has made a paid order due again. A double refund does not. */
   boolean isDueAgain() {
-    return status() == PAID && chargebacks.reversed() > 0 && amountDue() > 0;
+    return status() == PAID && chargebacks.mayHaveReversed() && amountDue() > 0;
   }
 
   /** Returns the part of an unpaid order's amount due that is its price, and not a chargeback. */
@@ -80,7 +80,8 @@ public record OrderFacts(
   }
 
   /**
-   * A refund of money alone leaves an order shippable, because the shop may give the goods away.
+   * Returns whether units can ship. They can even after all money was refunded, because the shop
+   * may give the goods away.
    */
   boolean isShippable() {
     return lifecycle.isConfirmed() && goods.shippedAt() == null && goods.remainingUnits() > 0;
@@ -118,7 +119,9 @@ public record OrderFacts(
 
   /** Returns whether the shop waived what was left of the price before the order was paid. */
   private boolean isWaived() {
-    return refunds.isWaiver() && refunds.ofMoney() > 0 && refunds.deducted() == pricing.price();
+    return refunds.lastDeduction() == Deduction.WAIVER
+        && refunds.ofMoney() > 0
+        && refunds.deducted() == pricing.price();
   }
 
   /** Returns whether all units or all money were refunded, in the engine or outside it. */

@@ -91,10 +91,10 @@ public record OrderMoney(
    * paid after a chargeback is released first.
    *
    * @param received the net amount of the provider payments
-   * @param maxSettled the most that the balance may have to cover
+   * @param chargebacks limits what the balance has to cover
    */
-  Funding keepingEntitled(long received, long maxSettled) {
-    long settled = Math.min(funding.settled(), maxSettled);
+  Funding keepingEntitled(long received, Chargebacks chargebacks) {
+    long settled = chargebacks.limit(funding.settled(), /* covered= */ 0);
     long excess = Math.max(0, Math.addExact(Math.subtractExact(received, entitled()), settled));
     long released = Math.min(excess, settled);
     return funding

@@ -1,6 +1,6 @@
 package io.orderingengine.internal.order.model;
 
-/** What has left nothing due on a paid order. */
+/** The reason why an order counts as paid. */
 public enum PaidBy {
   /** A payment or a waiver. This value also stands for an order that is not paid. */
   CUSTOMER,

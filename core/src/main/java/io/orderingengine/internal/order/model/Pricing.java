@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * An order's price, and the discounts that it includes.
  *
  * @param discount the sum of all discounts
- * @param ownDiscount the application's discount on the whole order, or null if it cannot be told
- *     from the other discounts
+ * @param ownDiscount the application's discount on the whole order, or null if only the sum of all
+ *     discounts is known
  * @param issuedCouponId the issued coupon that the order holds, or null
  */
 public record Pricing(
@@ -19,12 +19,17 @@ public record Pricing(
     return Objects.equals(issuedCouponId, coupon.value());
   }
 
-  Pricing with(Discounts discounts, @Nullable IssuedCouponId coupon) {
+  static Pricing of(CartPrice cart, @Nullable IssuedCouponId coupon) {
     return new Pricing(
-        price + discount - discounts.total(),
-        discounts.total(),
-        discounts.ofOrder(),
+        cart.payment(),
+        cart.discount(),
+        cart.orderDiscount(),
         coupon == null ? null : coupon.value());
+  }
+
+  /** Returns the price before discounts. */
+  long total() {
+    return price + discount;
   }
 
   /** Returns the pricing after the order has given up its coupon, but kept its discount. */

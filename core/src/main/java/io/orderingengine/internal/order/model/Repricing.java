@@ -12,20 +12,20 @@ import org.jspecify.annotations.Nullable;
 final class Repricing {
   private final OrderFacts order;
   private final CustomerCoupon.Lookup coupons;
-  private final Discounts discounts;
+  private final CartPrice price;
   private @Nullable IssuedCouponId coupon;
 
   Repricing(OrderFacts order, CustomerCoupon.Lookup coupons) {
     this.order = order;
     this.coupons = coupons;
     List<Line> lines = order.goods().lines();
-    discounts = new Discounts(lines.size());
-    for (int i = 0; i < lines.size(); i++) {
-      Line line = lines.get(i);
-      discounts.addItem(
-          i, line.price().perUnit() * line.units().ordered(), line.price().ownDiscount());
+    price = new CartPrice(lines.size());
+    for (Line line : lines) {
+      Line.Price old = line.price();
+      price.addLine(old.perUnit(), line.units().ordered(), old.ownDiscount(), old.charge());
     }
-    discounts.discountOrder(Objects.requireNonNullElse(order.pricing().ownDiscount(), 0L));
+    price.addFee(order.pricing().total() - price.total());
+    price.discountOrder(Objects.requireNonNullElse(order.pricing().ownDiscount(), 0L));
   }
 
   /** Applies a coupon, or none if it is null. Returns why that is impossible, or null. */
@@ -37,9 +37,7 @@ final class Repricing {
       return new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.UNKNOWN_DISCOUNTS);
     }
     coupon = id;
-    return id == null
-        ? null
-        : discounts.applyCoupon(id, coupons.find(id.value()), order.userId(), now);
+    return id == null ? null : price.applyCoupon(id, coupons.find(id.value()), order.userId(), now);
   }
 
   private boolean hasUnknownDiscounts() {
@@ -52,13 +50,10 @@ final class Repricing {
 
   /** Returns the order at its new price. The balance pays no more than that. */
   OrderFacts result() {
-    Pricing pricing = order.pricing().with(discounts, coupon);
+    Funding funding = order.funding();
     return order
-        .with(pricing)
-        .with(order.goods().sharing(discounts.shares()))
-        .with(
-            order
-                .funding()
-                .withBalancePart(Math.min(order.funding().balancePart(), pricing.price())));
+        .with(Pricing.of(price, coupon))
+        .with(order.goods().repriced(price.lines()))
+        .with(funding.withBalancePart(price.balancePart(funding.balancePart())));
   }
 }

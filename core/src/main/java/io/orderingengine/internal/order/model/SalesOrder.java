@@ -9,6 +9,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.order.ledger.PaymentEventRecorder;
 import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.internal.order.ledger.RefundScheduler;
+import io.orderingengine.internal.order.model.Refunds.Deduction;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.NewShipment;
@@ -141,7 +142,8 @@ public final class SalesOrder {
   }
 
   /**
-   * Returns the recorder of a payment's events. That payment is the first to pay or be refunded.
+   * Returns the recorder of a payment's events. Settlement uses that payment first, both to pay the
+   * order and to refund an excess.
    */
   public PaymentEventRecorder eventsOf(String paymentId) {
     reportedPayment = paymentId;
@@ -238,7 +240,8 @@ public final class SalesOrder {
   }
 
   /**
-   * A paid order with shipments is cancelled only if its parcels were refused, so it was no sale.
+   * Gives up the order's coupon. After a sale, the customer keeps it; otherwise a claimed coupon is
+   * released. An order whose parcels were refused was never a sale.
    */
   private void releaseCoupon() {
     Long coupon = order.pricing().issuedCouponId();
@@ -360,7 +363,8 @@ public final class SalesOrder {
     long value = order.with(goods).money().refunded() - order.money().refunded();
     long withheld = Math.min(returns.withheld(order.goods(), goods), value);
     return grantRefund(
-        order.with(goods).with(order.refunds().withholding(withheld)), goods.shippedAt() == null);
+        order.with(goods).with(order.refunds().withholding(withheld)),
+        Deduction.ofRefund(goods.shippedAt()));
   }
 
   /** Refunds an amount without taking units back. */
@@ -372,7 +376,8 @@ public final class SalesOrder {
     return amount.amount() > left
         ? new TooMuchRefunded(id, amount, Money.of(left))
         : grantRefund(
-            order.with(order.refunds().plus(amount.amount())), order.goods().shippedAt() == null);
+            order.with(order.refunds().plus(amount.amount())),
+            Deduction.ofRefund(order.goods().shippedAt()));
   }
 
   /** Lowers the amount due of an unpaid order: by {@code amount}, or to zero if that is null. */
@@ -381,7 +386,7 @@ public final class SalesOrder {
     long waived = amount == null ? waivable : amount.amount();
     return waivable == 0 || waived > waivable
         ? new NotWaivable(id, Money.of(waivable))
-        : grantRefund(order.with(order.refunds().plus(waived)), /* isWaiver= */ true);
+        : grantRefund(order.with(order.refunds().plus(waived)), Deduction.WAIVER);
   }
 
   private Rejection notRefundable() {
@@ -392,14 +397,13 @@ public final class SalesOrder {
    * Lowers the amount due of an unpaid order first. An order that then has no units and no money
    * left was never a sale, so it is cancelled instead of becoming paid.
    */
-  private @Nullable Rejection grantRefund(OrderFacts refunded, boolean isWaiver) {
+  private @Nullable Rejection grantRefund(OrderFacts refunded, Deduction kind) {
     if (order.status() != PLACED) {
       return become(refunded, ChangeType.REFUNDED);
     }
     long amount = refunded.money().refunded() - order.money().refunded();
     OrderFacts next =
-        refunded.with(
-            refunded.refunds().deducting(Math.min(amount, order.unpaidPrice()), isWaiver));
+        refunded.with(refunded.refunds().deducting(Math.min(amount, order.unpaidPrice()), kind));
     if (next.isUndone()) {
       releaseCoupon();
       next = next.with(next.lifecycle().cancelled());
@@ -467,7 +471,10 @@ public final class SalesOrder {
     return order.status() == PLACED || isRefused ? close(units) : notCancellable();
   }
 
-  /** Accepts a call that follows the refund of the last unit, if that has cancelled the order. */
+  /**
+   * Returns the rejection of a cancellation, or null if refunding the last unit has already
+   * cancelled the order.
+   */
   private @Nullable Rejection notCancellable() {
     return order.isUndone() ? null : new NotCancellable(id, order.status());
   }

@@ -22,7 +22,7 @@ record Settlement(
   OrderFacts apply(OrderFacts changed, Effects effects) {
     OrderFacts order = paidIfCovered(changed).with(ledger);
     long received = ledger.held();
-    order = order.with(order.money().keepingEntitled(received, order.chargebacks().maxDueAgain()));
+    order = order.with(order.money().keepingEntitled(received, order.chargebacks()));
     refundExcess(order, received - order.funding().held(), effects);
     moveBalance(order, effects);
     return order;
@@ -67,7 +67,10 @@ record Settlement(
         : RepaymentReason.UNUSABLE_PAYMENT;
   }
 
-  /** The history of a balance that has paid an order lists even a return that is worth nothing. */
+  /**
+   * Debits or credits the balance. If the balance has paid the order, even a return that is worth
+   * nothing gets a history entry.
+   */
   private void moveBalance(OrderFacts order, Effects effects) {
     long taken = order.money().takenFromBalance() - before.money().takenFromBalance();
     boolean isReturn =

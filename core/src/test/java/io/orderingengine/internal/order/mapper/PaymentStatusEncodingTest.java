@@ -8,6 +8,7 @@ import static io.orderingengine.order.ReturnedItem.toStock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.internal.order.model.Refunds;
+import io.orderingengine.internal.order.model.Refunds.Deduction;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.order.PaymentStatus;
 import org.junit.jupiter.api.Test;
@@ -28,9 +29,10 @@ class PaymentStatusEncodingTest {
     assertThat(waived.order()).isEqualTo(refunded.order());
 
     assertThat(waived.rows().payment().status()).isEqualTo(PaymentStatus.PAID);
-    assertThat(waived.facts().refunds()).isEqualTo(new Refunds(3_000, 0, 3_000, true));
+    assertThat(waived.facts().refunds()).isEqualTo(new Refunds(3_000, 0, 3_000, Deduction.WAIVER));
     assertThat(refunded.rows().payment().status()).isEqualTo(PaymentStatus.REFUNDED);
-    assertThat(refunded.facts().refunds()).isEqualTo(new Refunds(3_000, 0, 3_000, false));
+    assertThat(refunded.facts().refunds())
+        .isEqualTo(new Refunds(3_000, 0, 3_000, Deduction.REFUND));
   }
 
   @Test
@@ -44,8 +46,8 @@ class PaymentStatusEncodingTest {
   void deductionFromUnpaidOrderIsWaiverUntilShipment() {
     TestRows rows = invoice().refund(500);
     assertThat(rows.rows().payment().status()).isEqualTo(PaymentStatus.PENDING);
-    assertThat(PaymentStatusEncoding.isWaiver(rows.rows())).isTrue();
-    assertThat(PaymentStatusEncoding.isWaiver(rows.ship().rows())).isFalse();
+    assertThat(PaymentStatusEncoding.lastDeduction(rows.rows())).isEqualTo(Deduction.WAIVER);
+    assertThat(PaymentStatusEncoding.lastDeduction(rows.ship().rows())).isEqualTo(Deduction.REFUND);
   }
 
   @Test

@@ -136,10 +136,10 @@ final class TestRows {
     change.settle(new RefundRoute(true, false));
     writeGoods(change, shipped);
     writeOrder(change.facts());
-    // The stored isWaiver is exact only once nothing is left to pay.
+    // The stored lastDeduction is exact only once nothing is left to pay.
     assertThat(facts())
         .usingRecursiveComparison()
-        .ignoringFields("refunds.isWaiver", "funding.chosenBalancePart")
+        .ignoringFields("refunds.lastDeduction", "funding.chosenBalancePart")
         .isEqualTo(change.facts());
     return this;
   }

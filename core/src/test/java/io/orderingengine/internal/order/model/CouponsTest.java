@@ -127,19 +127,6 @@ class CouponsTest {
   }
 
   @Test
-  void discountsNeverExceedPriceOfGoods() {
-    var discounts = new Discounts(2);
-    discounts.addItem(0, 1_000, 1_500);
-    discounts.addItem(1, 2_000, 300);
-    discounts.discountOrder(5_000);
-    assertThat(discounts.ofItem(0)).isEqualTo(1_000);
-    assertThat(discounts.ofItem(1)).isEqualTo(300);
-    assertThat(discounts.ofOrder()).isEqualTo(1_700);
-    assertThat(discounts.total()).isEqualTo(3_000);
-    assertThat(discounts.shares()).containsExactly(1_000, 2_000);
-  }
-
-  @Test
   void balancePaymentAboveNewPriceIsRefundedAndOrderBecomesPaid() {
     TestOrder order = placed().withPoints(2_500).withCoupon();
     assertThat(order.onBalance()).containsExactly(new Credit(100));

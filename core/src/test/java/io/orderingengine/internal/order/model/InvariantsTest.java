@@ -19,6 +19,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.order.model.Effects.Credit;
 import io.orderingengine.internal.order.model.Effects.Debit;
 import io.orderingengine.internal.order.model.Effects.OnBalance;
+import io.orderingengine.internal.order.model.Refunds.Deduction;
 import io.orderingengine.internal.order.model.TestOrder.Pending;
 import io.orderingengine.internal.order.model.TestOrder.Verb;
 import io.orderingengine.order.NewShipment;
@@ -45,10 +46,13 @@ class InvariantsTest {
   @Test
   void refundsLieBetweenDeductionsAndPrice() {
     String statement = "0 <= deducted <= refunded <= price";
-    assertThat(brokenBy(SOUND.with(new Refunds(3_000, 0, 3_000, false)))).isEmpty();
-    assertThat(brokenBy(SOUND.with(new Refunds(0, 0, -1, false)))).containsExactly(statement);
-    assertThat(brokenBy(SOUND.with(new Refunds(100, 0, 101, false)))).containsExactly(statement);
-    assertThat(brokenBy(SOUND.with(new Refunds(3_000, -1, 0, false)))).containsExactly(statement);
+    assertThat(brokenBy(SOUND.with(new Refunds(3_000, 0, 3_000, Deduction.REFUND)))).isEmpty();
+    assertThat(brokenBy(SOUND.with(new Refunds(0, 0, -1, Deduction.REFUND))))
+        .containsExactly(statement);
+    assertThat(brokenBy(SOUND.with(new Refunds(100, 0, 101, Deduction.REFUND))))
+        .containsExactly(statement);
+    assertThat(brokenBy(SOUND.with(new Refunds(3_000, -1, 0, Deduction.REFUND))))
+        .containsExactly(statement);
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.orderingengine.internal.order.model.Effects.OnCoupon;
 import io.orderingengine.internal.order.model.Effects.OnStock;
 import io.orderingengine.internal.order.model.Effects.Restock;
 import io.orderingengine.internal.order.model.Effects.ReverseSale;
+import io.orderingengine.internal.order.model.Refunds.Deduction;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
@@ -103,9 +104,9 @@ final class TestOrder {
             new Lifecycle(PLACED, false, DEADLINE, null, null, null),
             new Goods(List.of(lines), List.of(), null),
             new Pricing(total - discount, discount, 0L, null),
-            new Refunds(0, 0, 0, true),
+            new Refunds(0, 0, 0, Deduction.WAIVER),
             new Funding(0, 0, 0, 0, false),
-            Chargebacks.NONE));
+            Chargebacks.UNREAD));
   }
 
   /** Replaces facts without a verb. */

@@ -1,0 +1,143 @@
+package io.orderingengine.internal.order.model;
+
+import io.orderingengine.coupon.BelowMinimumOrder;
+import io.orderingengine.coupon.CouponAlreadyUsed;
+import io.orderingengine.coupon.CouponExpired;
+import io.orderingengine.coupon.CouponTerms;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.IssuedCouponNotFound;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prices a cart, for a checkout, a quote or a later change of coupon. Add the lines, then the
+ * order's discount, then the coupon. Not thread-safe.
+ *
+ * <pre>
+ * total   = goods + charges + fee
+ * payment = total - line discounts - order discount - coupon discount
+ * </pre>
+ *
+ * <p>Discounts apply only to the goods, in that sequence, and never exceed their price. The order's
+ * discount and the coupon's are split among the lines in proportion to their discounted prices.
+ */
+public final class CartPrice {
+  private final List<Item> items;
+  private long total;
+  private long fee;
+  private long goods;
+  private long lineDiscounts;
+  private long orderDiscount;
+  private long couponDiscount;
+
+  private record Item(long unitPrice, long quantity, long discount, long charge) {
+    long net() {
+      return unitPrice * quantity - discount;
+    }
+  }
+
+  /** Creates the price of an empty cart that will have about this many lines. */
+  public CartPrice(int lines) {
+    items = new ArrayList<>(lines);
+  }
+
+  public void addFee(long amount) {
+    total = Math.addExact(total, amount);
+    fee += amount;
+  }
+
+  /**
+   * Adds a line. Its discount and its charge are for all units together.
+   *
+   * @throws ArithmeticException if the total would overflow; the line is then left out
+   */
+  public void addLine(long unitPrice, long quantity, long discount, long charge) {
+    long price = Math.multiplyExact(unitPrice, quantity);
+    total = Math.addExact(total, Math.addExact(price, charge));
+    var item = new Item(unitPrice, quantity, Math.min(price, discount), charge);
+    items.add(item);
+    goods += price;
+    lineDiscounts += item.discount;
+  }
+
+  public void discountOrder(long amount) {
+    orderDiscount = Math.min(goods - lineDiscounts, amount);
+  }
+
+  /**
+   * Applies an issued coupon, or returns a rejection if the user cannot use it.
+   *
+   * @param coupon the coupon with this id, or null if there is none
+   */
+  public @Nullable Rejection applyCoupon(
+      IssuedCouponId id, @Nullable CustomerCoupon coupon, long userId, Instant now) {
+    if (coupon == null || coupon.userId() != userId) {
+      return new IssuedCouponNotFound(id);
+    }
+    if (coupon.isUsed()) {
+      return new CouponAlreadyUsed(id);
+    }
+    if (!now.isBefore(coupon.expiresAt())) {
+      return new CouponExpired(id, coupon.expiresAt());
+    }
+    CouponTerms terms = coupon.terms();
+    Money discounted = Money.of(goods - lineDiscounts - orderDiscount);
+    if (discounted.amount() < terms.minimumOrder().amount()) {
+      return new BelowMinimumOrder(id, terms.minimumOrder(), discounted);
+    }
+    couponDiscount = terms.discountOn(discounted).amount();
+    return null;
+  }
+
+  /** Returns the price of each line, with its share of all discounts. */
+  public List<Line.Price> lines() {
+    long[] net = new long[items.size()];
+    for (int i = 0; i < net.length; i++) {
+      net[i] = items.get(i).net();
+    }
+    long[] shares = DiscountShares.of(orderDiscount + couponDiscount, net);
+    List<Line.Price> lines = new ArrayList<>(net.length);
+    for (int i = 0; i < net.length; i++) {
+      Item item = items.get(i);
+      lines.add(
+          new Line.Price(item.unitPrice, item.discount, item.discount + shares[i], item.charge));
+    }
+    return lines;
+  }
+
+  /** Returns the price of the goods with their charges and the fee, before discounts. */
+  public long total() {
+    return total;
+  }
+
+  public long fee() {
+    return fee;
+  }
+
+  public long orderDiscount() {
+    return orderDiscount;
+  }
+
+  public long couponDiscount() {
+    return couponDiscount;
+  }
+
+  /** Returns the sum of all discounts. */
+  public long discount() {
+    return lineDiscounts + orderDiscount + couponDiscount;
+  }
+
+  /** Returns what the customer pays. */
+  public long payment() {
+    return total - discount();
+  }
+
+  /** Returns what the balance pays if the customer offers this much of it. */
+  public long balancePart(long offered) {
+    return Math.min(payment(), offered);
+  }
+}
