@@ -16,12 +16,16 @@ concurrency:
 
 jobs:
   verify:
-    runs-on: ubuntu-latest
-    timeout-minutes: 20
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
+        os: [ubuntu-latest]
         java: [17, 21, 25]
+        include:
+          - { os: windows-latest, java: 17 }
+          - { os: macos-latest, java: 21 }
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
@@ -34,7 +38,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: reports-jdk-${{ matrix.java }}
+          name: reports-${{ matrix.os }}-jdk-${{ matrix.java }}
           path: |
             **/target/surefire-reports
             **/target/tests-*.log
@@ -43,7 +47,7 @@ jobs:
   full:
     name: ${{ github.event_name == 'schedule' && 'soak' || 'full' }}
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 90 }}
+    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 60 }}
     # The scripts install Debian's packages as root. PostgreSQL's test server needs unshare(1) to run as root, which
     # Docker's default profiles deny.
     container:
