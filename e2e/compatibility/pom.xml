@@ -18,7 +18,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <newest.release>${basedir}/released/v9</newest.release>
+    <newest.release>${basedir}/released/v10</newest.release>
   </properties>
 
   <dependencies>
@@ -131,6 +131,7 @@
           <oldVersions>
             <configurationFile><path>${newest.release}/core.jar</path></configurationFile>
             <configurationFile><path>${newest.release}/in-memory-store.jar</path></configurationFile>
+            <configurationFile><path>${newest.release}/jackson.jar</path></configurationFile>
             <configurationFile><path>${newest.release}/jdbi-store.jar</path></configurationFile>
             <configurationFile><path>${newest.release}/shop-import.jar</path></configurationFile>
             <configurationFile><path>${newest.release}/spring-boot-starter.jar</path></configurationFile>
@@ -139,6 +140,7 @@
           <newVersions>
             <configurationFile><path>${basedir}/../../core/target/ordering-engine-core-${project.version}.jar</path></configurationFile>
             <configurationFile><path>${basedir}/../../in-memory-store/target/ordering-engine-in-memory-store-${project.version}.jar</path></configurationFile>
+            <configurationFile><path>${basedir}/../../integrations/jackson/target/ordering-engine-jackson-${project.version}.jar</path></configurationFile>
             <configurationFile><path>${basedir}/../../jdbi-store/target/ordering-engine-jdbi-store-${project.version}.jar</path></configurationFile>
             <configurationFile><path>${basedir}/../../integrations/shop-import/target/ordering-engine-shop-import-${project.version}.jar</path></configurationFile>
             <configurationFile><path>${basedir}/../../integrations/spring-boot-starter/target/ordering-engine-spring-boot-starter-${project.version}.jar</path></configurationFile>
@@ -154,13 +156,12 @@
               <exclude>io.orderingengine.check</exclude>
               <exclude>io.orderingengine.support</exclude>
               <exclude>io.orderingengine.internal</exclude>
+              <exclude>io.orderingengine.jackson.internal</exclude>
               <exclude>io.orderingengine.jdbi.database</exclude>
               <exclude>io.orderingengine.jdbi.pool</exclude>
               <exclude>io.orderingengine.jdbi.rows</exclude>
               <exclude>io.orderingengine.jdbi.sql</exclude>
               <exclude>io.orderingengine.jdbi.transaction</exclude>
-              <!-- japicmp takes a new annotation element with a default for an abstract method. -->
-              <exclude>io.orderingengine.spi.Column#isSequential()</exclude>
             </excludes>
           </parameter>
         </configuration>

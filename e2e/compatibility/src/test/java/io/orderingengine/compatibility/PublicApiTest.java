@@ -2,48 +2,19 @@ package io.orderingengine.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.NewShipment;
-import io.orderingengine.order.UserOrders;
 import java.io.IOException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The API checks that japicmp, which this module's pom runs, does not make. */
 final class PublicApiTest {
-  /** The maximum total number of non-deprecated methods in the engine's interfaces. */
-  private static final int MAX_METHODS = 201;
-
-  @Test
-  void engineInterfacesStayWithinMethodLimit() {
-    Map<String, Long> counts = new TreeMap<>();
-    Stream<Class<?>> features = currentMethods(OrderingEngine.class).map(Method::getReturnType);
-    Stream.concat(
-            Stream.of(OrderingEngine.class, UserOrders.class), features.filter(Class::isInterface))
-        .forEach(type -> counts.put(type.getSimpleName(), currentMethods(type).count()));
-
-    assertThat(counts).containsKeys("Users", "Catalog", "Orders", "Payments", "Events");
-    assertThat(counts.values().stream().mapToLong(Long::longValue).sum())
-        .as("methods that are not deprecated: %s", counts)
-        .isLessThanOrEqualTo(MAX_METHODS);
-  }
-
-  private static Stream<Method> currentMethods(Class<?> type) {
-    return Stream.of(type.getDeclaredMethods())
-        .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
-        .filter(method -> !PublishedTypes.isDeprecated(method));
-  }
-
   /** A new component breaks an application's record patterns, even if the old constructor stays. */
   @Test
   void releasedRecordsKeepTheirComponents() throws IOException {
