@@ -1,24 +1,37 @@
-/* Adds the dependencies from the documentation, and the sources shared by all Spring Boot versions. */
+/*
+ * Assembles two applications: a JPA shop in com.example.shop, and the classes of docs/integrations/spring-boot.md in
+ * com.example.manual. The dependencies also come from the documentation.
+ */
 def root = new File(basedir, '../../../../..')
-def dependencies = ['integrations/spring-boot.md', 'guide/testing.md'].sum { page ->
-  (new File(root, "docs/$page").text =~ /(?ms)^```xml\n(.*?)^```$/)[0][1]
+def snippets = { String page, String language ->
+  (new File(root, "docs/$page").text =~ /(?ms)^```$language\n(.*?)^```$/).collect { it[1] }
 }
-def pom = new File(basedir, 'pom.xml')
-pom.text = pom.text.replaceFirst('(?=  </dependencies>)', java.util.regex.Matcher.quoteReplacement(dependencies))
-
-def copy = { String folder, String path ->
+def write = { String path, String text ->
   def file = new File(basedir, path)
   file.parentFile.mkdirs()
-  file.text = new File(root, "e2e/applications/src/it/$folder/$path").text
+  file.text = text
+}
+
+def pom = new File(basedir, 'pom.xml')
+def dependencies = snippets('integrations/spring-boot.md', 'xml')[0] + snippets('guide/testing.md', 'xml')[0]
+pom.text = pom.text.replaceFirst('(?=  </dependencies>)', java.util.regex.Matcher.quoteReplacement(dependencies))
+
+snippets('integrations/spring-boot.md', 'java').each { code ->
+  def name = (code =~ /(?m)^(?:public )?class (\w+)/)[0][1]
+  write("src/main/java/com/example/manual/${name}.java", code.replace('com.example.shop', 'com.example.manual'))
+}
+
+def shared = new File(root, 'e2e/applications/src/it/jpa-shop').toPath()
+shared.resolve('src').toFile().eachFileRecurse(groovy.io.FileType.FILES) { file ->
+  def text = file.text
   if (basedir.name == 'jpa-shop-4') { // Spring Boot 4 has its test slices in other packages
-    file.text = file.text
+    text = text
         .replace('boot.test.autoconfigure.orm.jpa.', 'boot.data.jpa.test.autoconfigure.')
         .replace('boot.test.autoconfigure.jdbc.', 'boot.jdbc.test.autoconfigure.')
   }
+  write(shared.relativize(file.toPath()).toString(), text)
 }
-copy('spring-boot', 'src/test/java/com/example/shop/ShopHttpClient.java')
-def shared = new File(root, 'e2e/applications/src/it/jpa-shop').toPath()
-shared.resolve('src').toFile().eachFileRecurse(groovy.io.FileType.FILES) { file ->
-  copy('jpa-shop', shared.relativize(file.toPath()).toString())
-}
+
+def samples = 'src/test/java/io/orderingengine/spring/SampleRecords.java'
+write(samples, new File(root, "integrations/spring-boot-starter/$samples").text)
 return true

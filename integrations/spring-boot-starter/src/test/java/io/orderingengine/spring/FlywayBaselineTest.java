@@ -41,7 +41,7 @@ final class FlywayBaselineTest {
         .withPropertyValues(
             settings.group(1),
             settings.group(2),
-            "spring.flyway.locations=filesystem:../../e2e/applications/src/it/spring-boot/src/main/resources/db/migration")
+            "spring.flyway.locations=filesystem:../../e2e/applications/src/it/jpa-shop/src/main/resources/db/manual")
         .run(
             context ->
                 assertThat(context.getBean(Flyway.class).info().applied())

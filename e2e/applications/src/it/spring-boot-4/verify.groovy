@@ -1,1 +1,0 @@
-evaluate(new File(basedir, '../../../src/it/spring-boot/verify.groovy'))
