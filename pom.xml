@@ -584,12 +584,13 @@
       <modules>
         <module>examples/spring-boot-shop</module>
         <module>benchmarks/soak</module>
+        <module>e2e/console</module>
         <module>e2e/applications</module>
       </modules>
       <properties>
         <!-- Long tests and benchmarks show their progress. -->
         <tests.quiet>false</tests.quiet>
-        <tests.left-out>soak | selection &amp; !storage</tests.left-out>
+        <tests.left-out>soak | (selection | selection-in-ci) &amp; !storage</tests.left-out>
         <tests.databases>H2,POSTGRESQL,MARIADB,MYSQL,MYSQL_PLAIN_URL</tests.databases>
         <servers.phase>generate-test-resources</servers.phase>
         <!-- Many of them wait for time-outs. -->
@@ -605,6 +606,7 @@
       <modules>
         <module>examples/spring-boot-shop</module>
         <module>benchmarks/soak</module>
+        <module>e2e/console</module>
         <module>e2e/applications</module>
       </modules>
       <build>

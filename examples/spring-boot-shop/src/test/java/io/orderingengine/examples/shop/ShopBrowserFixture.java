@@ -8,11 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
@@ -39,16 +36,6 @@ final class ShopBrowserFixture implements AutoCloseable {
   final ChromeDriver browser;
 
   ShopBrowserFixture(String path) {
-    this(path, List.of(), ShopApplication.class);
-  }
-
-  /**
-   * Starts the shop and the browser, and opens {@code path}.
-   *
-   * @param settings arguments such as {@code --spring.datasource.url=...}
-   * @param sources the application class and additional configuration classes
-   */
-  ShopBrowserFixture(String path, List<String> settings, Class<?>... sources) {
     Optional<File> chromium = program("chromium");
     Optional<File> driver = program("chromedriver");
     boolean isInstalled = chromium.isPresent() && driver.isPresent();
@@ -56,11 +43,7 @@ final class ShopBrowserFixture implements AutoCloseable {
       throw new IllegalStateException("CI=true, but chromium and chromedriver are not on the PATH");
     }
     assumeTrue(isInstalled, "no chromium and chromedriver on PATH");
-    shop =
-        new SpringApplication(sources)
-            .run(
-                Stream.concat(Stream.of("--server.port=0"), settings.stream())
-                    .toArray(String[]::new));
+    shop = SpringApplication.run(ShopApplication.class, "--server.port=0");
     var service = new ChromeDriverService.Builder().usingDriverExecutable(driver.get()).build();
     var options = new ChromeOptions().setBinary(chromium.get());
     options.addArguments(
@@ -68,21 +51,13 @@ final class ShopBrowserFixture implements AutoCloseable {
         "--window-size=1280,900",
         "--disable-background-networking",
         "--disable-component-update",
-        "--no-proxy-server",
-        "--host-resolver-rules=MAP *.shop.test 127.0.0.1");
+        "--no-proxy-server");
     if (System.getProperty("user.name").equals("root")) {
       options.addArguments("--no-sandbox");
     }
     browser = new ChromeDriver(service, options);
-    open(path);
-  }
-
-  int port() {
-    return shop.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
-  }
-
-  void open(String path) {
-    browser.get("http://localhost:" + port() + path);
+    String port = shop.getEnvironment().getRequiredProperty("local.server.port");
+    browser.get("http://localhost:" + port + path);
   }
 
   private static Optional<File> program(String name) {
@@ -92,16 +67,8 @@ final class ShopBrowserFixture implements AutoCloseable {
         .findFirst();
   }
 
-  <T> T bean(Class<T> type) {
-    return shop.getBean(type);
-  }
-
   OrderingEngine engine() {
     return shop.getBean(OrderingEngine.class);
-  }
-
-  void startShoppers(int shoppers) {
-    shop.getBean(ShopperSimulator.class).startShoppers(shoppers);
   }
 
   WebElement find(String selector) {
@@ -128,59 +95,9 @@ final class ShopBrowserFixture implements AutoCloseable {
    * Returns the text of the page's {@code main} element. It uses a single script call, because the
    * page may refresh at any time.
    */
-  String text() {
+  private String text() {
     return String.valueOf(
         browser.executeScript("return document.querySelector('main')?.innerText"));
-  }
-
-  void awaitText(String text) {
-    until("the page shows " + text, () -> text().contains(text));
-  }
-
-  /**
-   * Clicks the first link or button in the {@code main} element whose label is {@code text}, or
-   * else the first whose label starts with it.
-   */
-  void press(String text) {
-    String controls = "//main//*[self::a or self::button]";
-    By exact = By.xpath(controls + "[. = \"" + text + "\"]");
-    By similar = By.xpath(controls + "[starts-with(., \"" + text + "\")]");
-    until(
-        text + " is pressed",
-        () -> {
-          WebElement element =
-              browser.findElement(browser.findElements(exact).isEmpty() ? similar : exact);
-          if (!element.isDisplayed()) {
-            find(".heading summary").click(); // an order's further actions
-          }
-          element.click();
-          return true;
-        });
-  }
-
-  /** Clicks a link or button, and waits for the next page to load. */
-  void follow(String text) {
-    navigate(() -> press(text));
-  }
-
-  void navigate(Runnable step) {
-    browser.executeScript(
-        "document.left = true; addEventListener('pagehide', () => document.left = false)");
-    step.run();
-    until(
-        "the next page has loaded",
-        () -> evaluate("!document.left && document.readyState === 'complete'"));
-  }
-
-  boolean evaluate(String condition) {
-    return Boolean.TRUE.equals(browser.executeScript("return " + condition));
-  }
-
-  WebElement fill(String field, String value) {
-    WebElement input = find("main [name=" + field + "]");
-    input.clear();
-    input.sendKeys(value);
-    return input;
   }
 
   /** Emulates a window of the given width, with the light or dark color scheme. */
@@ -191,26 +108,6 @@ final class ShopBrowserFixture implements AutoCloseable {
     browser.executeCdpCommand(
         "Emulation.setEmulatedMedia",
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colorScheme))));
-  }
-
-  /** Makes the browser ask for pages in a language. */
-  void emulateLanguage(String language) {
-    browser.executeCdpCommand(
-        "Emulation.setUserAgentOverride", Map.of("userAgent", "test", "acceptLanguage", language));
-  }
-
-  /** Saves a picture of the whole page in {@code target}. */
-  void screenshotOfPage(String name) throws IOException {
-    Object size =
-        browser.executeCdpCommand("Page.getLayoutMetrics", Map.of()).get("cssContentSize");
-    Map<Object, Object> clip = new HashMap<>((Map<?, ?>) Objects.requireNonNull(size));
-    clip.put("scale", 1);
-    Object picture =
-        browser
-            .executeCdpCommand(
-                "Page.captureScreenshot", Map.of("captureBeyondViewport", true, "clip", clip))
-            .get("data");
-    Files.write(Path.of("target", name + ".png"), Base64.getDecoder().decode("" + picture));
   }
 
   /** Saves a screenshot in {@code target} for manual review. */

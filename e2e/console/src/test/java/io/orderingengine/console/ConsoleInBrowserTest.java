@@ -1,4 +1,4 @@
-package io.orderingengine.examples.shop;
+package io.orderingengine.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,7 @@ final class ConsoleInBrowserTest {
   private static final String NAME =
       "<b>Maximiliane</b>-Charlotte von und zu Hohenstein-Waldburg-Oberlahnstein";
 
-  private static Checkout cart(ShopBrowserFixture visit) {
+  private static Checkout cart(ConsoleVisit visit) {
     NewUser rich = NewUser.named(NAME).openingBalance(Money.of(1_000_000));
     UserId customer = visit.engine().users().register(rich).orElseThrow().id();
     ProductOptionId option =
@@ -47,7 +49,7 @@ final class ConsoleInBrowserTest {
   }
 
   /** Returns an order that was paid with points and a card, partly refunded, and then cancelled. */
-  private static Order cancelled(ShopBrowserFixture visit) {
+  private static Order cancelled(ConsoleVisit visit) {
     Orders orders = visit.engine().orders();
     Checkout cart = cart(visit);
     ProductOptionId option = cart.items().get(0).optionId();
@@ -60,7 +62,17 @@ final class ConsoleInBrowserTest {
     return orders.cancel(order.id()).orElseThrow();
   }
 
-  private static void assertFits(ShopBrowserFixture visit, int width) {
+  private static void sellUntil(
+      ConsoleVisit visit, Checkout cart, String what, BooleanSupplier condition) {
+    visit.until(
+        what,
+        () -> {
+          visit.engine().orders().checkout(cart).orElseThrow();
+          return condition.getAsBoolean();
+        });
+  }
+
+  private static void assertFits(ConsoleVisit visit, int width) {
     assertThat(visit.evaluate("document.documentElement.scrollWidth <= " + width))
         .as("%s fits", visit.browser.getCurrentUrl())
         .isTrue();
@@ -68,7 +80,7 @@ final class ConsoleInBrowserTest {
 
   @Test
   void everyPageFitsDesktopAndPhoneInBothLanguages() throws IOException {
-    try (var visit = new ShopBrowserFixture("/ordering-engine")) {
+    try (var visit = new ConsoleVisit("/ordering-engine")) {
       Order paid = visit.engine().orders().checkout(cart(visit)).orElseThrow();
       visit.engine().orders().refund(paid.id(), Money.of(100)).orElseThrow();
       ProductOptionId option = paid.items().get(0).optionId();
@@ -115,17 +127,28 @@ final class ConsoleInBrowserTest {
 
   @Test
   void keyboardNavigationSurvivesPageRefresh() throws IOException {
-    try (var visit = new ShopBrowserFixture("/ordering-engine")) {
+    try (var visit = new ConsoleVisit("/ordering-engine")) {
       Order order = visit.engine().orders().checkout(cart(visit)).orElseThrow();
-      visit.startShoppers(100);
+      ShopFixtures shop = ShopFixtures.over(visit.engine());
+      Checkout traffic =
+          Checkout.by(shop.user("Bob", 1_000_000).id())
+              .item(shop.product("Pin", 1, 1_000_000).id(), 1);
       visit.browser.executeScript(
           "const link = document.querySelector('main a[href=audit]'); link.focus(); link.isOld = true");
-      visit.until("the page has refreshed", () -> visit.evaluate("!document.activeElement.isOld"));
+      sellUntil(
+          visit,
+          traffic,
+          "the page has refreshed",
+          () -> visit.evaluate("!document.activeElement.isOld"));
       assertThat(visit.evaluate("document.activeElement.matches('main a[href=audit]')"))
           .as("the focus survives a refresh")
           .isTrue();
       visit.navigate(() -> visit.find("nav [href$='/engine']").sendKeys(Keys.ENTER));
-      visit.until("the page shows the orders", () -> !visit.find("figure b").getText().equals("0"));
+      sellUntil(
+          visit,
+          traffic,
+          "the page shows the orders",
+          () -> !visit.find("figure b").getText().equals("0"));
       visit.screenshot("console-engine");
 
       visit.find("[type=search]").sendKeys("" + order.id(), Keys.ENTER);

@@ -1,4 +1,4 @@
-package io.orderingengine.examples.shop;
+package io.orderingengine.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +35,7 @@ import org.openqa.selenium.WebElement;
 @Tag("everything")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class OrderPageInBrowserTest {
-  private ShopBrowserFixture visit;
+  private ConsoleVisit visit;
   private OrderingEngine engine;
   private UserId customer;
   private ProductOptionId medium;
@@ -45,10 +45,8 @@ final class OrderPageInBrowserTest {
   @BeforeAll
   void start() {
     visit =
-        new ShopBrowserFixture(
-            "/ordering-engine/actions",
-            List.of("--spring.datasource.url=jdbc:h2:mem:receipts"),
-            ShopApplication.class);
+        new ConsoleVisit(
+            "/ordering-engine/actions", List.of("--spring.datasource.url=jdbc:h2:mem:receipts"));
     engine = visit.engine();
     NewUser jose = NewUser.named("José García").openingBalance(Money.of(50_000));
     customer = engine.users().register(jose).orElseThrow().id();

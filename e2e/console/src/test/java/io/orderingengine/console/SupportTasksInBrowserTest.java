@@ -1,4 +1,4 @@
-package io.orderingengine.examples.shop;
+package io.orderingengine.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +31,7 @@ import org.openqa.selenium.chromium.ChromiumNetworkConditions;
 @Tag("everything")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SupportTasksInBrowserTest {
-  private ShopBrowserFixture visit;
+  private ConsoleVisit visit;
   private OrderingEngine engine;
   private String firstTab;
   private String secondTab;
@@ -39,12 +39,11 @@ final class SupportTasksInBrowserTest {
   @BeforeAll
   void start() {
     visit =
-        new ShopBrowserFixture(
+        new ConsoleVisit(
             "/ordering-engine/actions",
             List.of(
                 "--spring.datasource.url=jdbc:h2:mem:support",
-                "--ordering-engine.console-credit-limit=5000"),
-            ShopApplication.class);
+                "--ordering-engine.console-credit-limit=5000"));
     engine = visit.engine();
     secondTab = visit.browser.getWindowHandle();
     firstTab = visit.browser.switchTo().newWindow(WindowType.TAB).getWindowHandle();

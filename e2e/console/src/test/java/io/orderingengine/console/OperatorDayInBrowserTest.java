@@ -1,4 +1,4 @@
-package io.orderingengine.examples.shop;
+package io.orderingengine.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,12 +42,12 @@ final class OperatorDayInBrowserTest {
   private static final SettableClock CLOCK =
       SettableClock.at(Instant.now().minus(Duration.ofHours(2)));
 
-  private ShopBrowserFixture visit;
+  private ConsoleVisit visit;
   private OrderingEngine engine;
   private ProductOptionId mug;
   private Checkout cart;
 
-  /** The shop's clock. The class is not annotated, so that other tests' component scans skip it. */
+  /** The shop's clock. */
   static class Time {
     @Bean
     Clock clock() {
@@ -58,10 +58,9 @@ final class OperatorDayInBrowserTest {
   @BeforeAll
   void start() {
     visit =
-        new ShopBrowserFixture(
+        new ConsoleVisit(
             "/ordering-engine",
             List.of("--spring.datasource.url=jdbc:h2:mem:day", "--ordering-engine.jobs=false"),
-            ShopApplication.class,
             Time.class);
     engine = visit.engine();
   }

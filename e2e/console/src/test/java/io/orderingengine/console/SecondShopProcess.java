@@ -1,4 +1,4 @@
-package io.orderingengine.examples.shop;
+package io.orderingengine.console;
 
 import java.io.File;
 import java.io.IOException;
@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 
-/** The example shop, running in a child JVM. */
+/** The shop, running in a child JVM. */
 final class SecondShopProcess implements AutoCloseable {
   private final Process process;
 
@@ -19,7 +19,7 @@ final class SecondShopProcess implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
-                ShopApplication.class.getName(),
+                ConsoleShop.class.getName(),
                 "--server.port=" + port,
                 "--spring.datasource.url=" + database,
                 "--spring.datasource.username=sa")

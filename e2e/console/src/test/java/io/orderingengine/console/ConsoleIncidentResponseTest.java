@@ -1,4 +1,4 @@
-package io.orderingengine.examples.shop;
+package io.orderingengine.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,10 +46,7 @@ import org.springframework.context.annotation.Primary;
  */
 @Tag("everything")
 final class ConsoleIncidentResponseTest {
-  /**
-   * Stubs of the shop's dependencies, with switches that make them fail. The class is not
-   * annotated, so that component scans in other tests skip it.
-   */
+  /** Stubs of the shop's dependencies, with switches that make them fail. */
   static class FailingDependencies {
     static final Duration LEASE = Duration.ofSeconds(10);
     static volatile CountDownLatch hanging = new CountDownLatch(0);
@@ -116,7 +113,7 @@ final class ConsoleIncidentResponseTest {
   }
 
   private final List<String> report = new ArrayList<>();
-  private ShopBrowserFixture visit;
+  private ConsoleVisit visit;
   private OrderingEngine engine;
   private Product product;
   private int clicks;
@@ -189,9 +186,7 @@ final class ConsoleIncidentResponseTest {
 
   @Test
   void everyIncidentCanBeResolvedFromConsole() throws Exception {
-    try (var open =
-        new ShopBrowserFixture(
-            "/ordering-engine", List.of(), ShopApplication.class, FailingDependencies.class)) {
+    try (var open = new ConsoleVisit("/ordering-engine", List.of(), FailingDependencies.class)) {
       visit = open;
       engine = visit.engine();
       product = engine.catalog().page(PageRequest.oldestFirst(1)).items().get(0);

@@ -1,4 +1,4 @@
-package io.orderingengine.examples.shop;
+package io.orderingengine.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,16 +51,13 @@ import org.springframework.context.annotation.Bean;
 final class ConsoleActionsInBrowserTest {
   private static final String DATABASE = "jdbc:h2:mem:actions";
 
-  private ShopBrowserFixture visit;
+  private ConsoleVisit visit;
   private OrderingEngine engine;
   private Server database;
   private SecondShopProcess second;
   private int secondPort;
 
-  /**
-   * A configuration that authenticates every request, without CSRF protection. It is not annotated,
-   * so that component scans in other tests skip it.
-   */
+  /** A configuration that authenticates every request, without CSRF protection. */
   static class Login {
     @Bean
     Filter login() {
@@ -84,11 +81,8 @@ final class ConsoleActionsInBrowserTest {
   @BeforeAll
   void start() throws Exception {
     visit =
-        new ShopBrowserFixture(
-            "/ordering-engine",
-            List.of("--spring.datasource.url=" + DATABASE),
-            ShopApplication.class,
-            Login.class);
+        new ConsoleVisit(
+            "/ordering-engine", List.of("--spring.datasource.url=" + DATABASE), Login.class);
     engine = visit.engine();
     database = Server.createTcpServer("-tcpPort", "0").start();
     secondPort = SecondShopProcess.freePort();

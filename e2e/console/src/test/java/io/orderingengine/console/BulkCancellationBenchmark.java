@@ -1,4 +1,4 @@
-package io.orderingengine.examples.shop;
+package io.orderingengine.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,7 +68,7 @@ final class BulkCancellationBenchmark {
     String url = System.getProperty("postgresql.url");
     List<String> settings =
         List.of("--spring.datasource.url=" + url, "--ordering-engine.schema=migrate");
-    try (var visit = new ShopBrowserFixture("/ordering-engine", settings, ShopApplication.class);
+    try (var visit = new ConsoleVisit("/ordering-engine", settings);
         Connection connection = DriverManager.getConnection(url);
         Statement sql = connection.createStatement()) {
       OrderingEngine engine = visit.engine();
@@ -113,7 +113,7 @@ final class BulkCancellationBenchmark {
   }
 
   /** Times the pages of a card order with a return, and of its customer, who has a million more. */
-  private static void timePages(ShopBrowserFixture visit, UserId customer) throws Exception {
+  private static void timePages(ConsoleVisit visit, UserId customer) throws Exception {
     OrderingEngine engine = visit.engine();
     Orders orders = engine.orders();
     NewProduct cup = NewProduct.named("Cup", Money.of(1_000), 9);

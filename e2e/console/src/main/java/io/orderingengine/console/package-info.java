@@ -1,0 +1,2 @@
+/** The console's browser tests. */
+package io.orderingengine.console;
