@@ -15,7 +15,7 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 /** Tests the {@code turns} command with real, very short JMH runs. */
-@Tag("everything")
+@Tag("soak")
 class InterleavedJmhRunnerTest {
   @BeforeAll
   static void runBesideOthers() {
@@ -49,7 +49,6 @@ class InterleavedJmhRunnerTest {
   }
 
   @Test
-  @Tag("everything")
   void simulatedNetworkDelayIncreasesMeasuredLatency() throws Exception {
     // A shorter run can use less than one tick of the database's CPU time.
     JmhResultTable table =

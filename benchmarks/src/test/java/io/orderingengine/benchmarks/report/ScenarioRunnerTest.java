@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the report's measurements with real JMH forks. */
-@Tag("everything")
+@Tag("soak")
 class ScenarioRunnerTest {
   private static final BenchmarkScenario MEMORY = Scenarios.named("memory");
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("everything")
 @Tag("selection")
 class MariaDbContractTest extends StoreContractSuite {
-  private static final TestDatabase.Supply DATABASES = MariaDbServer.NEWEST.supply();
+  static final TestDatabase.Supply DATABASES = MariaDbServer.NEWEST.supply();
 
   @Override
   protected StoreFixture newFixture() {

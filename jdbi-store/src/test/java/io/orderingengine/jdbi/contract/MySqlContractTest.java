@@ -7,11 +7,12 @@ import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the store contract on MySQL. */
+/** Runs the storage tests on MySQL. {@code .ci/soak contract} runs the whole contract. */
 @RequiresMySql
 @Tag("everything")
+@Tag("selection-in-ci")
 class MySqlContractTest extends StoreContractSuite {
-  private static final TestDatabase.Supply DATABASES = MySqlServer.supply();
+  static final TestDatabase.Supply DATABASES = MySqlServer.supply();
 
   @Override
   protected StoreFixture newFixture() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("selection-in-verify")
 class PostgreSqlContractTest extends StoreContractSuite {
-  private static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();
+  static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();
 
   @Override
   protected StoreFixture newFixture() {

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
@@ -16,7 +15,6 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.List;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -28,10 +26,8 @@ class LongNamesTest {
   @OnEachDatabase
   @Tag("everything")
   void checkoutSucceedsWithLongestMultibyteNames(DatabaseKind kind) {
-    DataSource database = kind.newDatabase();
-    Schema.in(database).createIfMissing();
-    try (OrderingEngine engine =
-        OrderingEngine.builder().store(JdbiStore.of(database).build()).build()) {
+    try (TestDatabase tables = kind.take();
+        OrderingEngine engine = OrderingEngine.builder().store(tables.open()).build()) {
       NewUser user = NewUser.named(LONGEST).email(LONGEST).openingBalance(Money.of(10));
       UserId ada = engine.users().register(user, LONGEST).orElseThrow().id();
       NewProduct mugs =

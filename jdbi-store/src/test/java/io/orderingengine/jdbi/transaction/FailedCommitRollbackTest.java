@@ -3,13 +3,12 @@ package io.orderingengine.jdbi.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.SingleConnectionPool;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
@@ -32,25 +31,25 @@ import org.junit.jupiter.api.Tag;
 class FailedCommitRollbackTest {
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_PLAIN_URL})
   void nextCommitExcludesWritesOfFailedCommit(DatabaseKind kind) throws SQLException {
-    assertFailedWritesAreDiscarded(kind.newDatabase(), true);
+    assertFailedWritesAreDiscarded(kind, true);
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void failedWritesAreDiscardedEvenIfRollbackIsLost(DatabaseKind kind) throws SQLException {
-    assertFailedWritesAreDiscarded(kind.newDatabase(), false);
+    assertFailedWritesAreDiscarded(kind, false);
   }
 
-  private static void assertFailedWritesAreDiscarded(DataSource database, boolean rollsBack)
+  private static void assertFailedWritesAreDiscarded(DatabaseKind kind, boolean rollsBack)
       throws SQLException {
-    Schema.in(database).createIfMissing();
-    try (Connection connection = database.getConnection()) {
+    try (TestDatabase tables = kind.take();
+        Connection connection = tables.unpooled().getConnection()) {
       Connection intercepted =
           JdbcProxy.executing(
               connection,
               (sql, proceed) -> rollsBack || !sql.equals("ROLLBACK") ? proceed.call() : false);
-      OrderingStore store = JdbiStore.of(SingleConnectionPool.of(intercepted)).build();
+      OrderingStore store = tables.store(SingleConnectionPool.of(intercepted)).build();
       try (MugShopFixture shop = new MugShopFixture(store);
-          OrderingStore verificationStore = JdbiStore.of(database).build()) {
+          OrderingStore verificationStore = tables.open()) {
         BalanceRow balance = store.queries().find(Table.BALANCES, shop.user.value());
         ProductOptionRow mug = store.queries().find(Table.PRODUCT_OPTIONS, shop.mug.value());
         ProductOptionRow stale = mug.withPrice(mug.price() + 1, mug.modifiedAt());

@@ -45,6 +45,7 @@ class JoinedJtaTransactionTest {
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private AgroalDataSource pool;
   private String prefix;
+  private TestDatabase borrowed;
   private MugShopFixture shop;
 
   private void open(DatabaseKind kind) throws SQLException {
@@ -57,8 +58,13 @@ class JoinedJtaTransactionTest {
                 warnings.add(warning);
               }
             });
-    prefix = kind.newPrefix();
-    Schema.in(pool).tablePrefix(prefix).createIfMissing();
+    if (kind == DatabaseKind.H2) { // this pool has a database of its own
+      prefix = kind.newPrefix();
+      Schema.in(pool).createIfMissing();
+    } else {
+      borrowed = kind.take();
+      prefix = borrowed.prefix();
+    }
     shop = new MugShopFixture(joining(pool).build());
   }
 
@@ -78,6 +84,9 @@ class JoinedJtaTransactionTest {
     shop.close();
     long open = pool.getMetrics().activeCount();
     pool.close();
+    if (borrowed != null) {
+      borrowed.close();
+    }
     assertThat(open).as("leaked connections").isZero();
     assertThat(warnings).as("warnings of the pool").isEmpty();
   }

@@ -2,12 +2,11 @@ package io.orderingengine.jdbi.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.Connection;
@@ -28,24 +27,23 @@ class KilledConnectionTest {
 
   private final AtomicInteger callsUntilKill = new AtomicInteger();
   private DatabaseKind kind;
-  private DataSource tables;
+  private TestDatabase tables;
   private MugShopFixture shop;
   private OrderingStore verificationStore;
 
   private void open(DatabaseKind database) {
     kind = database;
-    tables = kind.newDatabase();
-    Schema.in(tables).createIfMissing();
+    tables = kind.take();
     DataSource killing =
         JdbcProxy.of(
             DataSource.class,
-            tables,
+            tables.unpooled(),
             (method, proceed) ->
                 method.equals("getConnection")
                     ? killable((Connection) proceed.call())
                     : proceed.call());
-    shop = new MugShopFixture(JdbiStore.of(killing).build(), Duration.ofSeconds(10));
-    verificationStore = JdbiStore.of(tables).build();
+    shop = new MugShopFixture(tables.store(killing).build(), Duration.ofSeconds(10));
+    verificationStore = tables.open();
   }
 
   @AfterEach
@@ -53,6 +51,7 @@ class KilledConnectionTest {
     if (verificationStore != null) {
       shop.close();
       verificationStore.close();
+      tables.close();
     }
   }
 
@@ -64,7 +63,7 @@ class KilledConnectionTest {
   private Object send(Connection connection, String method, Callable<Object> proceed)
       throws Exception {
     if (SENDING_METHODS.contains(method) && callsUntilKill.getAndDecrement() == 1) {
-      kind.kill(connection, tables);
+      kind.kill(connection, tables.unpooled());
     }
     return proceed.call();
   }

@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
-import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.SingleConnectionPool;
 import java.sql.Connection;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("everything")
 class UnknownCommitOnH2Test extends UnknownCommitSuite {
   UnknownCommitOnH2Test() {
-    super(H2Databases.inMemory(), 57_014);
+    super(DatabaseKind.H2, 57_014);
   }
 
   /**

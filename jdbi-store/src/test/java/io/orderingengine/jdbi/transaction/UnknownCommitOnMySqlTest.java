@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
-import io.orderingengine.jdbi.fixture.MySqlServer;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.RequiresMySql;
 import org.junit.jupiter.api.Tag;
 
@@ -9,6 +9,6 @@ import org.junit.jupiter.api.Tag;
 @Tag("everything")
 class UnknownCommitOnMySqlTest extends UnknownCommitSuite {
   UnknownCommitOnMySqlTest() {
-    super(MySqlServer.newDatabase(), 3024);
+    super(DatabaseKind.MYSQL, 3024);
   }
 }

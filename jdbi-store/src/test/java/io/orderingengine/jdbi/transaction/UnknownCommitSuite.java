@@ -2,10 +2,10 @@ package io.orderingengine.jdbi.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -25,6 +26,7 @@ abstract class UnknownCommitSuite {
   private final AtomicReference<Fault> next = new AtomicReference<>();
   private final AtomicInteger commits = new AtomicInteger();
 
+  private final TestDatabase tables;
   private final int cancelledErrorCode;
 
   enum Fault {
@@ -38,14 +40,19 @@ abstract class UnknownCommitSuite {
   }
 
   /**
-   * Creates the tables.
+   * Borrows the tables.
    *
    * @param cancelledErrorCode the database's error code for a cancelled statement
    */
-  UnknownCommitSuite(DataSource database, int cancelledErrorCode) {
-    this.database = database;
+  UnknownCommitSuite(DatabaseKind kind, int cancelledErrorCode) {
+    tables = kind.take();
+    database = tables.unpooled();
     this.cancelledErrorCode = cancelledErrorCode;
-    Schema.in(database).createIfMissing();
+  }
+
+  @AfterEach
+  void returnTables() {
+    tables.close();
   }
 
   Object execute(String sql, Callable<Object> proceed) throws Exception {
@@ -70,9 +77,9 @@ abstract class UnknownCommitSuite {
    * it from taking effect later.
    */
   void assertSoldOne(DataSource dataSource, Fault fault) {
-    OrderingStore store = JdbiStore.of(dataSource).build();
+    OrderingStore store = tables.store(dataSource).build();
     try (var shop = new MugShopFixture(store, Duration.ofSeconds(10));
-        OrderingStore verificationStore = JdbiStore.of(database).build()) {
+        OrderingStore verificationStore = tables.open()) {
       int before = commits.get();
       next.set(fault);
       shop.assertSells();
