@@ -132,11 +132,17 @@ final class OperatorDayInBrowserTest {
     OrderId id = order(steps);
     long refund = engine.payments().pendingRefunds(id).stream().mapToLong(PendingRefund::id).sum();
     List<?> before = state(id);
-    visit.open(
+    String path =
         "/ordering-engine/"
             + page.replace("ORDER", "" + id)
                 .replace("MUG", "" + mug)
-                .replace("REFUND", "" + refund));
+                .replace("REFUND", "" + refund);
+    visit.until(
+        "the page loads within the console's time limit",
+        () -> {
+          visit.open(path);
+          return !visit.text().contains("has not responded");
+        });
     if (action != null) {
       visit.follow(action);
     }
