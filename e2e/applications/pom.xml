@@ -20,6 +20,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <mysql.url />
+    <!-- .ci/soak repeats jpa-shop-3 on the newest Spring Boot 3. -->
+    <jpa-shop-3.boot>${spring-boot-oldest.version}</jpa-shop-3.boot>
   </properties>
 
   <dependencies>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>@spring-boot-oldest.version@</version>
+    <version>@jpa-shop-3.boot@</version>
     <relativePath />
   </parent>
   <groupId>com.example</groupId>
