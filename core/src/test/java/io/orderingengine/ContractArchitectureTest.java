@@ -33,7 +33,7 @@ class ContractArchitectureTest {
   static final ArchRule onlyDeprecatedSuitesMakeDeprecatedCalls =
       noClasses()
           .that()
-          .resideInAPackage("io.orderingengine.contract")
+          .resideInAnyPackage("io.orderingengine.contract", "io.orderingengine.contract.support")
           .and()
           .haveNameNotMatching(".*\\.Deprecated[^.]*")
           .should()

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.event.EventType;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.audit.Drift;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;

@@ -7,6 +7,8 @@ import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;

@@ -2,6 +2,7 @@ package io.orderingengine.contract;
 
 import io.orderingengine.contract.books.BooksContract;
 import io.orderingengine.contract.model.ModelContract;
+import io.orderingengine.contract.support.LogOnFailureExtension;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.ExtendWith;
 

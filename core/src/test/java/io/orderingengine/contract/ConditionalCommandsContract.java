@@ -8,6 +8,8 @@ import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.PriceChanged;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockChanged;
+import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.Delivery;

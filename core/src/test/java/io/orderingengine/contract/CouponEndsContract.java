@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponExpired;
 import io.orderingengine.coupon.CouponId;

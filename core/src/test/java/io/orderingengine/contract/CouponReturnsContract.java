@@ -3,6 +3,7 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;

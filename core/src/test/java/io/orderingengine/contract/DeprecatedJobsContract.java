@@ -3,6 +3,7 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NotCancellable;

@@ -6,6 +6,7 @@ import io.orderingengine.catalog.CustomerLimitReached;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.NotExchangeable;

@@ -7,6 +7,8 @@ import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.InterceptingRows;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.CouponAlreadyIssued;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponId;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.GroupInterceptingStore.ObservedGroup;
 import io.orderingengine.contract.GroupInterceptingStore.Step;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.order.OrderId;

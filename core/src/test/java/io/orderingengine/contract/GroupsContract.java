@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.GroupInterceptingStore.ObservedGroup;
 import io.orderingengine.contract.GroupInterceptingStore.Step;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.Grouping;

@@ -6,6 +6,7 @@ import io.orderingengine.MaintenanceReport;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.order.NotAwaitingPayment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;

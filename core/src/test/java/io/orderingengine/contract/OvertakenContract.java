@@ -10,6 +10,7 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponExpired;
 import io.orderingengine.coupon.CouponId;

@@ -8,6 +8,8 @@ import io.orderingengine.catalog.CountTooOld;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.AmbiguousReturn;

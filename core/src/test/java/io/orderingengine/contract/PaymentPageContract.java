@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCouponId;

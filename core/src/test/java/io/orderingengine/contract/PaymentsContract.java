@@ -6,6 +6,7 @@ import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.coupon.CouponExpired;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.order.Order;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Changes.Update;
 import io.orderingengine.spi.ForwardingStore;

@@ -2,6 +2,7 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.contract.support.ClosedMarkInvariant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -7,6 +7,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;

@@ -7,6 +7,8 @@ import io.orderingengine.balance.Balance;
 import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.EventType;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.Table;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;

@@ -3,9 +3,9 @@ package io.orderingengine.contract.books;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.ClosedMarkInvariant;
-import io.orderingengine.contract.ContractClock;
 import io.orderingengine.contract.StoreFixture;
+import io.orderingengine.contract.support.ClosedMarkInvariant;
+import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Clock;
 import java.time.Duration;

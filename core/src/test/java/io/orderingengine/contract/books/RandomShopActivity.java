@@ -2,13 +2,13 @@ package io.orderingengine.contract.books;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.ContractClock;
 import io.orderingengine.contract.books.ShopFacade.Call;
 import io.orderingengine.contract.books.ShopFacade.Cart;
 import io.orderingengine.contract.books.ShopFacade.Line;
 import io.orderingengine.contract.books.ShopFacade.Operation;
 import io.orderingengine.contract.books.ShopFacade.OwedRefund;
 import io.orderingengine.contract.books.ShopFacade.Voucher;
+import io.orderingengine.contract.support.ContractClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.orderingengine.contract.books;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.ContractClock;
+import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
 import java.util.ArrayList;

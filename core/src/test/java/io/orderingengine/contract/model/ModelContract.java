@@ -2,8 +2,8 @@ package io.orderingengine.contract.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.InterceptingRows;
 import io.orderingengine.contract.StoreFixture;
+import io.orderingengine.contract.support.InterceptingRows;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;

@@ -1,7 +1,6 @@
 package io.orderingengine.contract.model;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.ContractClock;
 import io.orderingengine.contract.model.Call.AddProduct;
 import io.orderingengine.contract.model.Call.AdjustStock;
 import io.orderingengine.contract.model.Call.Cancel;
@@ -16,6 +15,7 @@ import io.orderingengine.contract.model.Call.Terms;
 import io.orderingengine.contract.model.Call.TopUp;
 import io.orderingengine.contract.model.Call.Withdraw;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.StoreQueries;
 import java.time.Clock;

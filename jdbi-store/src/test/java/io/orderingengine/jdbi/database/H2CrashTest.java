@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.StoreInvariants;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.ChildJvm;
 import io.orderingengine.jdbi.fixture.H2Databases;

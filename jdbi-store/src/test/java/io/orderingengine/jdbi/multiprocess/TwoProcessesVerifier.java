@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.contract.StoreInvariants;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.EventType;
 import io.orderingengine.jdbi.multiprocess.CallResult.Status;
 import io.orderingengine.spi.EventRow;

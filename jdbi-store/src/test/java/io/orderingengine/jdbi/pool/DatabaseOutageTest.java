@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.StoreInvariants;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventRelay;
 import io.orderingengine.exception.StoreUnavailableException;

@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.ConcurrentCallers;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;

@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.StoreInvariants;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MultiOptionShopFixture;

@@ -6,7 +6,7 @@ import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL_PLAIN_URL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.ConcurrentCallers;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.ConcurrentCallers;
-import io.orderingengine.contract.StoreInvariants;
+import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MultiOptionShopFixture;

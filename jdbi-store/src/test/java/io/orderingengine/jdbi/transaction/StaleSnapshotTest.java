@@ -12,7 +12,7 @@ import io.orderingengine.catalog.CustomerLimitReached;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.ConcurrentCallers;
+import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.coupon.CouponAlreadyIssued;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponId;

@@ -1,4 +1,4 @@
-package io.orderingengine.contract;
+package io.orderingengine.contract.support;
 
 import java.time.Clock;
 import java.time.Duration;

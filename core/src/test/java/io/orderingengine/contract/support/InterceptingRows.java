@@ -1,4 +1,4 @@
-package io.orderingengine.contract;
+package io.orderingengine.contract.support;
 
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Rows;

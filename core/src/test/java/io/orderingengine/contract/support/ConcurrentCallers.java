@@ -1,4 +1,4 @@
-package io.orderingengine.contract;
+package io.orderingengine.contract.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,7 +52,7 @@ public final class ConcurrentCallers {
   }
 
   /** Returns whether the given test thread is currently running concurrent callers. */
-  static boolean isRunningFor(Thread test) {
+  public static boolean isRunningFor(Thread test) {
     return WAITING.contains(test);
   }
 

@@ -1,4 +1,4 @@
-package io.orderingengine.contract;
+package io.orderingengine.contract.support;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
@@ -43,7 +43,7 @@ public final class StoreInvariants {
   }
 
   /** Returns all rows of a table. */
-  static <R extends Row> List<R> rows(StoreQueries queries, Table<R> table) {
+  public static <R extends Row> List<R> rows(StoreQueries queries, Table<R> table) {
     List<R> rows = new ArrayList<>();
     long after = 0;
     List<R> chunk;

@@ -1,4 +1,4 @@
-package io.orderingengine.contract;
+package io.orderingengine.contract.support;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * is restored whenever no test is running. A logging configuration file turns the buffering off.
  * Thread-safe: {@link #RUNNING} guards itself and the logger's settings.
  */
-final class LogOnFailureExtension implements BeforeEachCallback, AfterEachCallback {
+public final class LogOnFailureExtension implements BeforeEachCallback, AfterEachCallback {
   private static final Logger ENGINE = Logger.getLogger("io.orderingengine");
   private static final Map<String, List<LogRecord>> RUNNING = new HashMap<>();
   private static final Handler BUFFER = new BufferingHandler();

@@ -1,4 +1,4 @@
-package io.orderingengine.contract;
+package io.orderingengine.contract.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +33,7 @@ public final class ClosedMarkInvariant {
         .noneMatch(order -> marked.contains(order.id()));
   }
 
-  static List<OrderId> marked(OrderingStore store) {
+  public static List<OrderId> marked(OrderingStore store) {
     return StoreInvariants.rows(store.queries(), Table.ORDERS).stream()
         .filter(row -> Long.valueOf(0).equals(row.openPayments()))
         .map(row -> OrderId.of(row.id()))
