@@ -156,6 +156,7 @@
     <!-- The oldest JUnit version that the testing kit supports -->
     <junit-5.version>5.10.2</junit-5.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.3.0</awaitility.version>
     <selenium.version>4.53.0</selenium.version>
     <archunit.version>1.5.0</archunit.version>
     <asm.version>9.10.1</asm.version>
@@ -371,6 +372,11 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>

@@ -51,6 +51,11 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The simulations rewrite the engine's bytecode to use virtual time and simulated threads. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>

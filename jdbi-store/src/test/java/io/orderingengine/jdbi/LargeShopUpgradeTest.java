@@ -12,9 +12,9 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.SingleConnectionPool;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.Waits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -173,7 +173,8 @@ class LargeShopUpgradeTest {
             assertThat(log.lines).last().asString().endsWith("INSERT INTO " + prefix + "repayment");
             second.set(
                 CompletableFuture.runAsync(schema::migrate, task -> new Thread(task).start()));
-            Polling.until("the second process waits", () -> log.has("Waiting for another process"));
+            Waits.await("the second process waits")
+                .until(() -> log.has("Waiting for another process"));
           };
       Schema.in(observed(database, REFUNDS, startSecond)).tablePrefix(prefix).migrate();
       assertThat(second.get()).succeedsWithin(Duration.ofMinutes(2));

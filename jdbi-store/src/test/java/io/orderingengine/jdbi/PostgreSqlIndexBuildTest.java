@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.SingleConnectionPool;
 import io.orderingengine.jdbi.fixture.StoreWarningCollector;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.Waits;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +62,8 @@ class PostgreSqlIndexBuildTest {
       String cancel =
           "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE datname = current_database()"
               + " AND wait_event = 'virtualxid' AND now() - query_start > INTERVAL '0.2 s'";
-      Polling.until("the build outlasts lock_timeout", () -> !query(database, cancel).isEmpty());
+      Waits.await("the build outlasts lock_timeout")
+          .until(() -> !query(database, cancel).isEmpty());
       sale.commit();
       assertThat(upgrade).succeedsWithin(Duration.ofMinutes(2));
     }

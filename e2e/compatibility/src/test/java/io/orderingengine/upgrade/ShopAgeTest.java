@@ -7,8 +7,8 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.jdbi.fixture.Waits;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -91,8 +91,8 @@ class ShopAgeTest {
               .toArray(CompletableFuture<?>[]::new);
       String waiting =
           "SELECT 1 FROM pg_stat_progress_create_index WHERE datname = current_database() AND relid = to_regclass('ordering_payment') AND command LIKE '%CONCURRENTLY'";
-      Polling.until(
-          "the build waits for the sale", () -> !TestSql.query(database, waiting).isEmpty());
+      Waits.await("the build waits for the sale")
+          .until(() -> !TestSql.query(database, waiting).isEmpty());
       TestSql.execute(database, write + 100_000_002);
       sale.commit();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -144,9 +145,10 @@ class SharedLookupsTest {
       firstMayContinue = new CountDownLatch(1);
       sharedQueriesFail = fails;
       Map<OrderId, Future<Order>> calls = payBehindAStuckLookup();
-      while (threads.stream().anyMatch(thread -> thread.getState() == Thread.State.RUNNABLE)) {
-        Thread.onSpinWait();
-      }
+      Waits.await("all callers wait")
+          .until(
+              () ->
+                  threads.stream().noneMatch(thread -> thread.getState() == Thread.State.RUNNABLE));
       firstMayContinue.countDown();
       assertPaid(calls);
       threads.get(threads.size() - 1 - CALLERS).join();

@@ -6,6 +6,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventRelay;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
@@ -96,9 +97,7 @@ class SlowEventHandlerTest {
             });
     var delivery = CompletableFuture.supplyAsync(() -> engine.events().deliver(blocked));
     begun.await();
-    while (delayed().size() < 3) {
-      Thread.onSpinWait();
-    }
+    Waits.await("three events are delayed").until(() -> delayed().size() >= 3);
     assertThat(engine.events().retry(delayed().get(0))).isTrue();
     assertThat(engine.events().deliver(blocked)).isZero();
     end.countDown();

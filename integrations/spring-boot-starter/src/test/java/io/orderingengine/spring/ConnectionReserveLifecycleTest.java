@@ -6,9 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.user.NewUser;
-import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -48,10 +46,6 @@ final class ConnectionReserveLifecycleTest {
   }
 
   private static void awaitReserve(HikariPoolMXBean connections) {
-    long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (connections.getActiveConnections() != 2) {
-      assertThat(end - System.nanoTime()).as("the reserve is filled in time").isPositive();
-      LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
-    }
+    Waits.await("the reserve is full").until(() -> connections.getActiveConnections() == 2);
   }
 }

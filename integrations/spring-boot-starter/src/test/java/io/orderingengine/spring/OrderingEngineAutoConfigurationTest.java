@@ -69,13 +69,9 @@ final class OrderingEngineAutoConfigurationTest {
     return engine.orders().place(cart).orElseThrow().id();
   }
 
-  /** Waits up to 30 seconds for the order to reach the given status. */
   private static void awaitStatus(OrderingEngine engine, OrderId order, OrderStatus expected) {
-    long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (engine.orders().find(order).orElseThrow().status() != expected) {
-      assertThat(System.nanoTime()).as("the order is %s in time", expected).isLessThan(end);
-      Thread.onSpinWait();
-    }
+    Waits.await("the order is " + expected)
+        .until(() -> engine.orders().find(order).orElseThrow().status() == expected);
   }
 
   @Test

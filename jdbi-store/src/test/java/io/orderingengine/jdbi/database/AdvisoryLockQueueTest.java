@@ -13,10 +13,10 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TransactionFramework;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.user.NewUser;
@@ -193,12 +193,8 @@ class AdvisoryLockQueueTest {
     var buyer = new FutureTask<>(() -> transactions.run(connection -> buy(user)));
     buyers.add(buyer);
     new Thread(buyer, "buyer").start();
-    try {
-      Polling.until(
-          "the buyer is blocked", () -> buyer.isDone() || locks("NOT granted") == buyers.size());
-    } catch (Exception e) {
-      throw new AssertionError(e);
-    }
+    Waits.await("the buyer is blocked")
+        .until(() -> buyer.isDone() || locks("NOT granted") == buyers.size());
   }
 
   private Outcome<Order> buy(UserId user) {

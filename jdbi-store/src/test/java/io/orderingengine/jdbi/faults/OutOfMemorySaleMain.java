@@ -8,8 +8,8 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
@@ -172,9 +172,10 @@ final class OutOfMemorySaleMain {
       unpaid.add(engine.orders().place(cart.payWithin(Duration.ofSeconds(1))).orElseThrow().id());
     }
     for (OrderId id : unpaid) {
-      Polling.until(
-          "the order has expired",
-          () -> engines.get(1).orders().find(id).orElseThrow().status() == OrderStatus.CANCELLED);
+      Waits.await("the order has expired")
+          .until(
+              () ->
+                  engines.get(1).orders().find(id).orElseThrow().status() == OrderStatus.CANCELLED);
     }
   }
 }

@@ -12,9 +12,9 @@ import io.orderingengine.exception.StoreException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.user.NewUser;
@@ -202,8 +202,8 @@ final class VerifiedShop implements AutoCloseable {
     for (Connection connection : physicalConnections) {
       if (!refusesTwoStatements(connection)) {
         // The pool closes an evicted connection on another thread.
-        Polling.until(
-            "a connection that accepts two statements is closed", () -> isClosed(connection));
+        Waits.await("a connection that accepts two statements is closed")
+            .until(() -> isClosed(connection));
       }
     }
   }

@@ -9,7 +9,7 @@ import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplie
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.jdbi.fixture.Waits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -83,10 +83,10 @@ class ClosedPoolTest {
         .toList();
   }
 
-  private void assertThreadsEnd() throws Exception {
-    long end = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
-    Polling.until("the threads end", () -> threads().isEmpty() || System.nanoTime() - end > 0);
-    assertThat(threads()).isEmpty();
+  private void assertThreadsEnd() {
+    Waits.await("the threads end")
+        .atMost(SHUTDOWN_TIMEOUT)
+        .untilAsserted(() -> assertThat(threads()).isEmpty());
   }
 
   @ParameterizedTest
@@ -116,10 +116,10 @@ class ClosedPoolTest {
         };
     try (JdbiStore store = store(wrapper)) {
       wrapper.setTargetDataSource(down);
-      Polling.until("renewals keep failing", () -> failures.get() >= 3);
+      Waits.await("renewals keep failing").until(() -> failures.get() >= 3);
       long before = pool.getMetrics().acquireCount();
       wrapper.setTargetDataSource(pool);
-      Polling.until("the reserve borrows", () -> pool.getMetrics().acquireCount() > before);
+      Waits.await("the reserve borrows").until(() -> pool.getMetrics().acquireCount() > before);
       assertThat(store.reserveIds(1)).isPositive();
     }
   }
@@ -133,7 +133,7 @@ class ClosedPoolTest {
       AgroalDataSource next = agroal(5);
       wrapper.setTargetDataSource(next);
       assertThat(store.reserveIds(1)).isPositive();
-      Polling.until("the reserve is full", () -> next.getMetrics().activeCount() == 2);
+      Waits.await("the reserve is full").until(() -> next.getMetrics().activeCount() == 2);
     }
   }
 
@@ -143,7 +143,7 @@ class ClosedPoolTest {
     try (JdbiStore store = store(pool)) {
       pool.getConfiguration().connectionPoolConfiguration().setMaxSize(5);
       assertThat(store.reserveIds(1)).isPositive();
-      Polling.until("the reserve is full", () -> pool.getMetrics().activeCount() == 2);
+      Waits.await("the reserve is full").until(() -> pool.getMetrics().activeCount() == 2);
     }
   }
 }

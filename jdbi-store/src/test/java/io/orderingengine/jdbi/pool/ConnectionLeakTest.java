@@ -15,11 +15,11 @@ import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -56,9 +56,8 @@ class ConnectionLeakTest {
     for (int i = 0; i <= RESERVE_SIZE; i++) {
       assertThatThrownBy(call).isInstanceOf(failure);
     }
-    Polling.until(
-        "only the reserved connections are borrowed",
-        () -> pool.getHikariPoolMXBean().getActiveConnections() == RESERVE_SIZE);
+    Waits.await("only the reserved connections are borrowed")
+        .until(() -> pool.getHikariPoolMXBean().getActiveConnections() == RESERVE_SIZE);
   }
 
   private void assertStillSells() {

@@ -10,7 +10,7 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.spi.OrderingStore;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -146,11 +146,11 @@ class InterruptTest {
     try (Connection only = pool.getConnection()) {
       assertThat(only.isValid(1)).isTrue();
       caller.start();
-      Polling.until(
-          "a connection is waited for",
-          () -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 1);
+      Waits.await("a connection is waited for")
+          .until(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 1);
       caller.interrupt();
-      Polling.until("the interrupt is consumed", () -> calling.isDone() || !caller.isInterrupted());
+      Waits.await("the interrupt is consumed")
+          .until(() -> calling.isDone() || !caller.isInterrupted());
     }
     assertThat(calling.get(2, TimeUnit.MINUTES)).as("the flag on return").isTrue();
   }

@@ -17,8 +17,8 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spi.OrderingStore;
@@ -199,11 +199,12 @@ class PoolExhaustionTest {
       assertThatThrownBy(() -> engine.users().register(NewUser.named("Bob")))
           .isInstanceOf(StoreUnavailableException.class);
       String others = "SELECT COUNT(*) - 1 FROM information_schema.sessions";
-      Polling.until(
-          "all are closed",
-          () ->
-              Jdbi.create(database)
-                  .withHandle(handle -> handle.createQuery(others).mapTo(int.class).one() == 0));
+      Waits.await("all are closed")
+          .until(
+              () ->
+                  Jdbi.create(database)
+                      .withHandle(
+                          handle -> handle.createQuery(others).mapTo(int.class).one() == 0));
     }
   }
 
@@ -212,12 +213,12 @@ class PoolExhaustionTest {
     try (TestDatabase database = DatabaseKind.H2.take();
         HikariDataSource pool = pool(database, 10)) {
       assertThat(store(database, pool).reserveIds(1)).isPositive();
-      Polling.until(
-          "all connections are returned",
-          () -> {
-            System.gc();
-            return pool.getHikariPoolMXBean().getActiveConnections() == 0;
-          });
+      Waits.await("all connections are returned")
+          .until(
+              () -> {
+                System.gc();
+                return pool.getHikariPoolMXBean().getActiveConnections() == 0;
+              });
     }
   }
 
@@ -284,11 +285,11 @@ class PoolExhaustionTest {
     try (TestDatabase database = DatabaseKind.H2.take();
         var pool = new CountingPool(database.unpooled());
         MugShopFixture shop = new MugShopFixture(store(database, pool))) {
-      Polling.until("the reserve is full", () -> pool.active.get() == reserveSize(10));
+      Waits.await("the reserve is full").until(() -> pool.active.get() == reserveSize(10));
       pool.minActive.set(Integer.MAX_VALUE);
       int totalBorrowed = pool.totalBorrowed.get();
-      Polling.until(
-          "the connections were renewed", () -> pool.totalBorrowed.get() >= totalBorrowed + 4);
+      Waits.await("the connections were renewed")
+          .until(() -> pool.totalBorrowed.get() >= totalBorrowed + 4);
       assertThat(pool.minActive.get()).isEqualTo(reserveSize(10));
       shop.assertSells();
     }

@@ -15,7 +15,7 @@ import io.orderingengine.jdbi.fixture.AgroalJtaPools;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
-import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.value.Outcome;
@@ -108,7 +108,7 @@ class PoolLifecycleTest {
     return new MugShopFixture(JdbiStore.of(pool).build());
   }
 
-  private static void awaitBorrowed(int count, HikariDataSource pool) throws Exception {
+  private static void awaitBorrowed(int count, HikariDataSource pool) {
     awaitBorrowed(count, pool.getHikariPoolMXBean()::getActiveConnections);
   }
 
@@ -116,11 +116,10 @@ class PoolLifecycleTest {
    * Waits until the number of borrowed connections is stable at {@code count}. One poll is not
    * enough, because the number changes briefly when the connection reserve replaces a connection.
    */
-  private static void awaitBorrowed(int count, IntSupplier borrowed) throws Exception {
+  private static void awaitBorrowed(int count, IntSupplier borrowed) {
     var polls = new int[1];
-    Polling.until(
-        count + " connections are borrowed",
-        () -> (polls[0] = borrowed.getAsInt() == count ? polls[0] + 1 : 0) > 10);
+    Waits.await(count + " connections are borrowed")
+        .until(() -> (polls[0] = borrowed.getAsInt() == count ? polls[0] + 1 : 0) > 10);
   }
 
   private static <T> CompletableFuture<T> inBackground(Supplier<T> call) {
@@ -189,13 +188,14 @@ class PoolLifecycleTest {
     try (HikariDataSource pool = watchedHikari(borrowers);
         MugShopFixture shop = shop(pool)) {
       pool.getHikariPoolMXBean().suspendPool();
-      Polling.until("the reserve has queued up", () -> countSuspended(borrowers) == 2);
+      Waits.await("the reserve has queued up").until(() -> countSuspended(borrowers) == 2);
       Jdbi requests = Jdbi.create(pool);
       List<CompletableFuture<Outcome<Order>>> orders =
           Stream.generate(() -> inBackground(() -> requests.withHandle(held -> shop.buy())))
               .limit(CALLERS)
               .toList();
-      Polling.until("the callers have queued up", () -> countSuspended(borrowers) == 2 + CALLERS);
+      Waits.await("the callers have queued up")
+          .until(() -> countSuspended(borrowers) == 2 + CALLERS);
       pool.getHikariPoolMXBean().resumePool();
       orders.forEach(MugShopFixture::assertSold);
       shop.assertSold(shop.store, CALLERS);
@@ -229,7 +229,7 @@ class PoolLifecycleTest {
       ConnectionPool first = pool.getPool();
       awaitBorrowed(reserved ? 2 : 0, first::getActive);
       pool.close();
-      Polling.until("all connections are closed", () -> sessions().isEmpty());
+      Waits.await("all connections are closed").until(() -> sessions().isEmpty());
       assertUnavailable(shop);
       assertThat(pool.getPoolSize()).isZero();
       pool.getConnection().close();
@@ -324,14 +324,15 @@ class PoolLifecycleTest {
   void evictedConnectionsAreReplacedWhileTheEngineIsBusy() throws Exception {
     try (HikariDataSource pool = hikari(4);
         MugShopFixture shop = shop(pool)) {
-      Polling.until(
-          "the pool is full", () -> pool.getHikariPoolMXBean().getTotalConnections() == 4);
+      Waits.await("the pool is full")
+          .until(() -> pool.getHikariPoolMXBean().getTotalConnections() == 4);
       List<Integer> evicted = sessions();
       pool.getHikariPoolMXBean().softEvictConnections();
-      Polling.until(
-          "the evicted connections are closed",
-          () ->
-              !shop.buyTooMany().isAccepted() && sessions().stream().noneMatch(evicted::contains));
+      Waits.await("the evicted connections are closed")
+          .until(
+              () ->
+                  !shop.buyTooMany().isAccepted()
+                      && sessions().stream().noneMatch(evicted::contains));
       awaitBorrowed(2, pool);
     }
   }

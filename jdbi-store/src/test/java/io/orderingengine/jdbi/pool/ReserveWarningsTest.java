@@ -7,7 +7,7 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
-import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.jdbi.fixture.Waits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -86,10 +86,10 @@ class ReserveWarningsTest {
   @Test
   void failedRenewalsAreLoggedOnce() throws Exception {
     try (JdbiStore store = JdbiStore.of(pool).build()) {
-      Polling.until(
-          "the reserve is full", () -> pool.getHikariPoolMXBean().getActiveConnections() == 2);
+      Waits.await("the reserve is full")
+          .until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 2);
       failing = "getConnection";
-      Polling.until("two renewals have failed", () -> failures.get() >= 2);
+      Waits.await("two renewals have failed").until(() -> failures.get() >= 2);
       assertThat(store.reserveIds(1)).isPositive();
     }
     assertThat(warnings).hasSize(1);

@@ -13,7 +13,7 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
-import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -169,8 +169,8 @@ class ThreadLeakTest {
     try (Connection first = pool.getConnection();
         Connection second = pool.getConnection()) {
       JdbiStore store = JdbiStore.of(pool).build();
-      Polling.until(
-          "a renewal waits", () -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() > 0);
+      Waits.await("a renewal waits")
+          .until(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() > 0);
       store.close();
       assertThat(pool.getHikariPoolMXBean().getThreadsAwaitingConnection()).isZero();
       assertThat(List.of(first.isValid(1), second.isValid(1))).containsOnly(true);
@@ -184,8 +184,8 @@ class ThreadLeakTest {
     try (JdbiStore store = JdbiStore.of(pool).build()) {
       assertThat(store.reserveIds(1)).isPositive();
       pool.getHikariPoolMXBean().suspendPool();
-      Polling.until(
-          "the reserve is empty", () -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
+      Waits.await("the reserve is empty")
+          .until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
     }
     pool.getHikariPoolMXBean().resumePool();
     assertThreadsEnd();

@@ -15,12 +15,12 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.SingleConnectionPool;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.ProductOptionRow;
@@ -391,9 +391,8 @@ class ConnectionSettingsRestoredTest {
         shop.buy().orElseThrow();
         shop.assertSold(verificationStore, 1);
       }
-      Polling.until(
-          "all connections are given back",
-          () -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
+      Waits.await("all connections are given back")
+          .until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
     }
   }
 }

@@ -8,7 +8,7 @@ import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MultiOptionShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.OrderingStore;
@@ -46,7 +46,7 @@ class DeadlockTest {
       CompletableFuture<Outcome<Order>> ada =
           CompletableFuture.supplyAsync(() -> engine.orders().checkout(cart(shop, 1, 0, 1, 2)));
       RowKeys a = RowKeys.builder().row(Table.PRODUCT_OPTIONS, shop.skus.get(0).value()).build();
-      Polling.until("Ada has changed a", () -> verificationStore.held(a).size() > 0);
+      Waits.await("Ada has changed a").until(() -> verificationStore.held(a).size() > 0);
       boolean bobCommitted = tryCheckoutAndCommit(engine, cart(shop, 0, 0), bobsConnection);
       assertThat(ada.get().isAccepted()).isTrue();
 

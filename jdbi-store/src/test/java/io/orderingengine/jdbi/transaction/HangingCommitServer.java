@@ -1,7 +1,7 @@
 package io.orderingengine.jdbi.transaction;
 
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+import io.orderingengine.jdbi.fixture.Waits;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -36,7 +36,7 @@ final class HangingCommitServer implements AutoCloseable {
     setSynchronousStandby("nobody");
     var seen = new AtomicBoolean();
     CompletableFuture<Void> probe = CompletableFuture.runAsync(() -> commitUntil(seen));
-    Polling.until("a commit hangs", () -> hangingCommits() == 1);
+    Waits.await("a commit hangs").until(() -> hangingCommits() == 1);
     seen.set(true);
     endWait("pg_cancel_backend");
     probe.get();
@@ -52,9 +52,11 @@ final class HangingCommitServer implements AutoCloseable {
     String waiting = " FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND pid = " + pid;
     long transaction = count("SELECT CAST(CAST(backend_xid AS TEXT) AS BIGINT)" + waiting);
     sql("SELECT " + function + "(pid)" + waiting);
-    Polling.until(
-        "the wait has ended",
-        () -> count("SELECT count(*)" + waiting + " AND backend_xid = '" + transaction + "'") == 0);
+    Waits.await("the wait has ended")
+        .until(
+            () ->
+                count("SELECT count(*)" + waiting + " AND backend_xid = '" + transaction + "'")
+                    == 0);
   }
 
   private void commitUntil(AtomicBoolean seen) {

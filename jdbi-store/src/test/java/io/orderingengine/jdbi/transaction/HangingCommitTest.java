@@ -7,8 +7,8 @@ import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Order;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
@@ -56,15 +56,14 @@ class HangingCommitTest {
     hanging.hangCommits();
     CompletableFuture<Outcome<Order>> outcome =
         CompletableFuture.supplyAsync(() -> proxied.shop.buy());
-    Polling.until("the commit hangs", () -> hanging.hangingCommits() == 1);
+    Waits.await("the commit hangs").until(() -> hanging.hangingCommits() == 1);
     return outcome;
   }
 
   private void assertWaitsForCommitAndSucceeds(CompletableFuture<Outcome<Order>> outcome)
       throws Exception {
-    Polling.until(
-        "the store checks the commit marker",
-        () -> outcome.isDone() || hanging.commitMarkerWaiters() > 0);
+    Waits.await("the store checks the commit marker")
+        .until(() -> outcome.isDone() || hanging.commitMarkerWaiters() > 0);
     assertThat(outcome).as("the outcome while the commit hangs").isNotDone();
     assertThat(hanging.hangingCommits()).as("commits that hang").isEqualTo(1);
     hanging.releaseCommits();
@@ -97,12 +96,12 @@ class HangingCommitTest {
     hanging.hangCommits();
     CompletableFuture<Outcome<Order>> outcome =
         CompletableFuture.supplyAsync(() -> proxied.shop.buy("cart-17"));
-    Polling.until("the commit hangs", () -> hanging.hangingCommits() == 1);
+    Waits.await("the commit hangs").until(() -> hanging.hangingCommits() == 1);
     proxied.proxy.cut();
     assertThatThrownBy(outcome::join).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThatThrownBy(() -> proxied.shop.buy("cart-17")).isInstanceOf(StoreTimeoutException.class);
     hanging.releaseCommits();
-    Polling.until("no commit hangs", () -> hanging.hangingCommits() == 0);
+    Waits.await("no commit hangs").until(() -> hanging.hangingCommits() == 0);
     assertThat(proxied.shop.buy("cart-17").isAccepted()).as("accepted").isTrue();
     proxied.assertSold(1);
   }

@@ -18,8 +18,8 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Order;
 import io.orderingengine.value.Outcome;
 import jakarta.transaction.Status;
@@ -146,7 +146,7 @@ class JoinedJtaTransactionTest {
     TRANSACTIONS.setTransactionTimeout(1);
     TRANSACTIONS.begin();
     shop.buy().orElseThrow();
-    Polling.until("timed out", () -> TRANSACTIONS.getStatus() == Status.STATUS_ROLLEDBACK);
+    Waits.await("timed out").until(() -> TRANSACTIONS.getStatus() == Status.STATUS_ROLLEDBACK);
     assertThatThrownBy(shop::buy)
         .isInstanceOf(HostTransactionLostException.class)
         .hasMessageContaining("timed out");

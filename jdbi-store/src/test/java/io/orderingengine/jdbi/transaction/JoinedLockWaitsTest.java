@@ -11,8 +11,8 @@ import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.StoreWarningCollector;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.user.UserId;
@@ -172,8 +172,8 @@ class JoinedLockWaitsTest {
                 users.forEach(user -> buyers.add(shop.concurrently(() -> buy(user, mug))));
                 return assertThatCode(
                     () ->
-                        Polling.until(
-                            "a warning is logged", () -> !warnings.containing(table).isEmpty()));
+                        Waits.await("a warning is logged")
+                            .until(() -> !warnings.containing(table).isEmpty()));
               })
           .doesNotThrowAnyException();
       buyers.forEach(buyer -> buyer.join().orElseThrow());

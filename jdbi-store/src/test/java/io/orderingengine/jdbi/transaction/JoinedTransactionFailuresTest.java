@@ -21,10 +21,10 @@ import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.jdbi.fixture.TransactionFramework;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -158,8 +158,8 @@ class JoinedTransactionFailuresTest {
         springShop.buy().orElseThrow();
         assertThat(springShop.engine.catalog().findOption(joined.mug)).isPresent();
       }
-      Polling.until(
-          "the other connections are returned", () -> database.connectionsInUse() == IN_USE);
+      Waits.await("the other connections are returned")
+          .until(() -> database.connectionsInUse() == IN_USE);
     }
   }
 
@@ -448,9 +448,8 @@ class JoinedTransactionFailuresTest {
       CompletableFuture<UserId> second =
           CompletableFuture.supplyAsync(
               () -> registerInTransaction(transactions, both, bob), NEW_THREAD);
-      Polling.until(
-          "the second transaction waits for the first",
-          () -> second.isDone() || isInsertWaiting(kind));
+      Waits.await("the second transaction waits for the first")
+          .until(() -> second.isDone() || isInsertWaiting(kind));
       current.commit();
       UserId found = shop.engine.users().findByExternalId("bob").orElseThrow().id();
       assertThat(second.get(1, TimeUnit.MINUTES)).isEqualTo(found);

@@ -9,9 +9,9 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TransactionFramework;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.payment.PaymentEvent;
@@ -112,11 +112,12 @@ class QuorumCommitTest {
 
   private void leaveUnreplicated(Supplier<Outcome<Order>> call) throws Exception {
     CompletableFuture<Outcome<Order>> outcome = callAndEndWait(call, TERMINATE);
-    Polling.until("the call waits again", () -> outcome.isDone() || hanging.hangingCommits() > 0);
+    Waits.await("the call waits again")
+        .until(() -> outcome.isDone() || hanging.hangingCommits() > 0);
     if (!outcome.isDone()) {
       hanging.endWait(TERMINATE);
     }
-    Polling.until("the call has ended", outcome::isDone);
+    Waits.await("the call has ended").until(outcome::isDone);
     assertThat(MugShopFixture.orders(shop.store)).as("visible orders").hasSize(2);
   }
 
@@ -125,7 +126,8 @@ class QuorumCommitTest {
   }
 
   private static void assertWaits(CompletableFuture<?> call) throws Exception {
-    Polling.until("the call waits or ends", () -> call.isDone() || hanging.hangingCommits() > 0);
+    Waits.await("the call waits or ends")
+        .until(() -> call.isDone() || hanging.hangingCommits() > 0);
     assertThat(call).as("the call, while the standby is missing").isNotDone();
   }
 

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.Table;
@@ -112,7 +112,7 @@ class RebuiltTableTest {
         Statement statement = connection.createStatement()) {
       statement.execute("LOCK TABLES " + shop.tables.prefix() + table + " WRITE");
       new Thread(result, "blocked call").start();
-      Polling.until("the call waits for the table", this::isCallBlocked);
+      Waits.await("the call waits for the table").until(this::isCallBlocked);
       statement.execute(rebuild(table));
     }
     return result.get();

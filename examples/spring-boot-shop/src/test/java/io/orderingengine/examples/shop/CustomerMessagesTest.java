@@ -2,6 +2,7 @@ package io.orderingengine.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
@@ -187,9 +188,13 @@ final class CustomerMessagesTest {
     assertThat(whyCancelled()).isEqualTo(Reason.SHOP);
 
     engine.orders().place(cart.payWithin(Duration.ofMillis(1))).orElseThrow();
-    while (lastOrder().awaitsPayment()) {
-      engine.orders().expireUnpaid(100);
-    }
+    await("the order has expired")
+        .dontCatchUncaughtExceptions()
+        .until(
+            () -> {
+              engine.orders().expireUnpaid(100);
+              return !lastOrder().awaitsPayment();
+            });
     assertThat(whyCancelled()).isEqualTo(Reason.NOT_PAID_IN_TIME);
   }
 

@@ -95,9 +95,8 @@ final class ActionResultMessagesTest {
   private static void startUntilBlocked(Runnable request) {
     var thread = new Thread(request);
     thread.start();
-    while (thread.isAlive() && thread.getState() != Thread.State.BLOCKED) {
-      Thread.onSpinWait();
-    }
+    Waits.await("the request is blocked or has ended")
+        .until(() -> !thread.isAlive() || thread.getState() == Thread.State.BLOCKED);
   }
 
   @Test

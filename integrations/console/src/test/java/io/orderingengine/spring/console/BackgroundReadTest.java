@@ -71,9 +71,8 @@ final class BackgroundReadTest {
         .contains("The database has not responded for 47 s.");
     database.countDown();
     pages.forEach(CompletableFuture::join);
-    while (!reads.read(() -> Html.NOTHING, context).equals(Html.NOTHING)) {
-      Thread.onSpinWait();
-    }
+    Waits.await("a read succeeds")
+        .until(() -> reads.read(() -> Html.NOTHING, context).equals(Html.NOTHING));
   }
 
   @Test

@@ -261,12 +261,9 @@ final class ConsoleFixture {
   }
 
   /** Reloads the overview until today's totals have been calculated, and returns its HTML. */
-  String overview() throws Exception {
-    String page = page("");
-    while (page.contains("being calculated")) {
-      page = page("");
-    }
-    return page;
+  String overview() {
+    return Waits.await("the totals are calculated")
+        .until(() -> page(""), html -> !html.contains("being calculated"));
   }
 
   void advanceTime(Duration time) {

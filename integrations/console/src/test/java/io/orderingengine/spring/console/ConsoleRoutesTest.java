@@ -204,11 +204,8 @@ class ConsoleRoutesTest {
   private String audit() throws Exception {
     assertThat(page("/audit")).contains(">Start audit</button>");
     send(post("/ordering-engine/audit"));
-    String page = page("/audit");
-    while (page.contains("<progress")) {
-      page = page("/audit");
-    }
-    return page;
+    return Waits.await("the audit has ended")
+        .until(() -> page("/audit"), html -> !html.contains("<progress"));
   }
 
   @Test

@@ -53,9 +53,7 @@ final class NightlyAuditTest {
 
   private void awaitEnd() {
     database.countDown();
-    while (console.nightly.audits().isRunning()) {
-      Thread.onSpinWait();
-    }
+    Waits.await("the audit has ended").until(() -> !console.nightly.audits().isRunning());
   }
 
   @Test
@@ -66,9 +64,7 @@ final class NightlyAuditTest {
     assertThat(console.page("audit")).contains("The next audit starts at", next.toString());
     console.clock.set(next.minusMillis(1));
     console.nightly.open();
-    while (audits.get() == 0) {
-      Thread.onSpinWait();
-    }
+    Waits.await("the audit has started").until(() -> audits.get() > 0);
     console.clock.set(next);
     console.nightly.audits().start();
     assertThat(console.nightly.next()).isEqualTo(next.plus(DAY));

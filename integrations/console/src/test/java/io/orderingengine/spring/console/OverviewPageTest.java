@@ -57,9 +57,7 @@ final class OverviewPageTest {
 
   private void audit() {
     console.nightly.audits().start();
-    while (console.nightly.audits().isRunning()) {
-      Thread.onSpinWait();
-    }
+    Waits.await("the audit has ended").until(() -> !console.nightly.audits().isRunning());
   }
 
   @Test

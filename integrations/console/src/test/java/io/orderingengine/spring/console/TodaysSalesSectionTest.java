@@ -41,11 +41,9 @@ final class TodaysSalesSectionTest {
    * Reloads the overview until it contains {@code text}, because the totals are calculated in the
    * background.
    */
-  private void awaitText(String text) throws Exception {
-    long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (!shop.text("").contains(text)) {
-      assertThat(System.nanoTime() < end).as(text).isTrue();
-    }
+  private void awaitText(String text) {
+    Waits.await("the overview shows the text")
+        .untilAsserted(() -> assertThat(shop.text("")).contains(text));
   }
 
   @Test
