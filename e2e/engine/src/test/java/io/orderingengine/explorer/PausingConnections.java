@@ -47,7 +47,7 @@ final class PausingConnections {
         JdbcProxy.executing(
             connection,
             (sql, proceed) -> {
-              stopBefore(sql.split(";")[0]);
+              stopBefore(sql.split(";", -1)[0]);
               return proceed.call();
             });
     InvocationHandler handler =
