@@ -52,10 +52,11 @@ class ArchitectureViolationsTest {
       spiPackageHasOnlyAllowedDependencies spi ~.internal.second.Target.class
       internalPackageHasOnlyAllowedDependencies internal.command ~.OrderingEngine.class
       packagesHaveNoCycles internal.first ~.internal.second.Target.class
+      internalHasOneDirection internal.first.nested ~.internal.second.Target.class
       commandsDoNotDependOnStore internal.command.order ~.spi.OrderingStore.class
       orderModelKnowsNoRows internal.order.model ~.spi.OrderRow.class
-      orderModelKnowsNoRows internal.order.model ~.internal.command.DecisionContext.class
-      orderModelKnowsNoRows internal.order.model ~.internal.command.ledger.LedgerPersistence.class
+      orderModelKnowsNoRows internal.order.model ~.internal.rows.DecisionContext.class
+      orderModelKnowsNoRows internal.order.ledger ~.internal.order.mapper.LedgerPersistence.class
       commandsUseNoClockOrRandomness internal.order.model java.time.Instant.now()
       commandsUseNoClockOrRandomness internal.command java.time.LocalDate.now()
       commandsUseNoClockOrRandomness internal.command java.time.ZonedDateTime.now(java.time.ZoneOffset.UTC)
