@@ -27,5 +27,11 @@ public enum EventSubtype {
    * For {@link EventType#ORDER_MONEY_CHANGED}: the application changed the payment deadline; no
    * money changed.
    */
-  DEADLINE_CHANGED
+  DEADLINE_CHANGED,
+  /**
+   * For {@link EventType#ORDER_CANCELLED}: the customer has {@linkplain
+   * io.orderingengine.order.Checkout#replacing replaced} the order, so send no cancellation mail.
+   * The new order has its own events.
+   */
+  REPLACED
 }

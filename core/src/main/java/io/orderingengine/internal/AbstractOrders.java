@@ -94,9 +94,7 @@ abstract class AbstractOrders {
   }
 
   public final Map<OrderId, Map<String, String>> metadata(Collection<OrderId> orderIds) {
-    Require.within(
-        0, PageRequest.MAX_SIZE, "orderIds", Require.present("orderIds", orderIds).size());
-    RowIds ids = RowIds.of(orderIds, id -> Require.present("orderIds", id).value());
+    RowIds ids = idsOf(orderIds);
     Map<Long, MetadataRows> found =
         gateway.read(queries -> MetadataRows.read(calls.visible(ids, queries), queries));
     Map<OrderId, Map<String, String>> all = new LinkedHashMap<>();
@@ -172,5 +170,11 @@ abstract class AbstractOrders {
 
   public final List<Exchange> exchanges(OrderId orderId) {
     return calls.read(orderId, ExchangeEncoding::read).orElse(List.of());
+  }
+
+  static RowIds idsOf(Collection<OrderId> orderIds) {
+    Require.within(
+        0, PageRequest.MAX_SIZE, "orderIds", Require.present("orderIds", orderIds).size());
+    return RowIds.of(orderIds, id -> Require.present("orderIds", id).value());
   }
 }

@@ -3,6 +3,7 @@ package io.orderingengine.internal;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.command.checkout.PlaceOrder;
+import io.orderingengine.internal.command.checkout.ReplaceOrder;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.OrderGateway;
@@ -74,32 +75,32 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   @Override
   public Outcome<Order> checkout(Checkout checkout) {
-    return gateway.run(placeCommand(checkout, null));
+    return run(placeCommand(checkout, null), null);
   }
 
   @Override
   public Outcome<Order> checkout(Checkout checkout, String key) {
-    return gateway.run(placeCommand(checkout, null), Require.key(key));
+    return run(placeCommand(checkout, null), Require.key(key));
   }
 
   @Override
   public CompletionStage<Outcome<Order>> checkoutAsync(Checkout checkout) {
-    return gateway.submit(placeCommand(checkout, null));
+    return submit(placeCommand(checkout, null), null);
   }
 
   @Override
   public CompletionStage<Outcome<Order>> checkoutAsync(Checkout checkout, String key) {
-    return gateway.submit(placeCommand(checkout, null), Require.key(key));
+    return submit(placeCommand(checkout, null), Require.key(key));
   }
 
   @Override
   public Outcome<Order> place(Checkout checkout) {
-    return gateway.run(placeCommand(checkout));
+    return run(placeCommand(checkout), null);
   }
 
   @Override
   public Outcome<Order> place(Checkout checkout, String key) {
-    return gateway.run(placeCommand(checkout), Require.key(key));
+    return run(placeCommand(checkout), Require.key(key));
   }
 
   @Override
@@ -113,7 +114,29 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   }
 
   private Quote quote(PlaceOrder command) {
-    return gateway.dryRun(queries -> command.quote()).orElseThrow();
+    return gateway
+        .dryRun(
+            queries ->
+                replaces(command) ? ReplaceOrder.quote(command, queries) : command.quote(null))
+        .orElseThrow();
+  }
+
+  private static boolean replaces(PlaceOrder command) {
+    return command.checkout().replacedOrderId() != null;
+  }
+
+  private Outcome<Order> run(PlaceOrder command, @Nullable String key) {
+    if (replaces(command)) {
+      return gateway.run(queries -> ReplaceOrder.of(command, key, queries));
+    }
+    return key == null ? gateway.run(command) : gateway.run(command, key);
+  }
+
+  private CompletionStage<Outcome<Order>> submit(PlaceOrder command, @Nullable String key) {
+    if (replaces(command)) {
+      return gateway.submit(queries -> ReplaceOrder.of(command, key, queries));
+    }
+    return key == null ? gateway.submit(command) : gateway.submit(command, key);
   }
 
   private PlaceOrder placeCommand(Checkout checkout) {
@@ -129,6 +152,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
               + ", which charges nothing");
     }
     calls.options().requireUnconditional("a checkout");
+    var unused = Require.present("checkout", checkout).userId(); // throws for a visitor's cart
     return command(checkout, unpaidFor);
   }
 
@@ -139,6 +163,9 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     }
     if (!checkout.metadata().isEmpty()) {
       gateway.requireTable(Table.ORDER_METADATA);
+    }
+    if (checkout.replacedOrderId() != null) {
+      gateway.requireTable(Table.ORDER_REPLACEMENTS);
     }
     var terms = new NewOrderWriter.Terms(unpaidFor, sharesRefunds, calls.options().reason());
     return new PlaceOrder(checkout, terms, calls.tracking());
@@ -341,9 +368,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   @Override
   public Map<OrderId, OrderAccount> accounts(Collection<OrderId> orderIds) {
-    Require.within(
-        0, PageRequest.MAX_SIZE, "orderIds", Require.present("orderIds", orderIds).size());
-    RowIds ids = RowIds.of(orderIds, id -> Require.present("orderIds", id).value());
+    RowIds ids = idsOf(orderIds);
     Map<OrderId, OrderAccount> found =
         gateway.read(queries -> OrderHistories.accounts(ids, queries)).stream()
             .collect(Collectors.toMap(OrderAccount::orderId, account -> account));

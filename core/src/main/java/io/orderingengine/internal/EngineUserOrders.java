@@ -3,12 +3,14 @@ package io.orderingengine.internal;
 import io.orderingengine.internal.command.checkout.PlaceOrder;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.order.mapper.Replacements;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.support.Require;
@@ -16,9 +18,12 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 final class EngineUserOrders extends AbstractOrders implements UserOrders {
   private final UserId userId;
@@ -75,5 +80,14 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
         entry.paymentId(),
         entry.reference(),
         /* reason= */ null);
+  }
+
+  @Override
+  public Map<OrderId, OrderId> successors(Collection<OrderId> orderIds) {
+    RowIds ids = idsOf(orderIds);
+    return gateway.read(queries -> Replacements.of(calls.visible(ids, queries), queries)).stream()
+        .collect(
+            Collectors.toUnmodifiableMap(
+                row -> OrderId.of(row.replacedOrderId()), row -> OrderId.of(row.orderId())));
   }
 }

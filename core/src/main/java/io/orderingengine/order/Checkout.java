@@ -14,6 +14,7 @@ import io.orderingengine.user.UserErased;
 import io.orderingengine.user.UserId;
 import io.orderingengine.user.Users;
 import io.orderingengine.value.Money;
+import java.io.Serializable;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -33,8 +34,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Items, discounts, charges and fees accumulate across calls. Other settings, such as {@link
  * #coupon} and {@link #fromBalance}, keep only the last value.
+ *
+ * <p>A checkout is serializable, so a web session can hold it.
  */
-public final class Checkout {
+public final class Checkout implements Serializable {
+  private static final long serialVersionUID = 1;
+
   /** The maximum number of items in an order. Items with the same product option count as one. */
   public static final int MAX_ITEMS = 1_000;
 
@@ -44,14 +49,25 @@ public final class Checkout {
   /** The maximum number of keys in an order's metadata. */
   public static final int MAX_METADATA_KEYS = 50;
 
+  /**
+   * How often an order can be {@linkplain #replacing replaced} by an unpaid one in a row. Each new
+   * order has its own deadline, so the limit keeps a customer from reserving units forever.
+   */
+  public static final int MAX_REPLACEMENTS = 20;
+
+  /** The values. */
   private final Fields fields;
 
   private Checkout(Fields fields) {
     this.fields = fields;
   }
 
-  private static final class Fields extends CopyOnWriteFields<Fields> {
-    final UserId userId;
+  /** Sessions outlive a release, so a new field must be nullable, and no field may change. */
+  @SuppressWarnings("serial") // the collections are the JDK's
+  private static final class Fields extends CopyOnWriteFields<Fields> implements Serializable {
+    private static final long serialVersionUID = 1;
+
+    @Nullable UserId userId;
     List<CheckoutItem> items = List.of();
     @Nullable IssuedCouponId issuedCouponId;
     @Nullable CouponId claimedCouponId;
@@ -73,15 +89,29 @@ public final class Checkout {
     Set<ProductOptionId> addedCharges = Set.of();
 
     @Nullable ProductOptionId droppedCharge;
-
-    Fields(UserId userId) {
-      this.userId = userId;
-    }
+    Map<ProductOptionId, Money> unitPrices = Map.of();
+    @Nullable OrderId replacedOrderId;
+    boolean replacesPaidOrder;
   }
 
   /** Creates an empty checkout for a user. */
   public static Checkout by(UserId userId) {
-    return new Checkout(new Fields(Require.present("userId", userId)));
+    return byVisitor().user(userId);
+  }
+
+  /**
+   * Creates an empty checkout without a user, for a visitor who has not logged in. It can be
+   * {@linkplain Orders#quote quoted}, also with a {@linkplain #claimCoupon code}, as for a new
+   * customer whose balance is sufficient. Call {@link #user} before you place it.
+   */
+  public static Checkout byVisitor() {
+    return new Checkout(new Fields());
+  }
+
+  /** Sets the user who places the order, for example after the login. */
+  public Checkout user(UserId userId) {
+    Require.present("userId", userId);
+    return new Checkout(fields.with(next -> next.userId = userId));
   }
 
   /** Adds units of a product option. The quantity must be from 1 to {@link #MAX_QUANTITY}. */
@@ -102,16 +132,58 @@ public final class Checkout {
     return item(optionId, quantity).addCharge(optionId, charge);
   }
 
-  /** Adds items. Items with the same product option are merged. */
+  /**
+   * Adds units of a product option at a price of your own, such as for a trade customer, a timed
+   * sale or an engraving. The price replaces the catalog's. Discounts and refunds follow it.
+   *
+   * <p><b>Calculate the price on your server.</b> If you take it from a request, customers choose
+   * their own prices.
+   *
+   * @param unitPrice the price of one unit, zero or more
+   * @throws InvalidArgumentException if the checkout has the option at another price, or at the
+   *     catalog's
+   */
+  public Checkout itemAtPrice(ProductOptionId optionId, long quantity, Money unitPrice) {
+    var item = new CheckoutItem(optionId, quantity);
+    Require.notNegative("unitPrice", Require.present("unitPrice", unitPrice).amount());
+    if (contains(optionId) && !unitPrice.equals(unitPrice(optionId))) {
+      throw twoPrices(optionId);
+    }
+    Map<ProductOptionId, Money> prices = new HashMap<>(fields.unitPrices);
+    prices.put(optionId, unitPrice);
+    return new Checkout(merged(List.of(item)).with(next -> next.unitPrices = Map.copyOf(prices)));
+  }
+
+  private boolean contains(ProductOptionId optionId) {
+    return fields.items.stream().anyMatch(item -> item.optionId().equals(optionId));
+  }
+
+  private static InvalidArgumentException twoPrices(ProductOptionId optionId) {
+    return new InvalidArgumentException(
+        "optionId",
+        optionId,
+        "must have one price in a checkout, but option "
+            + optionId
+            + " has two: use two options, such as a plain and an engraved one");
+  }
+
+  /** Adds items at the catalog's prices. Items with the same product option are merged. */
   public Checkout items(Collection<CheckoutItem> added) {
-    Require.present("items", added);
+    for (CheckoutItem item : Require.present("items", added)) {
+      if (fields.unitPrices.containsKey(Require.present("items", item).optionId())) {
+        throw twoPrices(item.optionId());
+      }
+    }
+    return new Checkout(merged(added));
+  }
+
+  private Fields merged(Collection<CheckoutItem> added) {
     Map<ProductOptionId, CheckoutItem> merged = new LinkedHashMap<>();
     fields.items.forEach(item -> merged.put(item.optionId(), item));
-    added.forEach(
-        item -> merged.merge(Require.present("items", item).optionId(), item, CheckoutItem::plus));
+    added.forEach(item -> merged.merge(item.optionId(), item, CheckoutItem::plus));
     Require.within(0, MAX_ITEMS, "items", merged.size());
     List<CheckoutItem> all = List.copyOf(merged.values());
-    return new Checkout(fields.with(next -> next.items = all));
+    return fields.with(next -> next.items = all);
   }
 
   /**
@@ -265,7 +337,7 @@ public final class Checkout {
       ProductOptionId optionId, String field, Money amount, Map<ProductOptionId, Money> amounts) {
     Require.present("optionId", optionId);
     Require.notNegative(field, Require.present(field, amount).amount());
-    if (fields.items.stream().noneMatch(item -> item.optionId().equals(optionId))) {
+    if (!contains(optionId)) {
       throw new InvalidArgumentException(
           "optionId", optionId, "must be in the checkout first, but was " + optionId);
     }
@@ -369,6 +441,50 @@ public final class Checkout {
   }
 
   /**
+   * Replaces an order of the same user, for example after Back from the payment page. That order is
+   * cancelled and this one placed, in one commit or not at all. A quote honours it too.
+   *
+   * <ul>
+   *   <li>If the old order awaits payment, its units, coupon or code, purchase limits and balance
+   *       payment serve this cart. Its open payments are closed, and money that still arrives is
+   *       refunded.
+   *   <li>If it has expired or was cancelled, this cart is placed like any other.
+   *   <li>Otherwise this cart is rejected with {@link NotReplaceable}, {@link AlreadyReplaced},
+   *       {@link TooManyReplacements} or {@link OrderNotFound}, before any other check.
+   * </ul>
+   *
+   * <p>The cart inherits nothing, and gets today's prices. Give it its coupon and its address
+   * again, and an external id of its own.
+   *
+   * <p>With an idempotency key, naming the order that the same key has created is a replay. So a
+   * double click is safe, even if its first request has already put that order's id into the
+   * session.
+   */
+  public Checkout replacing(OrderId orderId) {
+    return replacing(orderId, /* evenIfPaid= */ false);
+  }
+
+  /**
+   * Like {@link #replacing}, but also replaces an order that the balance has paid, unless units
+   * have shipped. The balance gets that money back in the same commit. Call this method only if the
+   * customer has asked to change that very order, and never with an id that a session may have
+   * kept.
+   */
+  public Checkout replacingEvenIfPaid(OrderId orderId) {
+    return replacing(orderId, /* evenIfPaid= */ true);
+  }
+
+  private Checkout replacing(OrderId orderId, boolean evenIfPaid) {
+    Require.present("orderId", orderId);
+    return new Checkout(
+        fields.with(
+            next -> {
+              next.replacedOrderId = orderId;
+              next.replacesPaidOrder = evenIfPaid;
+            }));
+  }
+
+  /**
    * Checks that the deprecated {@code charge} setter has not replaced a charge that was added
    * earlier. The engine calls this method before it creates an order, but not for a retry whose
    * idempotency key has already created the order.
@@ -386,9 +502,37 @@ public final class Checkout {
     }
   }
 
-  /** Returns the id of the user who places the order. */
+  /**
+   * Returns the id of the user who places the order.
+   *
+   * @throws InvalidArgumentException if the checkout {@linkplain #byVisitor has no user} yet
+   */
   public UserId userId() {
+    if (fields.userId == null) {
+      throw new InvalidArgumentException(
+          "userId", null, "must be set before a visitor's cart is placed: call user");
+    }
     return fields.userId;
+  }
+
+  /** Returns false for a {@linkplain #byVisitor visitor's} checkout until it gets its user. */
+  public boolean hasUser() {
+    return fields.userId != null;
+  }
+
+  /** Returns the id of the order that this one {@linkplain #replacing replaces}, or null. */
+  public @Nullable OrderId replacedOrderId() {
+    return fields.replacedOrderId;
+  }
+
+  /** Returns whether the replaced order {@linkplain #replacingEvenIfPaid may be paid}. */
+  public boolean replacesPaidOrder() {
+    return fields.replacesPaidOrder;
+  }
+
+  /** Returns an item's {@linkplain #itemAtPrice own price}, or null if the catalog's applies. */
+  public @Nullable Money unitPrice(ProductOptionId optionId) {
+    return fields.unitPrices.get(optionId);
   }
 
   /** Returns one item per product option, in the order in which the options were first added. */
@@ -466,9 +610,9 @@ public final class Checkout {
 
   @Override
   public String toString() {
-    return "Checkout[userId=%s, items=%s, issuedCouponId=%s%s, discount=%s, expectedTotal=%s, externalId=%s, payWithin=%s, discounts=%s, charges=%s, fee=%s, fromBalance=%s, expectedPayment=%s%s]"
+    return "Checkout[userId=%s, items=%s, issuedCouponId=%s%s, discount=%s, expectedTotal=%s, externalId=%s, payWithin=%s, discounts=%s, charges=%s, fee=%s, fromBalance=%s, expectedPayment=%s%s%s%s]"
         .formatted(
-            userId(),
+            fields.userId,
             items(),
             issuedCouponId(),
             claimedCouponId() == null ? "" : ", claimedCouponId=" + claimedCouponId(),
@@ -481,7 +625,9 @@ public final class Checkout {
             fee(),
             fromBalance(),
             expectedPayment(),
-            metadata().isEmpty() ? "" : ", metadataKeys=" + metadata().size());
+            metadata().isEmpty() ? "" : ", metadataKeys=" + metadata().size(),
+            fields.unitPrices.isEmpty() ? "" : ", unitPrices=" + fields.unitPrices,
+            replacedOrderId() == null ? "" : ", replacing=" + replacedOrderId());
   }
 
   @Override
@@ -511,6 +657,9 @@ public final class Checkout {
         fields.expectedPayment,
         fields.metadata,
         fields.addedCharges,
-        fields.droppedCharge);
+        fields.droppedCharge,
+        fields.unitPrices,
+        fields.replacedOrderId,
+        fields.replacesPaidOrder);
   }
 }

@@ -2,6 +2,7 @@ package io.orderingengine.order;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.support.Require;
+import java.io.Serializable;
 
 /**
  * A product option and its quantity in a {@link Checkout}. Immutable.
@@ -9,7 +10,7 @@ import io.orderingengine.support.Require;
  * @param optionId the option to order
  * @param quantity the number of units, 1 to {@link Checkout#MAX_QUANTITY}
  */
-public record CheckoutItem(ProductOptionId optionId, long quantity) {
+public record CheckoutItem(ProductOptionId optionId, long quantity) implements Serializable {
   /** Creates an item and validates the quantity. */
   public CheckoutItem {
     Require.present("optionId", optionId);

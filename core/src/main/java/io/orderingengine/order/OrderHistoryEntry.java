@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     version 7, refunds did not store their units; an order with several such refunds shows 0
  * @param paymentId the provider's id of the payment, or null
  * @param reference the provider's id of the refund or chargeback, the shipment's reference, the
- *     name of {@linkplain OrderHistoryType#OTHER_CHANGE another change}, or null
+ *     name of {@linkplain OrderHistoryType#OTHER_CHANGE another change}, the id of the order at the
+ *     other end of a replacement, or null
  * @param reason the text that was passed to {@code withReason}, or null
  */
 public record OrderHistoryEntry(
@@ -65,6 +66,27 @@ public record OrderHistoryEntry(
             && reference != null
             && reference.startsWith(DEADLINE)
         ? Optional.of(Instant.parse(reference.substring(DEADLINE.length())))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the order that this one has {@linkplain Checkout#replacing replaced}, in its {@code
+   * PLACED} entry; otherwise empty.
+   */
+  public Optional<OrderId> replaces() {
+    return linkedOrder(OrderHistoryType.PLACED);
+  }
+
+  /**
+   * Returns the order that has replaced this one, in its {@code CANCELLED} entry; otherwise empty.
+   */
+  public Optional<OrderId> replacedBy() {
+    return linkedOrder(OrderHistoryType.CANCELLED);
+  }
+
+  private Optional<OrderId> linkedOrder(OrderHistoryType entry) {
+    return type == entry && reference != null
+        ? Optional.of(OrderId.of(reference))
         : Optional.empty();
   }
 }

@@ -1,13 +1,14 @@
 package io.orderingengine.order;
 
 import io.orderingengine.support.Require;
+import java.io.Serializable;
 
 /**
  * The id of an order, assigned by the engine. Immutable.
  *
  * @param value the id as a number
  */
-public record OrderId(long value) {
+public record OrderId(long value) implements Serializable {
   /** Creates an id. The value must be positive. */
   public OrderId {
     Require.positive("orderId", value);

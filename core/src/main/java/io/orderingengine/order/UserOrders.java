@@ -173,6 +173,17 @@ public interface UserOrders {
   }
 
   /**
+   * Returns the successor of each of these orders that was {@linkplain Checkout#replacing
+   * replaced}, so that "My orders" can leave them out. Other orders, and those of other users, are
+   * absent. Takes at most two round trips.
+   *
+   * @param orderIds at most {@link PageRequest#MAX_SIZE} ids
+   */
+  default Map<OrderId, OrderId> successors(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these orders cannot be replaced");
+  }
+
+  /**
    * Returns one page of the user's orders, ordered by creation time.
    *
    * @deprecated Use {@code page(OrderQuery.all(), request)}.

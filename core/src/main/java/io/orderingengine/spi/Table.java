@@ -126,9 +126,13 @@ public final class Table<R> {
   public static final Table<OrderMetadataRow> ORDER_METADATA =
       new Table<>(29, "order_metadata", OrderMetadataRow.class);
 
+  /** The links between replaced orders and their successors. */
+  public static final Table<OrderReplacementRow> ORDER_REPLACEMENTS =
+      new Table<>(30, "order_replacement", OrderReplacementRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(30, "command_key", CommandKeyRow.class);
+      new Table<>(31, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -162,7 +166,8 @@ public final class Table<R> {
           STORE_CREDITS,
           ITEM_EXCHANGES,
           COUPON_CLAIMS,
-          ORDER_METADATA);
+          ORDER_METADATA,
+          ORDER_REPLACEMENTS);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

@@ -1,6 +1,7 @@
 package io.orderingengine.value;
 
 import io.orderingengine.support.Require;
+import java.io.Serializable;
 
 /**
  * An amount of money in minor units, such as cents, won or yen. An engine uses a single currency.
@@ -13,7 +14,7 @@ import io.orderingengine.support.Require;
  *
  * @param amount the amount in minor units
  */
-public record Money(long amount) implements Comparable<Money> {
+public record Money(long amount) implements Serializable, Comparable<Money> {
   /** An amount of zero. */
   public static final Money ZERO = new Money(0);
 

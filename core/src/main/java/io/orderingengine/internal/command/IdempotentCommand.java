@@ -1,5 +1,7 @@
 package io.orderingengine.internal.command;
 
+import io.orderingengine.spi.Rows;
+
 /**
  * A command that accepts an idempotency key; see {@link KeyedCommand}. Any follow-up command that
  * it requests with {@link Decision.NeedsRows} must also implement this interface.
@@ -16,4 +18,11 @@ public interface IdempotentCommand<T> extends ReadBackCommand<T> {
    * not change.
    */
   void describe(Fingerprint fingerprint);
+
+  /**
+   * Returns whether the result of a call with the same key and fingerprint also answers this call.
+   */
+  default boolean isAnsweredBy(long resultId, Rows rows) {
+    return true;
+  }
 }

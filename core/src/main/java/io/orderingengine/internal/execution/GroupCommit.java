@@ -5,6 +5,7 @@ import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.internal.rows.UncommittedRowOverlay;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;

@@ -4,15 +4,18 @@ import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
 import io.orderingengine.internal.order.mapper.OrderVersions;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.Replacements;
 import io.orderingengine.internal.order.mapper.StoredLedger;
 import io.orderingengine.internal.order.mapper.WriteOffRows;
 import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderReasonRow;
+import io.orderingengine.spi.OrderReplacementRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.PaymentRow;
@@ -40,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param balanceEntries the order's balance entries; may be incomplete, because older entries have
  *     no order id
+ * @param replacements the links to the order's predecessor and successor, if they were read
  */
 record HistoryRows(
     PrefetchedOrder prefetched,
@@ -47,7 +51,8 @@ record HistoryRows(
     List<RefundRow> refunds,
     List<OrderChangeRow> changes,
     List<BalanceHistoryRow> balanceEntries,
-    List<OrderReasonRow> reasons) {
+    List<OrderReasonRow> reasons,
+    List<OrderReplacementRow> replacements) {
   /**
    * The margin for clock skew between processes: a balance entry may be dated this much earlier
    * than its order.
@@ -70,7 +75,8 @@ record HistoryRows(
             queries.refunds(id),
             changes(id, queries),
             balanceEntries(List.of(rows.order()), queries).getOrDefault(orderId, List.of()),
-            queries.orderReasons(orderId));
+            queries.orderReasons(orderId),
+            replacements(rows.order(), queries));
     OrderVersions.requireUnchanged(List.of(rows), queries);
     return read;
   }
@@ -107,6 +113,7 @@ record HistoryRows(
                   refunds.getOrDefault(order.id(), List.of()),
                   changes.getOrDefault(order.id(), List.of()),
                   entries.getOrDefault(order.id(), List.of()),
+                  List.of(),
                   List.of());
             })
         .toList();
@@ -147,6 +154,15 @@ record HistoryRows(
     return Objects.equals(row.orderId(), order.id())
         && !row.createdAt().isBefore(earliestEntry(order))
         && !row.createdAt().isAfter(order.modifiedAt());
+  }
+
+  private static List<OrderReplacementRow> replacements(OrderRow order, StoreQueries queries) {
+    RowIds cancelled =
+        order.status() == OrderStatus.CANCELLED ? RowIds.of(order.id()) : RowIds.none();
+    return Stream.concat(
+            Stream.ofNullable(Replacements.madeBy(order.id(), queries)),
+            Replacements.of(cancelled, queries).stream())
+        .toList();
   }
 
   private static List<OrderChangeRow> changes(RowIds ids, StoreQueries queries) {

@@ -20,6 +20,7 @@ import io.orderingengine.order.ShipmentItem;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
+import io.orderingengine.spi.OrderReplacementRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.RefundRow;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Derives the history steps that changed an order's price, units or status. */
 record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
@@ -64,7 +66,18 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
                 .changes(OrderChangeRow.Kind.COUPON_CHANGED)
                 .mapToLong(OrderChangeRow::amount)
                 .sum();
+    step.reference = linkedOrder(OrderReplacementRow::replacedOrderId);
     return step.amount(step.priceChange).units(sum(OrderItemRow::quantity) - exchangedUnits());
+  }
+
+  /** Returns the id of the other order at this end of a replacement, or null. */
+  private @Nullable String linkedOrder(ToLongFunction<OrderReplacementRow> end) {
+    return source.replacements().stream()
+        .mapToLong(end)
+        .filter(id -> id != order().id())
+        .mapToObj(Long::toString)
+        .findAny()
+        .orElse(null);
   }
 
   private long sum(ToLongFunction<OrderItemRow> units) {
@@ -231,6 +244,7 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
             order().isExpired() ? EXPIRED : CANCELLED, time, idOf(OrderChangeRow.Kind.CANCELLED));
     step.priceChange = facts.money().refunded() - order().paymentAmount();
     step.followsPayment = true;
+    step.reference = linkedOrder(OrderReplacementRow::orderId);
     return Stream.of(step.units(sum(item -> item.quantity() - item.refunded())));
   }
 }

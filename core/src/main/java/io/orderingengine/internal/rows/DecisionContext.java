@@ -173,6 +173,19 @@ public final class DecisionContext implements Rows {
     }
   }
 
+  /**
+   * Returns the context of a second decision in the same commit. It starts with these changes, and
+   * sees them.
+   */
+  public DecisionContext after(Changes first) {
+    var overlay = new UncommittedRowOverlay(rows);
+    overlay.apply(first);
+    var next = new DecisionContext(overlay, clockTime, ids, countsSales);
+    next.now = now;
+    next.changes.add(first);
+    return next;
+  }
+
   /** Returns the changes collected so far. */
   public Changes changes() {
     return changes.build();

@@ -10,7 +10,6 @@ import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
-import io.orderingengine.user.UserId;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,20 +29,17 @@ import org.jspecify.annotations.Nullable;
  * @param options the option of each item
  */
 public record PurchaseLimits(
-    UserId user,
-    List<CheckoutItem> items,
-    List<ProductOptionRow> options,
-    DecisionContext context) {
+    long user, List<CheckoutItem> items, List<ProductOptionRow> options, DecisionContext context) {
 
   /** Adds the key of the user's row for an option's counter, which is null if it has no limit. */
-  public static void addKeys(UserId user, @Nullable Long counter, RowKeys.Builder keys) {
+  public static void addKeys(long user, @Nullable Long counter, RowKeys.Builder keys) {
     if (counter != null) {
       keys.row(key(user, counter));
     }
   }
 
-  private static UniqueKey<CustomerLimitRow> key(UserId user, long counter) {
-    return Table.CUSTOMER_LIMITS.key(user.value(), counter);
+  private static UniqueKey<CustomerLimitRow> key(long user, long counter) {
+    return Table.CUSTOMER_LIMITS.key(user, counter);
   }
 
   /**
@@ -71,8 +67,8 @@ public record PurchaseLimits(
     }
 
     /** Creates the counter row for the customer's first purchase. */
-    CustomerLimitRow first(long id, UserId user, long counter, Instant now) {
-      return new CustomerLimitRow(id, user.value(), counter, limit(), limit() - units, now, now);
+    CustomerLimitRow first(long id, long user, long counter, Instant now) {
+      return new CustomerLimitRow(id, user, counter, limit(), limit() - units, now, now);
     }
   }
 

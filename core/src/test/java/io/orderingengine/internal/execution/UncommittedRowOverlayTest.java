@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.internal.rows.UncommittedRowOverlay;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Changes.Update;

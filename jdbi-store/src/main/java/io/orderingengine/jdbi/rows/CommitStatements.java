@@ -52,7 +52,8 @@ public final class CommitStatements {
           Table.WRITE_OFF_ENDS,
           Table.STORE_CREDITS,
           Table.ITEM_EXCHANGES,
-          Table.COUPON_CLAIMS);
+          Table.COUPON_CLAIMS,
+          Table.ORDER_REPLACEMENTS);
 
   /**
    * The tables with a unique key that concurrent commands compete for. Their rows never reference a

@@ -67,7 +67,7 @@ final class CartCheck {
     if (balance != null) {
       context.follow(balance.modifiedAt());
     }
-    report(checkUser());
+    report(checkout.hasUser() ? checkUser() : null);
     report(command.assignedIds().checkUnused(context));
     for (CheckoutItem item : checkout.items()) {
       ProductOptionRow option = context.find(Table.PRODUCT_OPTIONS, item.optionId().value());
@@ -80,7 +80,7 @@ final class CartCheck {
   }
 
   private long userId() {
-    return checkout.userId().value();
+    return command.userId();
   }
 
   private void report(@Nullable Rejection problem) {
@@ -106,7 +106,7 @@ final class CartCheck {
     for (ProductOptionRow option : options) {
       if (option.perCustomer() != null) {
         keys = keys == null ? RowKeys.builder() : keys;
-        PurchaseLimits.addKeys(checkout.userId(), option.limitCounterId(), keys);
+        PurchaseLimits.addKeys(userId(), option.limitCounterId(), keys);
       }
     }
     return keys == null ? PlaceOrder.NO_KEYS : keys.build();
@@ -114,7 +114,7 @@ final class CartCheck {
 
   /** Checks the purchase limits and the amounts. The rows must include the {@link #laterKeys}. */
   void checkTerms() {
-    problems.addAll(new PurchaseLimits(checkout.userId(), items, options, context).check());
+    problems.addAll(new PurchaseLimits(userId(), items, options, context).check());
     priceItems();
     boolean isWhole = items.size() == checkout.items().size();
     report(isWhole ? checkExpectedTotal() : null);
@@ -135,17 +135,19 @@ final class CartCheck {
     int priced = 0;
     while (priced < items.size()) {
       CheckoutItem item = items.get(priced);
+      Money own = checkout.unitPrice(item.optionId());
+      long unitPrice = own == null ? options.get(priced).price() : own.amount();
       try {
         price.addLine(
-            options.get(priced).price(),
+            unitPrice,
             item.quantity(),
             checkout.discount(item.optionId()).amount(),
             checkout.charge(item.optionId()).amount());
         priced++;
       } catch (ArithmeticException beyond64Bits) {
         items.remove(priced);
-        report(
-            new AmountOutOfRange("total of the order", Money.of(options.remove(priced).price())));
+        options.remove(priced);
+        report(new AmountOutOfRange("total of the order", Money.of(unitPrice)));
       }
     }
     price.discountOrder(checkout.discount().amount());

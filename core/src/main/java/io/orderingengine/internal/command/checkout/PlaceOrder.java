@@ -22,6 +22,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -60,7 +61,12 @@ public record PlaceOrder(
 
   @Override
   public long scope() {
-    return checkout.userId().value();
+    return userId();
+  }
+
+  /** Returns the user's id. A visitor's quote has 0, under which no row exists. */
+  long userId() {
+    return checkout.hasUser() ? checkout.userId().value() : 0;
   }
 
   @Override
@@ -95,6 +101,12 @@ public record PlaceOrder(
       fingerprint.text("claimed coupon").number(checkout.claimedCouponId().value());
     }
     checkout.metadata().forEach((key, value) -> fingerprint.text("metadata").text(key).text(value));
+    for (CheckoutItem item : items) {
+      Money price = checkout.unitPrice(item.optionId());
+      if (price != null) {
+        fingerprint.text("unit price").number(item.optionId().value()).number(price.amount());
+      }
+    }
   }
 
   private static void describe(
@@ -136,12 +148,12 @@ public record PlaceOrder(
   public RowKeys keys() {
     RowKeys.Builder keys = RowKeys.builder();
     if (debits()) {
-      keys.row(Table.BALANCES, checkout.userId().value());
+      keys.row(Table.BALANCES, userId());
     }
     if (readsUser()) {
-      keys.row(Table.USERS, checkout.userId().value());
+      keys.row(Table.USERS, userId());
     }
-    coupon().addKeys(checkout.userId().value(), keys);
+    coupon().addKeys(userId(), keys);
     keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(checkout.items(), item -> item.optionId().value()));
     RowKeys own = assignedIds().addKeys(keys).build();
     return laterKeys.size() == 0 ? own : RowKeys.union(List.of(own, laterKeys));
@@ -179,12 +191,17 @@ public record PlaceOrder(
         : new PlaceOrder(checkout, terms, tracking, needed);
   }
 
-  /** Returns the command that runs this command's checks, and changes nothing. */
-  public Command<Quote> quote() {
-    return new QuoteCart(this);
+  /**
+   * Returns the command that runs this command's checks, and changes nothing.
+   *
+   * @param firstProblem why the order that the cart names cannot be replaced, or null
+   */
+  public Command<Quote> quote(@Nullable Rejection firstProblem) {
+    return new QuoteCart(this, firstProblem);
   }
 
-  private record QuoteCart(PlaceOrder order) implements Command<Quote> {
+  private record QuoteCart(PlaceOrder order, @Nullable Rejection firstProblem)
+      implements Command<Quote> {
     @Override
     public String kind() {
       return "quote";
@@ -201,9 +218,12 @@ public record PlaceOrder(
       var cart = new CartCheck(order, context);
       PlaceOrder next = order.withKeys(cart.laterKeys());
       if (next != null) {
-        return Decision.continueWith(next.quote());
+        return Decision.continueWith(next.quote(firstProblem));
       }
       cart.checkTerms();
+      if (firstProblem != null) {
+        cart.problems().add(0, firstProblem);
+      }
       return Decision.accept(context, cart.quote(), 0);
     }
   }

@@ -24,7 +24,6 @@ import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
@@ -109,6 +108,10 @@ public record OrderOperation<T>(
         CANCEL,
         OrderKeys::addCancellationKeys,
         (order, update) -> order.cancelUnpaid(update.disposal()));
+  }
+
+  public static OrderOperation<Order> replace(boolean evenIfPaid) {
+    return of(CANCEL, OrderKeys::addCancellationKeys, (order, update) -> order.replace(evenIfPaid));
   }
 
   public static OrderOperation<Order> returnUnpaid(PaidByQuery history) {
@@ -255,7 +258,7 @@ public record OrderOperation<T>(
             "exchange",
             (order, keys) ->
                 PurchaseLimits.addKeys(
-                    UserId.of(order.order().userId()),
+                    order.order().userId(),
                     limitCounter,
                     OrderKeys.addStockKeys(
                         order, items, keys.row(Table.PRODUCT_OPTIONS, replacement.value()))),

@@ -88,7 +88,7 @@ public record NewOrderWriter(
   private List<OrderItemRow> writeItems(long orderId) {
     List<Line.Price> lines = price.lines();
     Map<Long, Long> limits =
-        new PurchaseLimits(checkout.userId(), checkout.items(), options, context).consume();
+        new PurchaseLimits(checkout.userId().value(), checkout.items(), options, context).consume();
     List<OrderItemRow> items = new ArrayList<>(lines.size());
     for (int i = 0; i < lines.size(); i++) {
       ProductOptionRow option = options.get(i);

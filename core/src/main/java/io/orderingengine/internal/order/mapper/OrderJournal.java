@@ -69,6 +69,8 @@ record OrderJournal(
               EventType.ORDER_EXCHANGED,
               after.goods().exchangedUnits() - before.goods().exchangedUnits());
       case CANCELLED -> withPrice(EventType.ORDER_CANCELLED);
+      case REPLACED ->
+          new Event(EventType.ORDER_CANCELLED, EventSubtype.REPLACED, after.pricing().price());
       case EXPIRED -> withPrice(EventType.ORDER_EXPIRED);
     };
   }
@@ -109,7 +111,7 @@ record OrderJournal(
       case METADATA_CHANGED -> OrderChangeRow.Kind.METADATA_CHANGED;
       case ACCEPTED -> isLatest ? null : OrderChangeRow.Kind.ACCEPTED;
       case SHIPPED_REST -> isLatest || !shipment.isEmpty() ? null : OrderChangeRow.Kind.SHIPPED;
-      case CANCELLED, EXPIRED ->
+      case CANCELLED, REPLACED, EXPIRED ->
           isLatest && after.paymentStatus() != stored.payment().status()
               ? null
               : OrderChangeRow.Kind.CANCELLED;
@@ -136,7 +138,7 @@ record OrderJournal(
       case SHIPMENT_VOIDED -> OrderReason.Change.SHIPMENT_VOIDED;
       case REFUNDED -> OrderReason.Change.REFUNDED;
       case EXCHANGED -> OrderReason.Change.EXCHANGED;
-      case CANCELLED, EXPIRED -> OrderReason.Change.CANCELLED;
+      case CANCELLED, REPLACED, EXPIRED -> OrderReason.Change.CANCELLED;
     };
   }
 }

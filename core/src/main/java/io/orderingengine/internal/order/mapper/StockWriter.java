@@ -12,7 +12,6 @@ import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.Table;
-import io.orderingengine.user.UserId;
 import io.orderingengine.value.Rejection;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,8 +99,7 @@ final class StockWriter {
     }
     var item = new CheckoutItem(ProductOptionId.of(option.id()), sale.units());
     var limits =
-        new PurchaseLimits(
-            UserId.of(order.order().userId()), List.of(item), List.of(option), context);
+        new PurchaseLimits(order.order().userId(), List.of(item), List.of(option), context);
     Rejection rejection = limits.check().stream().findFirst().orElse(null);
     if (rejection == null) {
       Long consumed = limits.consume().get(Objects.requireNonNullElse(counter, 0L));

@@ -22,6 +22,8 @@ public enum ChangeType {
   REFUNDED,
   EXCHANGED,
   CANCELLED,
+  /** The order was cancelled, because a new order takes its place. */
+  REPLACED,
   EXPIRED;
 
   /** Returns whether the customer gets money or a coupon back, while the order may go on. */

@@ -18,6 +18,7 @@ import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.NotExchangeable;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.NotRefundable;
+import io.orderingengine.order.NotReplaceable;
 import io.orderingengine.order.NotReturned;
 import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.NotWaivable;
@@ -446,6 +447,20 @@ public final class SalesOrder {
   /** Cancels an order only if it is unpaid, and nothing has shipped. */
   public @Nullable Rejection cancelUnpaid(Disposal units) {
     return order.status() == PLACED ? cancel(units) : new NotCancellable(id, order.status());
+  }
+
+  /**
+   * Cancels an order so that a new one can take its place. No provider may have paid any of it.
+   *
+   * @param evenIfPaid whether an unshipped order that the balance has paid may be replaced too
+   */
+  public @Nullable Rejection replace(boolean evenIfPaid) {
+    boolean isOpen = order.lifecycle().awaitsPayment() || (evenIfPaid && order.status() == PAID);
+    if (!isOpen || ledger.received() > 0 || order.goods().hasShippedUnits()) {
+      return new NotReplaceable(id, order.state());
+    }
+    release(Disposal.RESTOCK);
+    return become(order.with(order.lifecycle().cancelled()), ChangeType.REPLACED);
   }
 
   /**

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.rows;
 
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Row;
@@ -10,25 +10,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of a group's rows that includes the uncommitted changes of earlier commands in the group.
+ * A view of rows that includes the uncommitted changes of earlier commands in the same commit.
  * Inserted rows can be found only by unique key, because no other command can have their ids yet.
  * Not thread-safe.
  */
-final class UncommittedRowOverlay implements Rows {
+public final class UncommittedRowOverlay implements Rows {
   private final Rows read;
   private final Changes.Builder merged = Changes.builder();
   private final Map<UniqueKey<?>, Object> byNewKey = new HashMap<>();
 
-  UncommittedRowOverlay(Rows read) {
+  public UncommittedRowOverlay(Rows read) {
     this.read = read;
   }
 
   /** Returns all applied changes, merged. */
-  Changes changes() {
+  public Changes changes() {
     return merged.build();
   }
 
-  void apply(Changes changes) {
+  public void apply(Changes changes) {
     merged.add(changes);
     changes.inserted().forEach(table -> add(table, changes));
     changes.updated().forEach(table -> addReplacedKeys(table, changes));

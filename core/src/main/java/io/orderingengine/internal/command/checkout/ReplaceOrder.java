@@ -1,0 +1,151 @@
+package io.orderingengine.internal.command.checkout;
+
+import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.command.KeyedCommand;
+import io.orderingengine.internal.command.NotFoundCommand;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.order.Quote;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cancels an order and places another one in one commit. The new order is decided on the rows as
+ * the cancellation leaves them, as in a group commit, so neither command's rules are repeated here.
+ */
+public final class ReplaceOrder implements IdempotentCommand<Order> {
+  private final ReplacedOrder old;
+  private final PlaceOrder next;
+
+  private ReplaceOrder(ReplacedOrder old, PlaceOrder next) {
+    this.old = old;
+    this.next = next;
+  }
+
+  /** Looks up the order that the cart replaces, and returns the command. */
+  public static Command<Order> of(PlaceOrder next, @Nullable String key, StoreQueries queries) {
+    ReplacedOrder old = ReplacedOrder.find(next, queries);
+    if (old == null) {
+      return new NotFoundCommand<>(
+          next.kind(),
+          notFound(next),
+          key == null ? null : Table.COMMAND_KEYS.key(next.scope(), next.kind(), key));
+    }
+    var command = new ReplaceOrder(old, next);
+    return key == null ? command : new KeyedCommand<>(command, key);
+  }
+
+  /** Looks up the order that the cart replaces, and returns the command that only quotes it. */
+  public static Command<Quote> quote(PlaceOrder next, StoreQueries queries) {
+    ReplacedOrder old = ReplacedOrder.find(next, queries);
+    return old == null
+        ? next.quote(notFound(next))
+        : new QuoteReplacement(old, next, next.quote(null));
+  }
+
+  private static Rejection notFound(PlaceOrder next) {
+    return new OrderNotFound(Objects.requireNonNull(next.checkout().replacedOrderId()));
+  }
+
+  @Override
+  public String kind() {
+    return next.kind();
+  }
+
+  @Override
+  public long scope() {
+    return next.scope();
+  }
+
+  @Override
+  public void describe(Fingerprint fingerprint) {
+    next.describe(fingerprint);
+  }
+
+  /**
+   * Checks the old order, which is not in the fingerprint. After a double click, the first request
+   * may already have stored its new order's id in the session, and the second request then names
+   * that order.
+   */
+  @Override
+  public boolean isAnsweredBy(long resultId, Rows rows) {
+    return resultId == old.id().value() || old.isCancelled(rows);
+  }
+
+  @Override
+  public RowKeys keys() {
+    return RowKeys.union(List.of(old.keys(), next.keys()));
+  }
+
+  @Override
+  public int estimatedRows(RowKeys keys) {
+    return next.estimatedRows(keys);
+  }
+
+  @Override
+  public Decision<Order> decide(DecisionContext context) {
+    Decision<?> cancelled = old.cancel(next.paysNow(), context);
+    if (cancelled instanceof Decision.Reject<?> rejected) {
+      return Decision.reject(rejected.reason());
+    }
+    if (cancelled instanceof Decision.NeedsRows) {
+      return new Decision.NeedsRows<>(queries -> of(next, null, queries));
+    }
+    DecisionContext after = context.after(cancelled.changes());
+    Decision<Order> placed = next.decide(after);
+    if (placed instanceof Decision.NeedsRows<Order> more) {
+      return new Decision.NeedsRows<>(
+          queries -> new ReplaceOrder(old, (PlaceOrder) more.lookup().command(queries)));
+    }
+    if (placed instanceof Decision.Accept<Order> accepted && !cancelled.changes().isEmpty()) {
+      old.passOn(accepted.value(), after);
+    }
+    return placed.withChanges(after.changes());
+  }
+
+  @Override
+  public Order read(StoreQueries queries, long resultId, Instant now) {
+    return next.read(queries, resultId, now);
+  }
+
+  /** If the old order cannot be replaced, that is the first problem of an ordinary quote. */
+  private record QuoteReplacement(ReplacedOrder old, PlaceOrder next, Command<Quote> quote)
+      implements Command<Quote> {
+    @Override
+    public String kind() {
+      return quote.kind();
+    }
+
+    @Override
+    public RowKeys keys() {
+      return RowKeys.union(List.of(old.keys(), quote.keys()));
+    }
+
+    @Override
+    public Decision<Quote> decide(DecisionContext context) {
+      Decision<?> cancelled = old.cancel(next.paysNow(), context);
+      if (cancelled instanceof Decision.Reject<?> rejected) {
+        return Decision.continueWith(next.quote(rejected.reason()));
+      }
+      if (cancelled instanceof Decision.NeedsRows) {
+        return new Decision.NeedsRows<>(queries -> ReplaceOrder.quote(next, queries));
+      }
+      Decision<Quote> quoted = quote.decide(context.after(cancelled.changes()));
+      return quoted instanceof Decision.NeedsRows<Quote> more
+          ? new Decision.NeedsRows<>(
+              queries -> new QuoteReplacement(old, next, more.lookup().command(queries)))
+          : quoted;
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package io.orderingengine.order;
+
+import io.orderingengine.value.Rejection;
+
+/**
+ * The order is the last of {@link Checkout#MAX_REPLACEMENTS} replacements in a row, and the new one
+ * would be unpaid too.
+ *
+ * @param orderId the order that stays in force
+ */
+public record TooManyReplacements(OrderId orderId) implements Rejection {
+  @Override
+  public String code() {
+    return "TOO_MANY_REPLACEMENTS";
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.CONFLICT;
+  }
+
+  @Override
+  public String message() {
+    return "Order %s follows %s replacements; pay it, or cancel it and place a new order."
+        .formatted(orderId, Checkout.MAX_REPLACEMENTS);
+  }
+}
