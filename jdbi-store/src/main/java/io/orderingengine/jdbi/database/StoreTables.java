@@ -16,7 +16,8 @@ public record StoreTables(Database database, TablePrefix prefix) {
           "V7__after_checkout.sql",
           "V8__open_work.sql",
           "V9__after_sales.sql",
-          "V10__ordinary_checkout.sql");
+          "V10__ordinary_checkout.sql",
+          "V11__replaced_orders.sql");
 
   /** The schema version that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();

@@ -1,0 +1,15 @@
+-- The links between replaced orders and their successors. It only adds, so processes of version 10 keep running.
+
+CREATE TABLE IF NOT EXISTS ${prefix}order_replacement (
+  id BIGINT NOT NULL,
+  replaced_order_id BIGINT NOT NULL,
+  order_id BIGINT NOT NULL,
+  replacements BIGINT NOT NULL,
+  created_at DATETIME(6) NOT NULL,
+  CONSTRAINT ${prefix}order_replacement_pk PRIMARY KEY (id),
+  CONSTRAINT ${prefix}order_replacement_replaced_key UNIQUE (replaced_order_id),
+  INDEX ${prefix}order_replacement_order_id (order_id, id),
+  CONSTRAINT ${prefix}order_replacement_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
+) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_nopad_bin;
+
+INSERT IGNORE INTO ${prefix}schema_version (version, installed_at) VALUES (-11, UTC_TIMESTAMP(6));
