@@ -27,6 +27,7 @@ public final class OrderingEngineBuilder {
   Duration unpaidFor = Duration.ofMinutes(30);
   Duration openPaymentGracePeriod = Duration.ofDays(1);
   boolean events;
+  boolean metadataEvents;
   boolean bestSellers;
   @Nullable Boolean repayments;
   boolean sharesRefunds;
@@ -119,6 +120,17 @@ public final class OrderingEngineBuilder {
    */
   public OrderingEngineBuilder events(boolean written) {
     events = written;
+    return this;
+  }
+
+  /**
+   * Sets whether a change of an order's metadata writes the event {@link
+   * io.orderingengine.event.EventType#ORDER_METADATA_CHANGED}, so that a warehouse learns of a
+   * corrected address. Disabled by default, and without effect unless {@link #events} are enabled.
+   * Enable it in every process that changes metadata.
+   */
+  public OrderingEngineBuilder metadataEvents(boolean written) {
+    metadataEvents = written;
     return this;
   }
 

@@ -104,7 +104,7 @@ final class ShopEngine implements OrderingEngine {
     Runnable startTracking =
         () -> ShopSettings.enable(RefundTrackingMode.setting(clock.instant()), store);
     tracking = new RefundTrackingResolver(gateway, settings.repayments, startTracking);
-    var calls = new OrderGateway(gateway, tracking);
+    var calls = new OrderGateway(gateway, tracking, settings.metadataEvents);
     MaintenanceSettings tasks = settings.maintenance.copy();
     var expiry =
         new OrderExpiry(

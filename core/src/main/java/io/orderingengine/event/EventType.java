@@ -86,5 +86,11 @@ public enum EventType {
    * Units of an order were exchanged, so their replacement is left to ship; the amount is the
    * number of units.
    */
-  ORDER_EXCHANGED
+  ORDER_EXCHANGED,
+  /**
+   * An order's metadata was changed, such as its address. The event has neither keys nor values, so
+   * read the order's metadata again. It is written only with {@link
+   * io.orderingengine.OrderingEngineBuilder#metadataEvents}.
+   */
+  ORDER_METADATA_CHANGED
 }

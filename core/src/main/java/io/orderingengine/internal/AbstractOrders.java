@@ -121,7 +121,7 @@ abstract class AbstractOrders {
       copy.put(change.getKey(), value);
     }
     gateway.requireTable(Table.ORDER_METADATA);
-    return calls.run(orderId, MetadataOperation.of(copy));
+    return calls.run(orderId, MetadataOperation.of(copy, calls.metadataEvents()));
   }
 
   public final Outcome<Order> removeCoupon(OrderId orderId) {

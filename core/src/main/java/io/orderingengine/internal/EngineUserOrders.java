@@ -29,7 +29,7 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
   private final UserId userId;
 
   EngineUserOrders(OrderGateway shop, UserId userId) {
-    super(new OrderGateway(shop.gateway(), shop.trackingResolver(), userId, shop.options()));
+    super(shop.forUser(userId));
     this.userId = userId;
   }
 

@@ -382,6 +382,9 @@ public final class Checkout implements Serializable {
    * <p>The final price is the price of the items, plus charges and fees, minus all discounts,
    * including the coupon's discount. Do not subtract the amount paid from the balance.
    *
+   * <p>Take the amount from the form that the customer has submitted, not from a new quote, so that
+   * a retry with the same idempotency key has the same amount.
+   *
    * @param amount zero or more
    */
   public Checkout expectPayment(Money amount) {

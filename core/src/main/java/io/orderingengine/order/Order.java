@@ -460,4 +460,15 @@ public record Order(
         ? paymentAmount.minus(refundedAmount)
         : Money.ZERO;
   }
+
+  /**
+   * Returns whether {@link Orders#cancel(OrderId)} would cancel the order as it is in this
+   * snapshot: the order is not cancelled yet, and no unit has shipped. Voided shipments do not
+   * count. Reads nothing from the store, so a list can show a Cancel button for each order.
+   */
+  public boolean canCancel() {
+    return status != OrderStatus.CANCELLED
+        && shippedAt == null
+        && items.stream().allMatch(item -> item.shipped() == 0);
+  }
 }

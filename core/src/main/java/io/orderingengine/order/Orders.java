@@ -235,13 +235,15 @@ public interface Orders {
    * cart. The checkout's own code calculates the quote, but reserves and stores nothing. It takes
    * one round trip to the database, or two for an item with a purchase limit.
    *
-   * <p>Prices and stock can change afterwards. To charge exactly what the customer has seen, pass
-   * the amount on:
+   * <p>Prices and stock can change afterwards. To charge exactly what the customer has seen, put
+   * the quote's amount into the form, and pass the submitted amount on:
    *
    * <pre>{@code
-   * Quote quote = orders.quote(cart);
-   * orders.checkout(cart.expectPayment(quote.paymentAmount()), key);
+   * orders.checkout(cart.expectPayment(form.shown()), form.key());
    * }</pre>
+   *
+   * <p>Do not quote again for that amount. After the first request has used the coupon, a retry
+   * would get another amount, and be rejected with {@link KeyReused}.
    */
   default Quote quote(Checkout checkout) {
     throw new UnsupportedOperationException("these orders cannot quote a cart");
@@ -276,9 +278,10 @@ public interface Orders {
   /**
    * Sets keys of an order's {@linkplain Checkout#metadata(String, String) metadata}, in any state
    * of the order. A key whose value is null is removed, and other keys keep their values. A change
-   * increments the order's version, and the history lists its keys, but no event is published.
-   * Repeating the call changes nothing. A cancelled order keeps its {@code modifiedAt}, which is
-   * the time of its cancellation.
+   * increments the order's version, and the history lists its keys, but no event is published
+   * unless {@link io.orderingengine.OrderingEngineBuilder#metadataEvents} is enabled. Repeating the
+   * call changes nothing. A cancelled order keeps its {@code modifiedAt}, which is the time of its
+   * cancellation.
    *
    * <p>To correct an address only if the order has not shipped meanwhile, use {@link #ifVersion}.
    *

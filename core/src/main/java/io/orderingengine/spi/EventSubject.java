@@ -42,7 +42,8 @@ public final class EventSubject {
           ORDER_ACCEPTED,
           ORDER_PARTLY_SHIPPED,
           ORDER_SHIPMENT_VOIDED,
-          ORDER_EXCHANGED ->
+          ORDER_EXCHANGED,
+          ORDER_METADATA_CHANGED ->
           0;
     };
   }

@@ -25,7 +25,8 @@ public record KeyReused(String key) implements Rejection {
   public String message() {
     return ("The key or payment reference '%s' was already used for a different request. Its"
             + " scope is the whole shop, across all orders; only checkout, place, topUp, withdraw,"
-            + " transfer, issue and the commands of forUser have keys per user.")
+            + " transfer, issue and the commands of forUser have keys per user. For a checkout,"
+            + " forUser(userId).findByKey(key) returns the order that the key has created.")
         .formatted(Truncate.value(key));
   }
 }

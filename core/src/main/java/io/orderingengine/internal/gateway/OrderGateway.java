@@ -41,16 +41,19 @@ import org.jspecify.annotations.Nullable;
  * Runs operations and queries on existing orders, on behalf of the shop or of one user.
  * Thread-safe.
  *
+ * @param metadataEvents whether a change of metadata writes an event
  * @param caller the user whose orders are visible, or null for the shop, which sees all orders
  */
 public record OrderGateway(
     CommandGateway gateway,
     RefundTrackingResolver trackingResolver,
+    boolean metadataEvents,
     @Nullable UserId caller,
     OrderChangeOptions options) {
   /** Creates an instance that acts on behalf of the shop. */
-  public OrderGateway(CommandGateway gateway, RefundTrackingResolver trackingResolver) {
-    this(gateway, trackingResolver, null, OrderChangeOptions.NONE);
+  public OrderGateway(
+      CommandGateway gateway, RefundTrackingResolver trackingResolver, boolean metadataEvents) {
+    this(gateway, trackingResolver, metadataEvents, null, OrderChangeOptions.NONE);
   }
 
   public RefundTrackingMode tracking() {
@@ -58,7 +61,12 @@ public record OrderGateway(
   }
 
   public OrderGateway with(OrderChangeOptions others) {
-    return new OrderGateway(gateway, trackingResolver, caller, others);
+    return new OrderGateway(gateway, trackingResolver, metadataEvents, caller, others);
+  }
+
+  /** Returns an instance that acts on behalf of a user. */
+  public OrderGateway forUser(UserId userId) {
+    return new OrderGateway(gateway, trackingResolver, metadataEvents, userId, options);
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {

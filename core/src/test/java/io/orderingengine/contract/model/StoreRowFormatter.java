@@ -366,6 +366,7 @@ final class StoreRowFormatter {
           ORDER_PARTLY_SHIPPED,
           ORDER_SHIPMENT_VOIDED,
           ORDER_EXCHANGED,
+          ORDER_METADATA_CHANGED,
           ORDER_MONEY_CHANGED,
           ORDER_ACCEPTED ->
           Kind.ORDER;

@@ -24,6 +24,7 @@ record Shopkeeper(SmallShop shop) {
   void check() {
     checkCoupons();
     checkOutstanding();
+    checkCancelButton();
     if (shop.warehouse.unrecorded.isEmpty()) {
       checkStock();
     }
@@ -32,6 +33,17 @@ record Shopkeeper(SmallShop shop) {
       checkAmountDue();
       checkLists();
     }
+  }
+
+  /** Cancelling an invoice that refunds have undone is accepted too, but changes nothing. */
+  private void checkCancelButton() {
+    Order order = shop.order();
+    boolean wouldCancel =
+        shop.orders
+            .dryRun()
+            .cancel(shop.id)
+            .fold(after -> after.status() != order.status(), rejection -> false);
+    shop.require(order.canCancel() == wouldCancel, "canCancel predicts what cancel does");
   }
 
   private void checkStock() {

@@ -1,5 +1,6 @@
 package io.orderingengine.jackson;
 
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -7,14 +8,18 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.NotRefundable;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
+import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -46,6 +51,27 @@ final class EngineJacksonModulesTest {
           Checkout.by(shop.user("Ada", 90).id()).item(shop.product("Mug", 40, 5).id(), 2);
       assertThat(roundTrip(shop.engine().orders().checkout(cart).orElseThrow()))
           .allMatch(json -> json.contains("\"paymentAmount\":80"));
+    }
+  }
+
+  @Test
+  void jsonOfAnOrderHasOnlyItsComponents() {
+    try (TestShop shop = TestShop.open()) {
+      Checkout cart =
+          Checkout.by(shop.user("Ada", 90).id()).item(shop.product("Mug", 40, 5).id(), 2);
+      Order order = shop.engine().orders().checkout(cart).orElseThrow();
+      ObjectMapper plain2 = new ObjectMapper().registerModule(new JavaTimeModule());
+      List<Map<?, ?>> written =
+          List.of(
+              jackson2.convertValue(order, Map.class),
+              plain2.convertValue(order, Map.class),
+              jackson3.convertValue(order, Map.class),
+              new JsonMapper().convertValue(order, Map.class));
+      Set<String> components =
+          Stream.of(Order.class.getRecordComponents())
+              .map(RecordComponent::getName)
+              .collect(toSet());
+      assertThat(written).allSatisfy(json -> assertThat(json.keySet()).isEqualTo(components));
     }
   }
 

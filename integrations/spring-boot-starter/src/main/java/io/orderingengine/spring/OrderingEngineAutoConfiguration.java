@@ -129,6 +129,7 @@ class OrderingEngineAutoConfiguration {
             .store(new ConflictTranslatingStore(store))
             .clock(clock.getIfUnique(Clock::systemUTC))
             .events(isOn(properties.events(), OrderingEventHandler.class, beans))
+            .metadataEvents(properties.metadataEvents())
             .sharedRefunds(properties.sharedRefunds())
             .bestSellers(properties.bestSellers())
             .commandTimeout(properties.commandTimeout())

@@ -24,6 +24,7 @@ import org.springframework.util.unit.DataSize;
  *     connection while its own statements run.
  * @param events Whether each change writes an event to the transactional outbox. By default true
  *     only if there is an OrderingEventHandler bean.
+ * @param metadataEvents Whether a change of an order's metadata writes an event, if events are on.
  * @param repayments Whether provider refunds are tracked. By default true if there is a
  *     RefundHandler or RepaymentHandler bean; otherwise the setting stored in the database applies,
  *     which the first recorded payment event turns on.
@@ -56,6 +57,7 @@ record OrderingEngineProperties(
     @DefaultValue("true") boolean reserveConnections,
     @DefaultValue("true") boolean switchMultiQueries,
     @Nullable Boolean events,
+    @DefaultValue("false") boolean metadataEvents,
     @Nullable Boolean repayments,
     @DefaultValue("false") boolean sharedRefunds,
     @DefaultValue("false") boolean bestSellers,

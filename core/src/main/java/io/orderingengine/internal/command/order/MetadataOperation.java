@@ -23,33 +23,37 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataOperation {
   private static final String KIND = "change metadata";
 
-  private MetadataOperation() {}
+  private final Map<String, @Nullable String> changes;
+  private final boolean hasEvent;
+
+  private MetadataOperation(Map<String, @Nullable String> changes, boolean hasEvent) {
+    this.changes = changes;
+    this.hasEvent = hasEvent;
+  }
 
   /** Returns the operation that sets these values, and removes the keys whose value is null. */
-  public static OrderOperation<Order> of(Map<String, @Nullable String> changes) {
-    return OrderOperation.deciding(KIND, OrderKeys::addNone, update -> readRows(changes, update));
+  public static OrderOperation<Order> of(Map<String, @Nullable String> changes, boolean hasEvent) {
+    return OrderOperation.deciding(
+        KIND, OrderKeys::addNone, new MetadataOperation(changes, hasEvent)::readRows);
   }
 
-  private static Decision<Order> readRows(
-      Map<String, @Nullable String> changes, OrderUpdate update) {
+  private Decision<Order> readRows(OrderUpdate update) {
     OrderRow order = update.writer().rows().order();
     return update.continueWith(
-        queries -> on(MetadataRows.read(order.id(), queries), order.version(), changes));
+        queries -> on(MetadataRows.read(order.id(), queries), order.version()));
   }
 
-  private static OrderOperation<Order> on(
-      MetadataRows read, long version, Map<String, @Nullable String> changes) {
+  private OrderOperation<Order> on(MetadataRows read, long version) {
     return OrderOperation.deciding(
         KIND,
         (order, keys) -> read.addKeys(keys.row(Table.USERS, order.order().userId())),
         update ->
             update.writer().rows().order().version() == version
-                ? change(read.current(update.context()), changes, update)
-                : readRows(changes, update));
+                ? change(read.current(update.context()), update)
+                : readRows(update));
   }
 
-  private static Decision<Order> change(
-      MetadataRows rows, Map<String, @Nullable String> changes, OrderUpdate update) {
+  private Decision<Order> change(MetadataRows rows, OrderUpdate update) {
     UserRow user = update.context().get(Table.USERS, update.order().facts().userId());
     if (ChangeUser.isErased(user) && changes.values().stream().anyMatch(Objects::nonNull)) {
       return Decision.reject(new UserErased(UserId.of(user.id())));
@@ -59,7 +63,7 @@ public final class MetadataOperation {
     Rejection rejection = update.order().changeMetadata(before, after);
     if (update.order().change() == ChangeType.METADATA_CHANGED) {
       update.context().guard(Table.USERS, user); // see UserErasure
-      update.writer().writeMetadata(rows, after);
+      update.writer().writeMetadata(rows, after, hasEvent);
     }
     return update.decide(rejection);
   }

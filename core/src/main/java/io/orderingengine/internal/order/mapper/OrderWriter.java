@@ -1,5 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.event.EventType;
 import io.orderingengine.internal.order.model.ChangeType;
 import io.orderingengine.internal.order.model.Effects;
 import io.orderingengine.internal.order.model.GrantedRefund;
@@ -55,6 +56,7 @@ public final class OrderWriter {
   private final StockWriter stock;
   private @Nullable String note;
   private @Nullable String changedKeys;
+  private boolean hasMetadataEvent;
   private OrderRows saved;
   private List<ShipmentItemRow> shipment = List.of();
 
@@ -94,7 +96,8 @@ public final class OrderWriter {
   }
 
   /** Writes the metadata that the order has accepted. The history gets only the keys. */
-  public void writeMetadata(MetadataRows rows, Metadata next) {
+  public void writeMetadata(MetadataRows rows, Metadata next, boolean hasEvent) {
+    hasMetadataEvent = hasEvent;
     changedKeys =
         Truncate.toLength(String.join(", ", next.keysChangedSince(rows.decode())), MAX_KEYS_LENGTH);
     rows.write(next, context);
@@ -243,6 +246,9 @@ public final class OrderWriter {
       OrderJournal.Event event = events.get(i);
       next = i == 0 ? next : OrderRowEncoder.order(row, facts, books, next.version() + 1);
       context.emit(event.type(), event.subtype(), next, event.amount());
+    }
+    if (hasMetadataEvent) {
+      context.emit(EventType.ORDER_METADATA_CHANGED, null, next, 0);
     }
     context.update(Table.ORDERS, row, next);
     return next;
