@@ -17,7 +17,8 @@ import java.util.List;
  * @param discountAmount the sum of all discounts, including the coupon's
  * @param couponDiscount the coupon's part of {@code discountAmount}
  * @param feeAmount the order-level fee
- * @param paymentAmount what the customer pays in total; pass it to {@link Checkout#expectPayment}
+ * @param paymentAmount what the customer pays in total; put it into the form for {@link
+ *     Checkout#expectPayment}
  * @param fromBalance the part of {@code paymentAmount} that the order takes from the balance at
  *     once
  * @param fromProvider the rest of {@code paymentAmount}, which would be {@linkplain Order#toPay

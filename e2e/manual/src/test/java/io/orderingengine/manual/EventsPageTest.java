@@ -39,7 +39,8 @@ final class EventsPageTest {
     var warehouse = new Warehouse();
     // tag::relay[]
     Delivery delivery = Delivery.to(event -> warehouse.send(event));
-    OrderingEngine engine = OrderingEngine.builder().store(store).eventDelivery(delivery).build();
+    OrderingEngine engine =
+        OrderingEngine.builder().store(store).eventDelivery(delivery).metadataEvents(true).build();
     engine.maintenance().start();
     // end::relay[]
     long ada = ShopFixtures.over(engine).user("Ada", 0).id().value();

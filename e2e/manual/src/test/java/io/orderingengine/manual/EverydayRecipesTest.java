@@ -8,15 +8,11 @@ import io.orderingengine.balance.Balance;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.Totals;
 import io.orderingengine.testing.ShopFixtures;
-import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -30,7 +26,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the recipes for a maximum balance, guests, untracked stock and lost parcels. */
+/** Runs the recipes for a maximum balance, untracked stock and lost parcels. */
 final class EverydayRecipesTest {
   private final JdbiShop application = new JdbiShop();
   private final Jdbi jdbi = application.jdbi;
@@ -97,42 +93,6 @@ final class EverydayRecipesTest {
     topUp(ada.id(), Money.of(10), Money.of(100), "t");
 
     assertThat(shop.balance(ada)).isEqualTo(100);
-  }
-
-  // tag::guest[]
-  /** Places an order for a new user. A retry with the same key returns the same order. */
-  Order placeAsGuest(String email, List<CheckoutItem> items, String key) {
-    User guest = engine.users().register(NewUser.named("Guest").email(email), key).orElseThrow();
-    return engine.orders().place(Checkout.by(guest.id()).items(items), key).orElseThrow();
-  }
-
-  // end::guest[]
-
-  @Test
-  void guestOrdersOnceAndIsRefundedToTheCard() {
-    List<CheckoutItem> items = List.of(new CheckoutItem(mug.id(), 1));
-    Order order = placeAsGuest("guest@example.com", items, "a");
-    assertThat(placeAsGuest("guest@example.com", items, "a")).isEqualTo(order);
-    assertThat(placeAsGuest("guest@example.com", items, "b").userId()).isNotEqualTo(order.userId());
-
-    engine.payments().record(order.id(), PaymentEvent.received("pi_1", Money.of(10))).orElseThrow();
-    engine.orders().cancel(order.id()).orElseThrow();
-
-    assertThat(engine.payments().pendingRefunds(order.id()))
-        .extracting(PendingRefund::amount)
-        .containsExactly(Money.of(10));
-    assertTotals(10, 10);
-  }
-
-  @Test
-  void guestOrderResumesAfterCrashThatFollowsRegistration() {
-    NewUser guest = NewUser.named("Guest").email("guest@example.com");
-    User registered = engine.users().register(guest, "a").orElseThrow();
-
-    Order order = placeAsGuest("guest@example.com", List.of(new CheckoutItem(mug.id(), 1)), "a");
-
-    assertThat(order.userId()).isEqualTo(registered.id());
-    assertThat(shop.stock(mug)).isEqualTo(4);
   }
 
   @Test

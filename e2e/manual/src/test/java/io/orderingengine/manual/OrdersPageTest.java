@@ -58,6 +58,8 @@ final class OrdersPageTest {
   private final User ada;
   private final String requestId = "request-1";
 
+  private record OrderForm(String key, Money shown) {}
+
   OrdersPageTest(TestShop shop) {
     this.shop = shop;
     engine = shop.engine();
@@ -77,16 +79,39 @@ final class OrdersPageTest {
 
   @Test
   void checkoutChargesTheQuotedAmount() {
-    Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 2);
+    Checkout cart =
+        Checkout.by(ada.id())
+            .item(shop.product("Mug", 4_000, 5).id(), 2)
+            .coupon(shop.coupon(ada, 500).id());
     // tag::quote[]
     Quote quote = engine.orders().quote(cart);
     List<Rejection> problems = quote.problems(); // all of them, such as two sold-out items
-    Money shown = quote.paymentAmount();
-
-    Order order = engine.orders().checkout(cart.expectPayment(shown), requestId).orElseThrow();
+    Money shown = quote.paymentAmount(); // goes into the form, with a random key
     // end::quote[]
+    var form = new OrderForm(requestId, shown);
+    // tag::confirm[]
+    Order order =
+        engine.orders().checkout(cart.expectPayment(form.shown()), form.key()).orElseThrow();
+    // end::confirm[]
+    assertThat(engine.orders().checkout(cart.expectPayment(form.shown()), form.key()).wasReplayed())
+        .isTrue();
     assertThat(problems).isEmpty();
-    assertThat(order.paymentAmount()).isEqualTo(Money.of(8_000));
+    assertThat(order.paymentAmount()).isEqualTo(Money.of(7_500));
+  }
+
+  @Test
+  void codeAndRefundFollowTheLinesOwnPrice() {
+    ProductOption mug = shop.product("Mug", 1_000, 5);
+    // tag::ownPrice[]
+    Checkout cart = Checkout.by(ada.id()).itemAtPrice(mug.id(), 1, Money.of(3_000)); // engraved
+    // end::ownPrice[]
+    Coupon code = engine.coupons().create(NewCoupon.percent(10, 1)).orElseThrow();
+    Order order = engine.orders().checkout(cart.claimCoupon(code.id())).orElseThrow();
+    assertThat(order.discountAmount()).isEqualTo(Money.of(300));
+    engine.orders().ship(order.id()).orElseThrow();
+    List<ReturnedItem> back = List.of(ReturnedItem.discarded(mug.id(), 1));
+    assertThat(engine.orders().refundItems(order.id(), back).orElseThrow().amount())
+        .isEqualTo(Money.of(2_700));
   }
 
   @Test
@@ -104,10 +129,9 @@ final class OrdersPageTest {
     }
     page.add("Discount " + quote.discountAmount() + ", delivery " + quote.feeAmount());
     page.add("Your card pays " + quote.fromProvider());
-
-    Checkout confirmed = cart.expectPayment(quote.paymentAmount());
-    Order order = engine.orders().place(confirmed, requestId).orElseThrow();
     // end::quotePlace[]
+    var form = new OrderForm(requestId, quote.paymentAmount());
+    Order order = engine.orders().place(cart.expectPayment(form.shown()), form.key()).orElseThrow();
     assertThat(page)
         .containsExactly(
             "2 x Acme Mug, standard at 4000", "Discount 0, delivery 500", "Your card pays 7500");
@@ -209,10 +233,11 @@ final class OrdersPageTest {
     // end::query[]
     assertThat(oldest.items()).containsExactly(shown);
     assertThat(backlog).isEqualTo(1);
+    List<ReturnedItem> units = List.of(ReturnedItem.toStock(shown.items().get(0).optionId(), 1));
     // tag::dryRun[]
-    boolean canCancel = engine.orders().dryRun().cancel(shown.id()).isAccepted();
+    Money refund = engine.orders().dryRun().refundItems(shown.id(), units).orElseThrow().amount();
     // end::dryRun[]
-    assertThat(canCancel).isTrue();
+    assertThat(refund).isEqualTo(Money.of(4_000));
     // tag::conditional[]
     Orders byKim = engine.orders().withReason("kim, ticket 4711");
     Outcome<Order> outcome = byKim.ifVersion(shown.version()).cancel(shown.id());

@@ -8,13 +8,10 @@ import io.orderingengine.balance.Balance;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.RejectedException;
 import java.util.List;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
@@ -38,74 +35,6 @@ final class TransactionRecipesTest {
   @AfterEach
   void close() {
     application.close();
-  }
-
-  // tag::change[]
-  /** Cancels an order and places a new one, or changes nothing. */
-  Order change(OrderId old, Checkout cart, Money agreed) {
-    String key = "change-" + old;
-    return jdbi.inTransaction(
-        handle -> {
-          engine.orders().forUser(cart.userId()).cancel(old, key).orElseThrow();
-          return engine.orders().checkout(cart.expectPayment(agreed), key).orElseThrow();
-        });
-  }
-
-  // end::change[]
-
-  @Test
-  void orderChangeIsAtomic() {
-    ProductOption mug = shop.product("Mug", 4_000, 2);
-    ProductOption cup = shop.product("Cup", 3_000, 1);
-    Checkout mugs = Checkout.by(ada.id()).item(mug.id(), 2);
-    Order old = engine.orders().checkout(mugs).orElseThrow();
-
-    Checkout tooMuch = Checkout.by(ada.id()).item(mug.id(), 1).item(cup.id(), 2);
-    assertThatThrownBy(() -> change(old.id(), tooMuch, Money.of(10_000)))
-        .isInstanceOf(RejectedException.class)
-        .hasMessageContaining("has only 1 left");
-    assertThat(engine.orders().find(old.id())).contains(old);
-    assertThat(shop.stock(mug)).isZero();
-    assertThat(shop.balance(ada)).isEqualTo(2_000);
-
-    Checkout stolen = Checkout.by(bob.id()).item(mug.id(), 1);
-    assertThatThrownBy(() -> change(old.id(), stolen, Money.of(4_000)))
-        .isInstanceOf(RejectedException.class);
-    assertThat(engine.orders().find(old.id())).contains(old);
-
-    Checkout possible = Checkout.by(ada.id()).item(mug.id(), 1).item(cup.id(), 1);
-    Order changed = change(old.id(), possible, Money.of(7_000));
-    assertThat(change(old.id(), possible, Money.of(7_000))).isEqualTo(changed);
-    assertThat(engine.orders().find(old.id()).orElseThrow().status())
-        .isEqualTo(OrderStatus.CANCELLED);
-    assertThat(shop.balance(ada)).isEqualTo(3_000);
-  }
-
-  @Test
-  void orderChangeIsRejectedIfPriceHasChanged() {
-    ProductOption mug = shop.product("Mug", 4_000, 2);
-    Order old = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 2)).orElseThrow();
-    engine.catalog().compareAndSetPrice(mug.id(), Money.of(4_000), Money.of(5_000)).orElseThrow();
-    Checkout oneMug = Checkout.by(ada.id()).item(mug.id(), 1);
-    assertThatThrownBy(() -> change(old.id(), oneMug, Money.of(4_000)))
-        .isInstanceOfSatisfying(
-            RejectedException.class,
-            e -> assertThat(e.reason().code()).isEqualTo("PAYMENT_AMOUNT_CHANGED"));
-    assertThat(engine.orders().find(old.id())).contains(old);
-  }
-
-  @Test
-  void orderIsChangedOnceAfterDoubleClick() {
-    ProductOption mug = shop.product("Mug", 100, 1);
-    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
-    for (int changes = 1; changes <= 20; changes++) {
-      OrderId old = engine.orders().checkout(cart).orElseThrow().id();
-      JdbiShop.runConcurrently(
-          () -> change(old, cart, Money.of(100)), () -> change(old, cart, Money.of(100)));
-      OrderId changed = change(old, cart, Money.of(100)).id();
-      assertThat(shop.balance(ada)).isEqualTo(9_900);
-      engine.orders().cancel(changed).orElseThrow();
-    }
   }
 
   @Test
