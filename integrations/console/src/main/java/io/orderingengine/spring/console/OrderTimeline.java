@@ -8,6 +8,7 @@ import io.orderingengine.event.Events;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.value.Money;
 import java.time.Instant;
@@ -77,6 +78,8 @@ final class OrderTimeline {
               tag(
                   "div",
                   sentences(step),
+                  entry.replaces().map(id -> link(Message.STEP_REPLACES, id)).orElse(null),
+                  entry.replacedBy().map(id -> link(Message.STEP_REPLACED_BY, id)).orElse(null),
                   entry
                       .newDeadline()
                       .map(time -> List.of(" ", LocalizedHtml.time(time)))
@@ -90,6 +93,11 @@ final class OrderTimeline {
         tag("h2", context.translate(Message.ORDER_HISTORY)),
         tag("ol", entries),
         eventDelivery());
+  }
+
+  private List<Object> link(Message sentence, OrderId order) {
+    String text = context.translate(sentence, order.toString());
+    return List.of(" ", LocalizedHtml.link(EntityType.ORDER, order.value(), text));
   }
 
   private String sentences(Step step) {

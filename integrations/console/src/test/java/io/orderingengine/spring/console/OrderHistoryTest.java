@@ -19,6 +19,8 @@ import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the timeline and the receipt on an order's page. */
 class OrderHistoryTest {
@@ -43,6 +45,23 @@ class OrderHistoryTest {
 
   private void deliverEvents() {
     shop.engine.events().deliver(Delivery.to(event -> {}));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "en, Replaces order %s., Replaced by order %s.",
+    "ko, 주문 %s번을 대체한 주문입니다., 주문 %s번으로 대체되었습니다."
+  })
+  void replacedOrderAndItsSuccessorLinkToEachOther(
+      String language, String replaces, String replacedBy) throws Exception {
+    OrderId old = place(Checkout.by(ada).item(mug, 1)).id();
+    OrderId next = place(Checkout.by(ada).item(mug, 2).replacing(old)).id();
+    shop.language = language;
+
+    assertThat(ConsoleFixture.linkOf(shop.page("find?q=" + next), replaces.formatted(old)))
+        .isEqualTo(EntityType.ORDER.url(old.value()));
+    assertThat(ConsoleFixture.linkOf(shop.page("find?q=" + old), replacedBy.formatted(next)))
+        .isEqualTo(EntityType.ORDER.url(next.value()));
   }
 
   @Test
