@@ -36,7 +36,7 @@ public final class StoreAuditor {
   private static final int MAX_DRIFTS = 1_000;
 
   /** The number of table scans per pass. Order items and payments are read with their orders. */
-  private static final int SCANS_PER_PASS = 17;
+  private static final int SCANS_PER_PASS = 18;
 
   private final StoreQueries queries;
   private final long lastId;
@@ -48,6 +48,7 @@ public final class StoreAuditor {
   private final LedgerAuditRules ledgers;
   private final ReturnAuditRules returns;
   private final StoreCreditAuditRules credits;
+  private final ReplacementAuditRules replacements;
   private final ExchangeAuditRules exchanges = new ExchangeAuditRules(comparisons);
   private int completedScans;
   private long rows;
@@ -59,6 +60,7 @@ public final class StoreAuditor {
     ledgers = new LedgerAuditRules(comparisons, queries);
     credits = new StoreCreditAuditRules(comparisons, queries);
     returns = new ReturnAuditRules(comparisons, queries);
+    replacements = new ReplacementAuditRules(comparisons, queries);
   }
 
   /**
@@ -103,6 +105,7 @@ public final class StoreAuditor {
     eachRow(Table.COUPON_CLAIMS, rules::claim);
     eachRow(Table.ITEM_EXCHANGES, exchanges::exchange);
     each(Table.STORE_CREDITS, ORDER_CHUNK_SIZE, credits::credits);
+    each(Table.ORDER_REPLACEMENTS, ORDER_CHUNK_SIZE, replacements::replacements);
     var shortages = new ShortageAuditRules(shortage);
     each(Table.STOCK_ADJUSTMENTS, ORDER_CHUNK_SIZE, chunk -> adjustments(chunk, shortages));
     each(Table.ORDERS, ORDER_CHUNK_SIZE, chunk -> orders(chunk, shortages));

@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderReplacementRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderingStore;
@@ -24,6 +27,8 @@ import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TableColumn;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +69,7 @@ class AuditCorruptionTest {
           entry("stock_adjustment.shelf_units", "stored once, and used only by later counts"),
           entry("write_off.amount", NO_AMOUNT),
           entry("write_off.reversals", NO_AMOUNT),
+          entry("order_replacement.replacements", NO_AMOUNT),
           entry("order.version", NO_AMOUNT),
           entry("order.is_expired", NO_AMOUNT),
           entry("repayment.attempts", NO_AMOUNT));
@@ -344,6 +350,38 @@ class AuditCorruptionTest {
     assertLinksAreChecked(Table.STORE_CREDITS, "order_id", "balance_history_id", "repayment_id");
     assertLinksAreChecked(
         Table.ITEM_EXCHANGES, "order_id", "returned_item_id", "replacement_item_id");
+  }
+
+  @Test
+  void replacementOfOrByAMissingOrderIsReported() {
+    assertLinksAreChecked(Table.ORDER_REPLACEMENTS, "replaced_order_id", "order_id");
+  }
+
+  @Test
+  void replacedOrderThatIsNotCancelledIsReported() {
+    OrderReplacementRow link = rows(Table.ORDER_REPLACEMENTS).get(0);
+    var reversed =
+        new OrderReplacementRow(
+            link.id(), link.orderId(), link.replacedOrderId(), 1, link.createdAt());
+
+    assertThat(drifts(row -> row.equals(link) ? reversed : row))
+        .containsExactly(new Drift("cancellation of replaced order", link.orderId(), 0, 1));
+  }
+
+  @Test
+  void successorOfAnotherUserIsReported() {
+    OrderReplacementRow link = rows(Table.ORDER_REPLACEMENTS).get(0);
+    long foreign;
+    try (OrderingEngine engine = OrderingEngine.builder().store(shop).build()) {
+      UserId bob = engine.users().register(NewUser.named("Bob")).orElseThrow().id();
+      ProductOptionId mug = ProductOptionId.of(rows(Table.PRODUCT_OPTIONS).get(0).id());
+      foreign = engine.orders().place(Checkout.by(bob).item(mug, 1)).orElseThrow().id().value();
+    }
+    var wrong =
+        new OrderReplacementRow(link.id(), link.replacedOrderId(), foreign, 1, link.createdAt());
+
+    assertThat(drifts(row -> row.equals(link) ? wrong : row))
+        .containsExactly(new Drift("same user's successor of order", link.replacedOrderId(), 0, 1));
   }
 
   private <R extends Row> void assertLinksAreChecked(Table<R> table, String... names) {

@@ -64,6 +64,7 @@ final class AuditFixture {
     shop.countStock();
     shop.shipParcels();
     shop.creditExchangeAndClaim();
+    shop.replaceOrder();
     return store;
   }
 
@@ -213,6 +214,10 @@ final class AuditFixture {
         .orElseThrow();
     place(cart().claimCoupon(code()));
     orders.cancel(place(cart().claimCoupon(code()))).orElseThrow();
+  }
+
+  private void replaceOrder() {
+    place(cart().replacing(place(cart())));
   }
 
   private CouponId code() {
