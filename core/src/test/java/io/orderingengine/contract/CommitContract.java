@@ -243,9 +243,16 @@ public abstract class CommitContract extends StoreContract {
     engine.payments().writeOff(order).orElseThrow();
     endWriteOff(engine.orders().place(cart(ada, option, 1)).orElseThrow().id());
     claimExchangeAndCredit(ada, "first");
+    replaceOrder(ada);
     insertPendingRefund(order);
     delayEvents();
     return ada;
+  }
+
+  private void replaceOrder(UserId user) {
+    ProductOptionId last = option(10, 1);
+    OrderId old = engine.orders().place(cart(user, last, 1)).orElseThrow().id();
+    engine.orders().place(cart(user, last, 1).replacing(old)).orElseThrow();
   }
 
   private void claimExchangeAndCredit(UserId user, String key) {

@@ -38,6 +38,11 @@ final class FixedTablesStore extends ForwardingStore {
   /** Runs before each query. A test makes it throw, to simulate an outage. */
   Consumer<List<Object>> beforeQuery = arguments -> {};
 
+  /**
+   * Whether the store forwards {@code presenceOf}, and so declares tables that it does not know.
+   */
+  boolean forwardsPresence;
+
   FixedTablesStore(int version) {
     super(InMemoryStore.create());
     this.version = version;
@@ -50,7 +55,8 @@ final class FixedTablesStore extends ForwardingStore {
           case 6 -> Table.ORDER_REASONS;
           case 7 -> Table.ORDER_CHANGES;
           case 8 -> Table.WRITE_OFFS;
-          default -> Table.COUPON_CLAIMS;
+          case 9 -> Table.COUPON_CLAIMS;
+          default -> Table.ORDER_METADATA;
         };
     if (named instanceof Table<?> table
         && table != Table.COMMAND_KEYS
@@ -104,6 +110,9 @@ final class FixedTablesStore extends ForwardingStore {
   public StoreQueries queries() {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
+          if (forwardsPresence && method.getName().equals("presenceOf")) {
+            return method.invoke(super.queries(), arguments);
+          }
           beforeQuery.accept(Arrays.asList(arguments));
           Arrays.stream(arguments).forEach(this::requireKnown);
           return method.isDefault() && !method.getName().equals("dueRepayments")

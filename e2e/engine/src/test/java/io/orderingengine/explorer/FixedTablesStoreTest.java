@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a released call needs no table or column that is newer than the call. */
@@ -112,6 +113,34 @@ class FixedTablesStoreTest {
     assertThat(shop.orders.quotePlace(cart).problems()).isEmpty();
     assertThat(shop.orders.metadata(shop.orders.place(cart).orElseThrow().id())).isEmpty();
     assertThat(shop.engine.users().erase(shop.user).orElseThrow().name()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, false", "10, false", "10, true"})
+  void olderStoreRefusesOnlyCartsThatReplaceAnOrder(int version, boolean forwardsPresence) {
+    var store = new FixedTablesStore(version);
+    store.forwardsPresence = forwardsPresence;
+    var shop = new SmallShop(Cart.CARD_ONLY, store);
+    Checkout cart = Checkout.by(shop.user).item(shop.mug, 1).replacing(shop.id);
+    String before = shop.state();
+    List<Runnable> calls =
+        List.of(
+            () -> shop.orders.place(cart).orElseThrow(),
+            () -> shop.orders.checkout(cart, "key").orElseThrow(),
+            () -> shop.orders.quote(cart),
+            () -> shop.orders.quotePlace(cart));
+    for (Runnable call : calls) {
+      assertThatThrownBy(call::run)
+          .isInstanceOf(UnsupportedOperationException.class)
+          .hasMessageContaining("order_replacement");
+    }
+    assertThat(shop.state()).isEqualTo(before);
+
+    shop.perform(ShopAction.CANCEL);
+    assertThat(history(shop)).containsExactly(OrderHistoryType.PLACED, OrderHistoryType.CANCELLED);
+    assertThat(shop.orders.forUser(shop.user).successors(List.of(shop.id))).isEmpty();
+    assertThat(shop.engine.audit().drifts()).isEmpty();
+    assertThat(shop.brokenRules).isEmpty();
   }
 
   @Test

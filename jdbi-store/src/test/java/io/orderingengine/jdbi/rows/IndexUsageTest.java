@@ -109,6 +109,8 @@ class IndexUsageTest {
           "item_exchange (id, order_id, returned_item_id, replacement_item_id, quantity, amount,"
               + " created_at) SELECT x, x, x, x, 1, 1, AT",
           "order_metadata (id, order_id, metadata_key, created_at) SELECT x, x, 'k', AT",
+          "order_replacement (id, replaced_order_id, order_id, replacements, created_at)"
+              + " SELECT x, x, x, 1, AT",
           "coupon_claim (id, issued_coupon_id, coupon_id, created_at) SELECT x, x, x, AT",
           "setting (id, name, created_at) SELECT x, 'unused', AT",
           "order_reason (id, order_id, version, kind, reason, created_at)"
@@ -240,6 +242,8 @@ class IndexUsageTest {
     queries.ofOrders(Table.STORE_CREDITS, RowIds.of(id, id + 1));
     queries.ofOrders(Table.ORDER_METADATA, RowIds.of(id, id + 1));
     queries.ofOrders(Table.ITEM_EXCHANGES, RowIds.of(id, id + 1));
+    queries.ofOrders(Table.ORDER_REPLACEMENTS, RowIds.of(id, id + 1));
+    queries.findByKeys(Table.ORDER_REPLACEMENTS, RowIds.of(id, id + 1));
     queries.findByKeys(Table.STORE_CREDITS, RowIds.of(id, id + 1));
     queries.findByKeys(Table.COUPON_CLAIMS, RowIds.of(id, id + 1));
     queries.repayments(id);

@@ -77,7 +77,8 @@ class UnreadableTablesTest {
         var older = OrderingEngine.builder().store(new OlderStore(shop.store)).build()) {
       TestSql.execute(
           database,
-          "DROP TABLE ordering_write_off_end, ordering_store_credit, ordering_item_exchange, ordering_coupon_claim");
+          "DROP TABLE ordering_write_off_end, ordering_store_credit, ordering_item_exchange, ordering_coupon_claim",
+          "DROP TABLE ordering_order_metadata, ordering_order_replacement");
 
       assertThat(older.audit().drifts()).isEmpty();
     }
