@@ -103,19 +103,30 @@ record ReplacedOrder(
   }
 
   boolean isCancelled(Rows rows) {
-    return Objects.requireNonNull(rows.find(Table.ORDERS, id.value())).status()
-        == OrderStatus.CANCELLED;
+    return status(rows) == OrderStatus.CANCELLED;
   }
 
-  /** Links the cancelled order to its successor. */
-  void passOn(Order successor, DecisionContext context) {
+  private OrderStatus status(Rows rows) {
+    return Objects.requireNonNull(rows.find(Table.ORDERS, id.value())).status();
+  }
+
+  /**
+   * Links the cancelled order to its successor.
+   *
+   * @param before the rows before the cancellation
+   */
+  void passOn(Order successor, Rows before, DecisionContext context) {
     long next = successor.id().value();
     context.insert(
         Table.ORDER_REPLACEMENTS,
         new OrderReplacementRow(
             context.nextId(), id.value(), next, replacements + 1, context.now()));
-    if (keptClaim != null) {
-      CouponClaimRow claim = context.get(Table.COUPON_CLAIMS, keptClaim.id());
+    CouponClaimRow claim =
+        keptClaim == null ? null : context.get(Table.COUPON_CLAIMS, keptClaim.id());
+    // A customer who has paid, or was issued the coupon since the lookup, keeps it for good.
+    if (claim != null
+        && Objects.equals(claim.orderId(), id.value())
+        && status(before) == OrderStatus.PLACED) {
       context.update(
           Table.COUPON_CLAIMS,
           claim,
