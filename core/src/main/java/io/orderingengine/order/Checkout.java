@@ -50,8 +50,9 @@ public final class Checkout implements Serializable {
   public static final int MAX_METADATA_KEYS = 50;
 
   /**
-   * How often an order can be {@linkplain #replacing replaced} by an unpaid one in a row. Each new
-   * order has its own deadline, so the limit keeps a customer from reserving units forever.
+   * The number of {@linkplain #replacing replacements} in a row after which {@link Orders#place}
+   * refuses another one. Each new order has its own deadline, so the limit keeps a customer from
+   * reserving units forever. {@link Orders#checkout} pays at once, and is not limited.
    */
   public static final int MAX_REPLACEMENTS = 20;
 

@@ -55,7 +55,10 @@ public interface Orders {
    * CouponExpired}, {@link BelowMinimumOrder}, {@link PaymentAmountChanged}, {@link
    * RemainderUnpaid}, {@link InsufficientBalance}.
    *
-   * @throws InvalidArgumentException if the checkout has no items, or fails {@link
+   * <p>A cart that {@linkplain Checkout#replacing replaces an order} is first checked for {@link
+   * OrderNotFound}, {@link AlreadyReplaced} and {@link NotReplaceable}.
+   *
+   * @throws InvalidArgumentException if the checkout has no items or no user, or fails {@link
    *     Checkout#validate}
    */
   Outcome<Order> checkout(Checkout checkout);
@@ -95,7 +98,8 @@ public interface Orders {
    *
    * <p>Rejections: the same as for {@link #checkout(Checkout)}, except {@link RemainderUnpaid}.
    * {@link InsufficientBalance} applies only if part of the order is paid {@linkplain
-   * Checkout#fromBalance from the balance}.
+   * Checkout#fromBalance from the balance}. {@link TooManyReplacements} is checked after {@link
+   * NotReplaceable}.
    */
   Outcome<Order> place(Checkout checkout);
 
@@ -234,6 +238,11 @@ public interface Orders {
    * Returns what {@link #checkout(Checkout)} would charge now, and everything that would reject the
    * cart. The checkout's own code calculates the quote, but reserves and stores nothing. It takes
    * one round trip to the database, or two for an item with a purchase limit.
+   *
+   * <p>A cart that {@linkplain Checkout#replacing replaces an order} takes further round trips, and
+   * is quoted as if that order were cancelled. If the order cannot be replaced, it stays in force,
+   * and the first problem is {@link OrderNotFound}, {@link AlreadyReplaced} or {@link
+   * NotReplaceable}; for {@link #quotePlace}, it can also be {@link TooManyReplacements}.
    *
    * <p>Prices and stock can change afterwards. To charge exactly what the customer has seen, put
    * the quote's amount into the form, and pass the submitted amount on:

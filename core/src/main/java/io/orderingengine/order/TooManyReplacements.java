@@ -3,8 +3,8 @@ package io.orderingengine.order;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order is the last of {@link Checkout#MAX_REPLACEMENTS} replacements in a row, and the new one
- * would be unpaid too.
+ * The order follows {@link Checkout#MAX_REPLACEMENTS} replacements in a row, so {@code place}
+ * cannot replace it. {@code checkout} still can.
  *
  * @param orderId the order that stays in force
  */
