@@ -679,6 +679,30 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class ReplacingCarts extends ReplacingCartsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class OwnPrices extends OwnPricesContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class SessionCarts extends SessionCartsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class PaymentPage extends PaymentPageContract {
     @Override
     protected StoreFixture newFixture() {

@@ -7,6 +7,8 @@ import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.order.AlreadyReplaced;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
@@ -14,6 +16,7 @@ import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
+import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,5 +108,43 @@ abstract class GroupedAfterSalesContract extends GroupContract {
     assertThat(engine.catalog().stockLevel(cup)).contains(new StockLevel(cup, cups, 0, cups, 0));
     assertThat(stock(mug)).isEqualTo(5);
     assertThat(balance(ada)).isEqualTo(ships ? 500 : 1_000);
+  }
+
+  @Test
+  void replacingCartSharesItsGroupWithRivalsAndASecondTab() {
+    OrderId order = claimedOrder();
+    engine.coupons().issue(code, user(0)).orElseThrow();
+    Supplier<Outcome<?>> tab = checkout(cart(ada, mug, 2).claimCoupon(code).replacing(order));
+
+    assertThat(accepted(runAsGroup(claim(user(0)), tab, tab, cancel(order), claim(user(0)))))
+        .containsExactly(false, true, false, false, false);
+
+    assertThat(stock(mug)).isEqualTo(3);
+    assertThat(balance(ada)).isEqualTo(100);
+    assertThat(left()).isZero();
+  }
+
+  @Test
+  void cartIsPlacedLikeAnyOtherIfItsGroupHasCancelledTheOrder() {
+    OrderId order = claimedOrder();
+    Checkout cart = cart(ada, mug, 2).claimCoupon(code).replacing(order);
+
+    assertThat(accepted(runAsGroup(cancel(order), checkout(cart)))).containsOnly(true);
+
+    assertThat(engine.orders().forUser(ada).successors(List.of(order))).isEmpty();
+    assertThat(left()).isOne();
+  }
+
+  @Test
+  void asynchronousCheckoutReplacesAnOrder() {
+    OrderId order = claimedOrder();
+    Checkout cart = cart(ada, mug, 2).claimCoupon(code).replacing(order);
+    Orders orders = harness.engine().orders();
+
+    OrderId next = orders.checkoutAsync(cart, "k").toCompletableFuture().join().orElseThrow().id();
+
+    assertThat(orders.checkoutAsync(cart, "k").toCompletableFuture().join().wasReplayed()).isTrue();
+    assertThat(orders.checkoutAsync(cart).toCompletableFuture().join().rejection())
+        .contains(new AlreadyReplaced(order, next));
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -16,6 +17,7 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.order.Quote;
 import io.orderingengine.order.QuoteLine;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.AmountOutOfRange;
@@ -23,6 +25,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -164,8 +167,10 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
                 .orElseThrow()
                 .id());
     Set<String> outcomes = new HashSet<>();
+    List<Order> placed = new ArrayList<>(List.of(current()));
     for (int step = 0; step < 70; step++) {
       Checkout cart = randomCart(random, users.get(random.nextInt(3)), options, codes);
+      cart = random.nextBoolean() ? cart : replacingRecentOrder(random, cart, placed);
       boolean paysNow = random.nextBoolean();
       Quote quote = paysNow ? engine.orders().quote(cart) : engine.orders().quotePlace(cart);
       Outcome<Order> outcome =
@@ -177,12 +182,20 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
       outcomes.add(outcome.fold(accepted -> "accepted", Rejection::code));
       if (outcome.isAccepted()) {
         assertSame(quote, outcome.orElseThrow());
-        if (random.nextInt(3) > 0) {
+        placed.add(outcome.orElseThrow());
+        if (random.nextInt(3) == 0) {
           engine.orders().cancel(outcome.orElseThrow().id()).orElseThrow();
         }
       }
     }
-    assertThat(outcomes).contains("accepted").hasSizeGreaterThan(5);
+    assertThat(outcomes).contains("accepted", "NOT_REPLACEABLE").hasSizeGreaterThan(7);
+    assertThat(StoreInvariants.rows(store.queries(), Table.ORDER_REPLACEMENTS)).isNotEmpty();
+  }
+
+  private static Checkout replacingRecentOrder(Random random, Checkout cart, List<Order> placed) {
+    Order old = placed.get(Math.max(0, placed.size() - 1 - random.nextInt(3)));
+    Checkout own = random.nextInt(8) == 0 ? cart : cart.user(old.userId());
+    return random.nextBoolean() ? own.replacing(old.id()) : own.replacingEvenIfPaid(old.id());
   }
 
   private static void assertSame(Quote quote, Order order) {
@@ -214,10 +227,15 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
   private Checkout randomCart(
       Random random, UserId user, List<ProductOptionId> options, List<CouponId> codes) {
     Checkout cart = Checkout.by(user);
+    ProductOptionId repriced = options.get(random.nextInt(options.size()));
+    Money price = someMoney(random, 3_000);
     for (int i = random.nextInt(3); i >= 0; i--) {
       ProductOptionId option = options.get(random.nextInt(options.size()));
+      int units = 1 + random.nextInt(4);
       cart =
-          cart.item(option, 1 + random.nextInt(4))
+          (option.equals(repriced)
+                  ? cart.itemAtPrice(option, units, price)
+                  : cart.item(option, units))
               .addDiscount(option, someMoney(random, 400))
               .addCharge(option, someMoney(random, 90));
     }

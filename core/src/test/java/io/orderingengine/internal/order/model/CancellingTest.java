@@ -29,12 +29,14 @@ import io.orderingengine.internal.order.model.TestOrder.Pending;
 import io.orderingengine.internal.order.model.TestOrder.Verb;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.NotCancellable;
+import io.orderingengine.order.NotReplaceable;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.SeveralShipments;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CancellingTest {
@@ -252,5 +254,46 @@ class CancellingTest {
         .invoiced()
         .takesBack(toStock(MUG, 1))
         .rejects(o -> o.returnAllUnpaid(RESTOCK, PaidBy.RETURNS), new NotCancellable(ID, PAID));
+  }
+
+  @Test
+  void replacingReleasesUnitsCouponAndPointsEvenAfterTheDeadline() {
+    TestOrder order =
+        placed().withCoupon().withPoints(500).at(TestOrder.DEADLINE).accepts(o -> o.replace(false));
+
+    assertThat(order.change()).isEqualTo(ChangeType.REPLACED);
+    assertThat(order.state()).isEqualTo(OrderState.CANCELLED);
+    assertThat(order.onStock())
+        .containsExactly(new Restock(MUG.value(), 3, 0), new ReverseSale(MUG_LINE, 3));
+    assertThat(order.onCoupon()).containsExactly(new ReleaseCoupon(COUPON.value()));
+    assertThat(order.onBalance()).containsExactly(new Credit(500));
+  }
+
+  @Test
+  void orderThatTheBalanceHasPaidIsReplacedOnlyOnRequest() {
+    TestOrder order =
+        placed()
+            .withCoupon()
+            .accepts(SalesOrder::pay)
+            .rejects(o -> o.replace(false), new NotReplaceable(ID, OrderState.AWAITING_SHIPMENT))
+            .accepts(o -> o.replace(true));
+
+    assertThat(order.onCoupon()).containsExactly(new RestoreCoupon(COUPON.value()));
+    assertThat(order.onBalance()).containsExactly(new Credit(2_400));
+  }
+
+  @Test
+  void orderWithProviderMoneyAnInvoiceOrAShipmentIsNeverReplaced() {
+    for (TestOrder order :
+        List.of(
+            placed().receives(CARD, 1),
+            placed().receives(CARD, 1).refundedInDashboard(1),
+            placed().paidByCard(),
+            placed().invoiced(),
+            placed().accepts(SalesOrder::pay).ships(MUG, 1),
+            placed().cancelled())) {
+      var rejection = new NotReplaceable(ID, order.state());
+      order.rejects(o -> o.replace(false), rejection).rejects(o -> o.replace(true), rejection);
+    }
   }
 }
