@@ -50,7 +50,9 @@ record ReplacedOrder(
     if (rows == null || rows.order().userId() != next.userId()) {
       return null;
     }
-    PrefetchedOrder old = PrefetchedOrder.of(rows, /* needsLedger= */ false, queries);
+    // Only the ledger shows a provider payment that arrived after the balance had paid the order.
+    PrefetchedOrder old =
+        PrefetchedOrder.of(rows, /* needsLedger= */ cart.replacesPaidOrder(), queries);
     PrefetchedOrder withClaim = old.withClaim(queries);
     CouponClaimRow claim = withClaim.claim();
     boolean keepsClaim =
