@@ -1,0 +1,2 @@
+/** Random trade with carts that replace orders, checked against independent books. */
+package io.orderingengine.replacing;
