@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.OrderingEventHandler;
@@ -27,8 +28,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -251,6 +254,23 @@ final class OrderingEngineAutoConfigurationTest {
               assertThat(later.getDetails())
                   .containsEntry("eventsWaiting", 4)
                   .containsEntry("oldestWaitsForSeconds", 660L);
+            });
+  }
+
+  @Test
+  void propertyEnablesMetadataEvents() {
+    application
+        .withPropertyValues("ordering-engine.events=true", "ordering-engine.metadata-events=true")
+        .run(
+            context -> {
+              OrderingEngine engine = context.getBean(OrderingEngine.class);
+              engine
+                  .orders()
+                  .changeMetadata(placed(engine), Map.of("address", "21 Mill Road"))
+                  .orElseThrow();
+              List<EventType> types = new CopyOnWriteArrayList<>();
+              engine.events().deliver(Delivery.to(event -> types.add(event.type())));
+              assertThat(types).containsOnlyOnce(EventType.ORDER_METADATA_CHANGED);
             });
   }
 }
