@@ -289,6 +289,14 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
   }
 
   @Test
+  void orderThatACardHasPaidAfterTheBalanceStays() {
+    payFromBalance();
+    received("c", 2_600);
+
+    assertNotReplaceable(OrderState.AWAITING_SHIPMENT);
+  }
+
+  @Test
   void invoiceStays() {
     engine.orders().acceptUnpaid(order).orElseThrow();
 
