@@ -13,7 +13,7 @@
 
   <artifactId>ordering-engine-spring-boot-shop</artifactId>
   <name>Ordering Engine: a shop on Spring Boot</name>
-  <description>A web shop on the ordering engine, with one page to buy from.</description>
+  <description>A web shop on the ordering engine, with a storefront and a live sale.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -42,6 +42,10 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-thymeleaf</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

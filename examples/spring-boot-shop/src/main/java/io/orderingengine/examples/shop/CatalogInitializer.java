@@ -26,6 +26,7 @@ final class CatalogInitializer {
   private final OrderingEngine engine;
   private final Map<ProductOptionId, Long> initialStock = new ConcurrentHashMap<>();
   private volatile @Nullable CouponId couponId;
+  private volatile @Nullable ProductOptionId namePlate;
 
   CatalogInitializer(OrderingEngine engine) {
     this.engine = engine;
@@ -41,6 +42,11 @@ final class CatalogInitializer {
     return Objects.requireNonNull(couponId);
   }
 
+  /** Returns the product option that takes an engraving. */
+  ProductOptionId namePlate() {
+    return Objects.requireNonNull(namePlate);
+  }
+
   @PostConstruct
   void fill() {
     add(product("Mug").option("red", cents(12_00), 40).option("blue", cents(12_00), 25));
@@ -49,6 +55,7 @@ final class CatalogInitializer {
     add(product("Poster").option("50 x 70", cents(18_00), 30));
     add(product("Tote bag").option("canvas", cents(15_00), 50));
     add(product("Pencils").option("set of 6", cents(5_00), 100));
+    namePlate = add(product("Name plate").option("oak", cents(10_00), 50)).onlyOption().id();
     NewCoupon coupon = NewCoupon.of(cents(5_00), 100).minimumOrder(cents(10_00));
     couponId = engine.coupons().create(coupon.externalId(COUPON), COUPON).orElseThrow().id();
   }
@@ -61,10 +68,11 @@ final class CatalogInitializer {
     return Money.of(cents);
   }
 
-  private void add(NewProduct product) {
+  private Product add(NewProduct product) {
     Product added = engine.catalog().add(product, "opening-" + product.name()).orElseThrow();
     product
         .options()
         .forEach(option -> initialStock.put(added.option(option.value()).id(), option.stock()));
+    return added;
   }
 }

@@ -18,6 +18,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /**
@@ -25,7 +26,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
  * This class takes precedence over the Spring Boot starter's exception handler, whose messages are
  * meant for developers.
  */
-@RestControllerAdvice
+@RestControllerAdvice(annotations = RestController.class)
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class CustomerMessages {
   private final OrderingEngine engine;
@@ -97,7 +98,7 @@ final class CustomerMessages {
     return engine.catalog().find(option.productId()).orElseThrow().name() + ", " + option.value();
   }
 
-  private static String dollars(Money money) {
+  static String dollars(Money money) {
     return NumberFormat.getCurrencyInstance(Locale.US)
         .format(BigDecimal.valueOf(money.amount(), 2));
   }

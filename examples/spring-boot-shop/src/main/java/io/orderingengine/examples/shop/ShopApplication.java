@@ -1,7 +1,10 @@
 package io.orderingengine.examples.shop;
 
+import io.orderingengine.event.OrderingEventHandler;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 
 @SpringBootApplication
 public class ShopApplication {
@@ -9,5 +12,15 @@ public class ShopApplication {
     var shop = SpringApplication.run(ShopApplication.class, args);
     String port = shop.getEnvironment().getProperty("local.server.port");
     System.out.println("The shop is open: http://localhost:" + port);
+  }
+
+  /** Passes each event to both handlers, because the starter calls only the primary one. */
+  @Bean
+  @Primary
+  OrderingEventHandler allHandlers(DataPlatformEventHandler platform, OrderMails mails) {
+    return event -> {
+      platform.handle(event);
+      mails.handle(event);
+    };
   }
 }

@@ -1,4 +1,4 @@
-/** A single-page Spring Boot web shop that demonstrates the engine's features. */
+/** A Spring Boot web shop: a storefront at {@code /store}, and a live sale on a single page. */
 @NullMarked
 package io.orderingengine.examples.shop;
 
