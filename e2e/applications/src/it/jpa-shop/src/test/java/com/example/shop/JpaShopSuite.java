@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -145,6 +146,40 @@ abstract class JpaShopSuite {
     orderConcurrently("/gifts?text=Hello");
     assertSold(CUSTOMERS * REQUESTS_PER_CLIENT);
     assertThat(greetings.count() - before).isEqualTo(CUSTOMERS * REQUESTS_PER_CLIENT);
+  }
+
+  @Test
+  void customersReplaceTheirOrdersAtOnceInTransactions() throws Exception {
+    engine.catalog().compareAndSetStock(mug, STOCK, CUSTOMERS).orElseThrow();
+    CouponId code =
+        engine.coupons().create(NewCoupon.of(Money.of(4), CUSTOMERS)).orElseThrow().id();
+    var start = new CyclicBarrier(CUSTOMERS);
+    List<Callable<Order>> replacements = new ArrayList<>();
+    for (int i = 0; i < CUSTOMERS; i++) {
+      UserId user = UserId.of(registerMember(i).getAccount());
+      Checkout cart = Checkout.by(user).item(mug, 1).claimCoupon(code).fromBalance(Money.of(2));
+      Checkout changed = cart.addFee(Money.of(5)).replacing(gifts.place(cart).id());
+      replacements.add(
+          () -> {
+            start.await(1, TimeUnit.MINUTES);
+            return gifts.place(changed);
+          });
+    }
+    ExecutorService browsers = Executors.newFixedThreadPool(CUSTOMERS);
+    try {
+      for (Future<Order> replaced : browsers.invokeAll(replacements)) {
+        assertThat(replaced.get().toPay()).isEqualTo(Money.of(9));
+      }
+    } finally {
+      browsers.shutdown();
+    }
+    String links =
+        "SELECT COUNT(*) FROM ordering_order_item i"
+            + " JOIN ordering_order_replacement r ON r.order_id = i.order_id"
+            + " WHERE i.product_detail_id = ?";
+    assertThat(count(links)).isEqualTo(CUSTOMERS);
+    assertThat(count("SELECT stock FROM ordering_product_details WHERE id = ?")).isZero();
+    assertThat(engine.audit().drifts()).isEmpty();
   }
 
   @Test
