@@ -70,7 +70,8 @@ final class CartController {
       Quote quote = quote(cart);
       if (!cart.isChange()
           && quote.problems().stream().anyMatch(NotReplaceable.class::isInstance)) {
-        return "redirect:/store/orders/" + cart.order(); // it was paid in the meantime
+        visit.update(bought -> Cart.EMPTY); // the order was confirmed in the meantime
+        return "redirect:/store/orders/" + cart.order();
       }
       page.addAttribute("quote", quote).addAttribute("problems", StoreMessages.problems(quote));
     }

@@ -83,10 +83,12 @@ final class OrderController {
   @GetMapping("/{id}")
   String show(@PathVariable OrderId id, Model page) {
     Order order = find(id);
-    if (order.status() == OrderStatus.PAID) {
+    boolean isConfirmed =
+        order.state() != OrderState.AWAITING_PAYMENT && order.status() != OrderStatus.CANCELLED;
+    if (isConfirmed) {
       visit.update(cart -> id.equals(cart.order()) && !cart.isChange() ? Cart.EMPTY : cart);
     }
-    page.addAttribute("order", order);
+    page.addAttribute("order", order).addAttribute("isConfirmed", isConfirmed);
     page.addAttribute("successor", own().successors(List.of(id)).get(id));
     page.addAttribute("points", engine.balances().find(order.userId()).orElseThrow().amount());
     return "payment";

@@ -141,6 +141,14 @@ final class StorefrontTest {
   }
 
   @Test
+  void cartEndsWhenShopAcceptsItsOrderUnpaid() {
+    OrderId order = checkOut(add(lastMug));
+    engine.orders().acceptUnpaid(order).orElseThrow();
+    assertThat(browser.get("/store").text()).contains("Thank you!");
+    assertThat(browser.get("/store").text()).contains("Nothing yet.");
+  }
+
+  @Test
   void sessionKeepsOneGuestThroughRejectionCorrectionAndSecondOrder() {
     Tab cart = add(lastMug);
     int guests = engine.users().search("Guest", 1_000).size();
@@ -351,7 +359,7 @@ final class StorefrontTest {
 
   /** Delivers the waiting events, so that the page shows their mails. */
   private Tab myOrders() {
-    engine.maintenance().runOnce(MaintenanceTask.EVENTS).orElseThrow();
+    assertThat(engine.maintenance().runOnce(MaintenanceTask.EVENTS).failures()).isEmpty();
     return browser.get("/store/orders");
   }
 }
