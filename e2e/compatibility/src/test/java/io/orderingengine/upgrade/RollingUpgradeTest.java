@@ -93,7 +93,19 @@ class RollingUpgradeTest {
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
   void olderReleaseKeepsSellingDuringAndAfterUpgrade(DatabaseKind kind) throws Exception {
-    startOlder(PREVIOUS, kind);
+    keepsSellingDuringAndAfterUpgrade(PREVIOUS, kind);
+  }
+
+  @OnEachDatabase(
+      value = {POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {MARIADB, MYSQL})
+  void version10KeepsSellingDuringAndAfterUpgrade(DatabaseKind kind) throws Exception {
+    keepsSellingDuringAndAfterUpgrade(CompatibleRelease.VERSION_10, kind);
+  }
+
+  private void keepsSellingDuringAndAfterUpgrade(CompatibleRelease release, DatabaseKind kind)
+      throws Exception {
+    startOlder(release, kind);
     for (int i = 0; i < 6; i++) { // pgjdbc prepares a statement on its fifth use
       sellAndRefund(older);
     }
@@ -113,7 +125,7 @@ class RollingUpgradeTest {
     sellAndRefund(newer);
     sellAndRefund(withDefaults);
     older.close();
-    older = started(previous.start(PREVIOUS.program, database, clock, true));
+    older = started(previous.start(release.program, database, clock, true));
     sellAndRefund(older);
     assertSettled(owedBefore, PRICE - 400, 400);
     assertAuditsAreClean();
