@@ -297,6 +297,14 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
   }
 
   @Test
+  void refundedPaymentKeepsItsOrderToo() {
+    received("c", 100);
+    record(PaymentEvent.refunded("c", "re", Money.of(100)));
+
+    assertNotReplaceable(OrderState.AWAITING_PAYMENT);
+  }
+
+  @Test
   void invoiceStays() {
     engine.orders().acceptUnpaid(order).orElseThrow();
 

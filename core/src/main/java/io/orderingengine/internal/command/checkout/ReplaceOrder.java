@@ -109,7 +109,7 @@ public final class ReplaceOrder implements IdempotentCommand<Order> {
           queries -> new ReplaceOrder(old, (PlaceOrder) more.lookup().command(queries)));
     }
     if (placed instanceof Decision.Accept<Order> accepted && !cancelled.changes().isEmpty()) {
-      old.passOn(accepted.value(), context, after);
+      old.passOn(accepted.value(), after);
     }
     return placed.withChanges(after.changes());
   }

@@ -50,13 +50,16 @@ record ReplacedOrder(
     if (rows == null || rows.order().userId() != next.userId()) {
       return null;
     }
-    // Only the ledger shows a provider payment that arrived after the balance had paid the order.
-    PrefetchedOrder old =
-        PrefetchedOrder.of(rows, /* needsLedger= */ cart.replacesPaidOrder(), queries);
+    // Only the ledger shows a surplus or refunded payment. With the ledger, any change of the order
+    // also repeats this lookup.
+    PrefetchedOrder old = PrefetchedOrder.of(rows, /* needsLedger= */ true, queries);
     PrefetchedOrder withClaim = old.withClaim(queries);
     CouponClaimRow claim = withClaim.claim();
     boolean keepsClaim =
-        claim != null && Objects.equals(claim.orderId(), id.value()) && uses(cart, claim);
+        claim != null
+            && rows.order().status() == OrderStatus.PLACED
+            && Objects.equals(claim.orderId(), id.value())
+            && uses(cart, claim);
     var cancellation =
         new OrderCommand<>(
             keepsClaim ? old : withClaim,
@@ -105,30 +108,19 @@ record ReplacedOrder(
   }
 
   boolean isCancelled(Rows rows) {
-    return status(rows) == OrderStatus.CANCELLED;
+    return Objects.requireNonNull(rows.find(Table.ORDERS, id.value())).status()
+        == OrderStatus.CANCELLED;
   }
 
-  private OrderStatus status(Rows rows) {
-    return Objects.requireNonNull(rows.find(Table.ORDERS, id.value())).status();
-  }
-
-  /**
-   * Links the cancelled order to its successor.
-   *
-   * @param before the rows before the cancellation
-   */
-  void passOn(Order successor, Rows before, DecisionContext context) {
+  /** Links the cancelled order to its successor. */
+  void passOn(Order successor, DecisionContext context) {
     long next = successor.id().value();
     context.insert(
         Table.ORDER_REPLACEMENTS,
         new OrderReplacementRow(
             context.nextId(), id.value(), next, replacements + 1, context.now()));
-    CouponClaimRow claim =
-        keptClaim == null ? null : context.get(Table.COUPON_CLAIMS, keptClaim.id());
-    // A customer who has paid, or was issued the coupon since the lookup, keeps it for good.
-    if (claim != null
-        && Objects.equals(claim.orderId(), id.value())
-        && status(before) == OrderStatus.PLACED) {
+    if (keptClaim != null) {
+      CouponClaimRow claim = context.get(Table.COUPON_CLAIMS, keptClaim.id());
       context.update(
           Table.COUPON_CLAIMS,
           claim,
