@@ -96,8 +96,12 @@ sealed interface Call {
 
   record Issue(long coupon, long user, String key) implements Call {}
 
-  /** A cart line, with the item's own charge and discount. */
-  record Line(long option, long quantity, long charge, long discount) {
+  /** A cart line, with the item's own charge and discount. A null price means the catalog's. */
+  record Line(long option, long quantity, long charge, long discount, Long price) {
+    Line(long option, long quantity, long charge, long discount) {
+      this(option, quantity, charge, discount, null);
+    }
+
     Line(long option, long quantity) {
       this(option, quantity, 0, 0);
     }
@@ -279,7 +283,15 @@ sealed interface Call {
   sealed interface OnCheckout extends Call {}
 
   /** Places an order with metadata. The order claims a coupon unless {@code claim} is null. */
-  record Cart(Order order, Long claim, Map<String, String> metadata) implements OnCheckout {}
+  record Cart(Order order, Long claim, Map<String, String> metadata, Replacing replacing)
+      implements OnCheckout {
+    Cart(Order order, Long claim, Map<String, String> metadata) {
+      this(order, claim, metadata, null);
+    }
+  }
+
+  /** The order that a cart replaces. */
+  record Replacing(long order, boolean evenIfPaid) {}
 
   /** Calls {@code quote} if the cart's order pays now, and {@code quotePlace} otherwise. */
   record Quote(Cart cart) implements OnCheckout {}

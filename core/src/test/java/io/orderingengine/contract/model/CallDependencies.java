@@ -44,7 +44,7 @@ final class CallDependencies {
    */
   static boolean mustRunAlone(Call call, EntityNumbers numbers) {
     if (call instanceof Call.Cart c) {
-      return c.claim() != null || mustRunAlone(c.order(), numbers);
+      return c.claim() != null || c.replacing() != null || mustRunAlone(c.order(), numbers);
     }
     return call instanceof Expire
         || call instanceof FindByKey

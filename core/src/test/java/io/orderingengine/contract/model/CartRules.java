@@ -14,6 +14,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -30,9 +32,10 @@ final class CartRules {
   }
 
   /** The merged cart lines for one product option. */
-  private record MergedLine(long units, long charge, long discount) {
+  private record MergedLine(long units, long charge, long discount, Long price) {
     MergedLine plus(MergedLine other) {
-      return new MergedLine(units + other.units, charge + other.charge, discount + other.discount);
+      return new MergedLine(
+          units + other.units, charge + other.charge, discount + other.discount, price);
     }
 
     /**
@@ -40,7 +43,11 @@ final class CartRules {
      * from merging lines, because the sum is then negative.
      */
     boolean isInvalid() {
-      return units < 1 || units > MAX_UNITS || charge < 0 || discount < 0;
+      return units < 1
+          || units > MAX_UNITS
+          || charge < 0
+          || discount < 0
+          || (price != null && price < 0);
     }
   }
 
@@ -64,7 +71,10 @@ final class CartRules {
             c.payWithinSeconds(),
             c.fee(),
             c.paysNow() ? 0 : c.fromBalance());
-    return model.keyed("order", c.user(), c.key(), content, () -> orderOnce(call, cart));
+    Supplier<String> place = () -> orderOnce(call, cart);
+    return call.replacing() == null
+        ? model.keyed("order", c.user(), c.key(), content, place)
+        : model.replacementRules(call).order(content, () -> check(call, cart), place);
   }
 
   /** Returns the cart's lines by product option, or null if an argument is invalid. */
@@ -72,8 +82,12 @@ final class CartRules {
     Call.Order c = call.order();
     Map<Long, MergedLine> cart = new LinkedHashMap<>();
     for (Line line : c.lines()) {
-      var wanted = new MergedLine(line.quantity(), line.charge(), line.discount());
-      if (wanted.isInvalid() || cart.merge(line.option(), wanted, MergedLine::plus).isInvalid()) {
+      var wanted = new MergedLine(line.quantity(), line.charge(), line.discount(), line.price());
+      boolean hasTwoPrices =
+          !Objects.equals(cart.getOrDefault(line.option(), wanted).price(), line.price());
+      if (hasTwoPrices
+          || wanted.isInvalid()
+          || cart.merge(line.option(), wanted, MergedLine::plus).isInvalid()) {
         return null;
       }
     }
@@ -100,11 +114,17 @@ final class CartRules {
    * used, and each item that does not exist or makes the total overflow.
    */
   String quote(Call.Cart call) {
-    Call.Order c = call.order();
     Map<Long, MergedLine> cart = merge(call);
     if (cart == null) {
       return ResultFormat.INVALID_ARGUMENT;
     }
+    return call.replacing() == null
+        ? quote(call, cart, null)
+        : model.replacementRules(call).quote(problem -> quote(call, cart, problem));
+  }
+
+  private String quote(Call.Cart call, Map<Long, MergedLine> cart, String firstProblem) {
+    Call.Order c = call.order();
     Map<Long, MergedLine> priced = new LinkedHashMap<>();
     for (Long option : cart.keySet()) {
       priced.put(option, cart.get(option));
@@ -123,7 +143,7 @@ final class CartRules {
         order.amount(),
         fromBalance(c, order),
         order.amount() - fromBalance(c, order),
-        check(call, cart));
+        firstProblem == null ? check(call, cart) : firstProblem);
   }
 
   private static String quoteLine(Item i) {
@@ -242,7 +262,7 @@ final class CartRules {
   private String checkSum(Map<Long, MergedLine> cart, long fee) {
     BigInteger total = BigInteger.valueOf(fee);
     for (Map.Entry<Long, MergedLine> line : cart.entrySet()) {
-      long price = model.rows.options.get(line.getKey()).price;
+      long price = unitPrice(line);
       MergedLine wanted = line.getValue();
       total = total.add(times(price, wanted.units())).add(BigInteger.valueOf(wanted.charge()));
       if (total.compareTo(MAX_AMOUNT) > 0) {
@@ -256,8 +276,13 @@ final class CartRules {
     return BigInteger.valueOf(one).multiply(BigInteger.valueOf(other));
   }
 
+  private long unitPrice(Map.Entry<Long, MergedLine> line) {
+    return Objects.requireNonNullElse(
+        line.getValue().price(), model.rows.options.get(line.getKey()).price);
+  }
+
   private long price(Map.Entry<Long, MergedLine> line) {
-    return model.rows.options.get(line.getKey()).price * line.getValue().units();
+    return unitPrice(line) * line.getValue().units();
   }
 
   /** Returns the application's discount on a cart line, capped at the price of the line's units. */
@@ -386,7 +411,7 @@ final class CartRules {
         option,
         option.counter,
         option.itemName(),
-        option.price,
+        unitPrice(line),
         wanted.units(),
         0,
         wanted.charge(),

@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Generates a random sequence with metadata, quotes, and coupons on the payment page. */
+/**
+ * Generates a random sequence with metadata, quotes, replacing carts, and coupons on the payment
+ * page.
+ */
 final class CheckoutSequenceGenerator {
   private static final List<String> KEYS =
       List.of("city", "City", "city ", "k".repeat(CheckoutRules.MAX_KEY_LENGTH));
@@ -36,10 +39,24 @@ final class CheckoutSequenceGenerator {
 
   List<Call> sequence() {
     openShop();
+    long third = oneIn(10) ? replaceOften() : 3;
     for (int steps = 15 + random.nextInt(30); steps > 0; steps--) {
-      calls.add(step(oneIn(25) ? 9 : oneOf(1, 1, 1, 2, 2, 2, 3, 3, 4)));
+      calls.add(
+          step(
+              oneIn(25) ? 99 : oneOf(1, 1, 1, 2, 2, 2, third, third, third, third + 1, third + 2)));
     }
     return calls;
+  }
+
+  /** Replaces the first order up to the limit or just below it, and returns the last order. */
+  private long replaceOften() {
+    var order = new Call.Order(false, 1, List.of(line(1)), null, 0, null, null, null, 3, 0, null);
+    long last = 1;
+    for (long left = ReplacementRules.MAX_REPLACEMENTS - oneOf(0, 1); left > 0; left--) {
+      calls.add(new Call.Cart(order, null, Map.of(), new Call.Replacing(last, false)));
+      last = Math.max(3, last + 1);
+    }
+    return last;
   }
 
   /** Sets up the shop. Each user gets an order, and the issued coupon with the user's number. */
@@ -84,7 +101,7 @@ final class CheckoutSequenceGenerator {
   }
 
   private Call step(long order) {
-    return switch (random.nextInt(32)) {
+    return switch (random.nextInt(40)) {
       case 0, 1, 2 -> withKey(cart());
       case 3, 4, 5, 6, 7 -> new Call.Quote(cart());
       case 8, 9, 10 -> new Call.ChangeMetadata(caller(order), order, changes());
@@ -96,6 +113,8 @@ final class CheckoutSequenceGenerator {
       case 24 -> new Call.ChangeCoupon(null, order, random.nextBoolean() ? null : issued());
       case 25 -> oneIn(3) ? new Call.ChangeUser(user(), "Zoe", null) : new Call.Erase(user());
       case 26, 27 -> other.get();
+      case 28, 29, 30, 31, 32, 33 -> withKey(replacing(order));
+      case 34, 35 -> new Call.Quote(replacing(order));
       default -> interruption(order);
     };
   }
@@ -127,7 +146,10 @@ final class CheckoutSequenceGenerator {
     if (random.nextBoolean()) {
       return call;
     } else if (call instanceof Call.Cart c) {
-      return new Call.Cart(c.order(), c.claim(), metadata());
+      return c.replacing() == null
+          ? new Call.Cart(c.order(), c.claim(), metadata())
+          : new Call.Cart(
+              c.order(), c.claim(), c.metadata(), new Call.Replacing(oneOf(1, 2, 3, 4), false));
     }
     var c = (Call.PayWithCoupon) call;
     return random.nextBoolean()
@@ -135,15 +157,25 @@ final class CheckoutSequenceGenerator {
         : new Call.PayWithCoupon(c.user(), c.order(), coupon(), c.isClaim(), c.key());
   }
 
+  /** Returns a cart of the user who usually owns the order. */
+  private Call.Cart replacing(long order) {
+    Call.Cart c = cart(order > 2 || oneIn(8) ? user() : order);
+    return new Call.Cart(c.order(), c.claim(), c.metadata(), new Call.Replacing(order, oneIn(3)));
+  }
+
   private Call.Cart cart() {
+    return cart(user());
+  }
+
+  private Call.Cart cart(long user) {
     boolean paysNow = oneIn(3);
     Long issued = oneIn(4) ? issued() : null;
     Long claim = issued == null && oneIn(3) ? coupon() : null;
     var order =
         new Call.Order(
             paysNow,
-            claim == null && oneIn(25) ? 9 : user(),
-            Stream.generate(() -> line(oneIn(25) ? 9 : oneOf(1, 2))).limit(oneOf(1, 2, 3)).toList(),
+            claim == null && oneIn(25) ? 9 : user,
+            lines(),
             issued,
             oneOf(0, 0, 2, 9),
             null,
@@ -154,6 +186,20 @@ final class CheckoutSequenceGenerator {
             key(),
             oneIn(10) ? oneOf(7, 10) : null);
     return new Call.Cart(order, claim, metadata());
+  }
+
+  /** Returns lines in which one option may have its own price, and rarely two prices. */
+  private List<Call.Line> lines() {
+    long repriced = oneOf(0, 1, 2);
+    long price = oneIn(20) ? oneOf(-1, Long.MAX_VALUE) : oneOf(0, 3, 25);
+    return Stream.generate(() -> line(oneIn(25) ? 9 : oneOf(1, 2)))
+        .limit(oneOf(1, 2, 3))
+        .map(
+            l ->
+                l.option() != repriced || oneIn(15)
+                    ? l
+                    : new Call.Line(l.option(), l.quantity(), l.charge(), l.discount(), price))
+        .toList();
   }
 
   private Call.Line line(long option) {

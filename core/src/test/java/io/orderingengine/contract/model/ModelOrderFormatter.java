@@ -34,6 +34,9 @@ final class ModelOrderFormatter {
             o.created,
             o.lastChange()));
     o.metadata.forEach((key, value) -> lines.add(ResultFormat.line("metadata", o.id, key, value)));
+    if (o.successor != null) {
+      lines.add(ResultFormat.line("replacement", o.id, o.successor.id, o.successor.replacements));
+    }
     for (Item i : o.items) {
       lines.add(
           ResultFormat.line(

@@ -222,6 +222,12 @@ final class ModelState {
 
     boolean isExpired;
 
+    /** The order that has replaced this one, or null. */
+    Order successor;
+
+    /** The number of replacements in a row that have led to this order. */
+    int replacements;
+
     /** The amount paid from the balance while the rest of the price was still due, or null. */
     Long prepaid;
 

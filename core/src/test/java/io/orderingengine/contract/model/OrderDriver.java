@@ -37,6 +37,10 @@ final class OrderDriver {
     for (Map.Entry<String, String> entry : c.metadata().entrySet()) {
       cart = cart.metadata(entry.getKey(), entry.getValue());
     }
+    if (c.replacing() != null) {
+      OrderId old = id(c.replacing().order());
+      cart = c.replacing().evenIfPaid() ? cart.replacingEvenIfPaid(old) : cart.replacing(old);
+    }
     return c.claim() == null
         ? cart
         : cart.claimCoupon(CouponId.of(numbers.id(Kind.COUPON, c.claim())));
@@ -79,7 +83,11 @@ final class OrderDriver {
 
   private Checkout with(Call.Line line, Checkout cart) {
     ProductOptionId option = option(line.option());
-    return cart.item(option, line.quantity())
+    Checkout added =
+        line.price() == null
+            ? cart.item(option, line.quantity())
+            : cart.itemAtPrice(option, line.quantity(), Money.of(line.price()));
+    return added
         .addCharge(option, Money.of(line.charge()))
         .addDiscount(option, Money.of(line.discount()));
   }

@@ -222,6 +222,10 @@ class ReferenceModel {
     return result;
   }
 
+  final ReplacementRules replacementRules(Call.Cart cart) {
+    return new ReplacementRules(this, orderRules, refundRules, unpaidRules, cart);
+  }
+
   boolean isSame(Object content, Object other) {
     return content.equals(other);
   }

@@ -217,6 +217,14 @@ final class StoreRowFormatter {
                 i.refunded(),
                 i.restocked()));
     add(Table.PAYMENTS, this::payment);
+    add(
+        Table.ORDER_REPLACEMENTS,
+        r ->
+            ResultFormat.line(
+                "replacement",
+                number(Kind.ORDER, r.replacedOrderId()),
+                number(Kind.ORDER, r.orderId()),
+                r.replacements()));
     readMetadata();
     add(
         Table.CUSTOMER_LIMITS,
