@@ -32,7 +32,7 @@ final class Bill {
 
   long unitPrice() {
     long own = cart.hasOwnCoupon() ? cart.discount : 0;
-    return Cart.UNIT_PRICE - (own + (hasCouponDiscount ? Cart.DISCOUNT : 0)) / Cart.UNITS;
+    return cart.unitPrice() - (own + (hasCouponDiscount ? Cart.DISCOUNT : 0)) / Cart.UNITS;
   }
 
   /** Returns what the shop may keep. */

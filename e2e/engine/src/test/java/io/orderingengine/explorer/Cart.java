@@ -11,7 +11,9 @@ enum Cart {
   /** A coupon whose discount the application calculates. */
   OWN_DISCOUNT(0, 0, Cart.DISCOUNT),
   /** A coupon for which the application leaves out the fee. The engine sees no benefit. */
-  FREE_DELIVERY(0, 0, 0);
+  FREE_DELIVERY(0, 0, 0),
+  /** A cart with its own price, which has replaced its order as often as the engine allows. */
+  OFTEN_CHANGED(0, 0, 0);
 
   static final long UNITS = 2;
   static final long UNIT_PRICE = 500;
@@ -25,6 +27,15 @@ enum Cart {
     this.fee = fee;
     this.points = points;
     this.discount = discount;
+  }
+
+  long unitPrice() {
+    return this == OFTEN_CHANGED ? UNIT_PRICE - 100 : UNIT_PRICE;
+  }
+
+  /** Returns whether only the current schema can store the order. */
+  boolean needsAllTables() {
+    return this == CLAIMED_COUPON || this == OFTEN_CHANGED;
   }
 
   /** Returns whether the application, not the engine, gives the coupon's benefit. */

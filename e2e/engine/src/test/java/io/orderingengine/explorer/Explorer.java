@@ -38,6 +38,8 @@ final class Explorer {
   static final List<Path> SHALLOW_STARTS =
       List.of(
           Path.of(Cart.FREE_DELIVERY),
+          Path.of(Cart.OFTEN_CHANGED),
+          Path.of(Cart.CLAIMED_COUPON, ShopAction.PAY_WITH_POINTS),
           Path.of(Cart.CLAIMED_COUPON),
           Path.of(Cart.CLAIMED_COUPON, ShopAction.REMOVE_COUPON),
           Path.of(Cart.CLAIMED_COUPON, PAY_BY_CARD, ShopAction.CREDIT_SOME),
@@ -119,7 +121,7 @@ final class Explorer {
   /** Runs a sequence in a new shop. If the state is new, checks it and adds it to the frontier. */
   private void visit(Path path, int depth, List<Node> frontier) {
     OrderingStore store = stores.get();
-    if (path.cart() == Cart.CLAIMED_COUPON && store instanceof FixedTablesStore) {
+    if (path.cart().needsAllTables() && store instanceof FixedTablesStore) {
       return;
     }
     var shop = new SmallShop(path.cart(), store);

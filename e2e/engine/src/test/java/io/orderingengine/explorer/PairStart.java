@@ -38,6 +38,7 @@ final class PairStart {
           shop -> attempt(shop.orders.cancel(shop.id, shop.newId())),
           shop -> attempt(shop.orders.ship(shop.id, NewShipment.of(shop.mug, 2), shop.newId())),
           shop -> attempt(shop.orders.place(oneMug(shop))),
+          shop -> attempt(shop.orders.checkout(oneMug(shop).replacingEvenIfPaid(shop.id))),
           shop -> attempt(shop.orders.place(oneMug(shop).metadata("address", "1 Main St"))),
           shop ->
               shop.payments

@@ -48,6 +48,8 @@ enum ShopAction {
   CLAIM_COUPON,
   PAY_WITH_COUPON,
   CHANGE_METADATA,
+  CHANGE_CART,
+  CHANGE_CART_EVEN_IF_PAID,
   ACCEPT_UNPAID,
   VOID_LAST_SHIPMENT,
   CORRECT_TRACKING_NUMBER,
@@ -131,6 +133,7 @@ enum ShopAction {
       case APPLY_COUPON, REMOVE_COUPON -> shop.hasSchema(7);
       case CLAIM_COUPON -> shop.cart == Cart.CLAIMED_COUPON;
       case PAY_WITH_COUPON, CHANGE_METADATA -> shop.hasSchema(10);
+      case CHANGE_CART, CHANGE_CART_EVEN_IF_PAID -> shop.hasSchema(11);
       case VOID_LAST_SHIPMENT -> shop.hasSchema(7) && mayNotHaveLeft(shop);
       case CORRECT_TRACKING_NUMBER -> shop.hasSchema(8) && !shop.shipments().isEmpty();
       case WRITE_OFF -> shop.hasSchema(8);
@@ -185,6 +188,8 @@ enum ShopAction {
           shop.bill.hasCouponDiscount |= orders.claimCoupon(shop.id, shop.campaign).isAccepted();
       case PAY_WITH_COUPON -> new CheckoutPage(shop).payWithCoupon();
       case CHANGE_METADATA -> new CheckoutPage(shop).changeAddress();
+      case CHANGE_CART, CHANGE_CART_EVEN_IF_PAID ->
+          new CartPage(shop).submitAgain(this == CHANGE_CART_EVEN_IF_PAID);
       case ACCEPT_UNPAID -> attempt(orders.acceptUnpaid(shop.id));
       case VOID_LAST_SHIPMENT -> voidLastShipment(shop);
       case CORRECT_TRACKING_NUMBER ->

@@ -78,6 +78,9 @@ final class SmallShop {
   /** Since when a refund has been pending without any change of the amount, or null. */
   Instant owedSince;
 
+  /** The order that has replaced the first one, or null. The customer has abandoned it. */
+  OrderId successor;
+
   /** Whether each command is compared with its dry run. */
   boolean rehearses;
 
@@ -112,7 +115,7 @@ final class SmallShop {
     campaign = create(NewCoupon.of(Money.of(Cart.DISCOUNT), 1));
     IssuedCouponId issued = cart == Cart.CLAIMED_COUPON ? null : issue(campaign);
     ownCoupon = cart.hasOwnCoupon() ? issue(create(NewCoupon.withoutDiscount(1))) : null;
-    id = orders.place(checkout(issued)).orElseThrow().id();
+    id = placeOrder(checkout(issued));
     coupon = issued == null ? order().issuedCouponId() : issued;
   }
 
@@ -124,6 +127,19 @@ final class SmallShop {
     return engine.coupons().issue(campaign, user).orElseThrow().id();
   }
 
+  private OrderId placeOrder(Checkout checkout) {
+    OrderId last = orders.place(checkout).orElseThrow().id();
+    for (int i = 0; cart == Cart.OFTEN_CHANGED && i < Checkout.MAX_REPLACEMENTS; i++) {
+      last = orders.place(checkout.replacing(last)).orElseThrow().id();
+    }
+    return last;
+  }
+
+  /** Returns the cart with which the customer has ordered. */
+  Checkout checkout() {
+    return checkout(coupon);
+  }
+
   private Checkout checkout(IssuedCouponId issued) {
     Checkout mugs = Checkout.by(user).item(mug, Cart.UNITS);
     return switch (cart) {
@@ -133,6 +149,8 @@ final class SmallShop {
       case CLAIMED_COUPON -> mugs.claimCoupon(campaign);
       case OWN_DISCOUNT -> mugs.coupon(ownCoupon).addDiscount(mug, Money.of(cart.discount));
       case FREE_DELIVERY -> mugs.coupon(ownCoupon);
+      case OFTEN_CHANGED ->
+          Checkout.by(user).itemAtPrice(mug, Cart.UNITS, Money.of(cart.unitPrice()));
     };
   }
 
@@ -284,6 +302,7 @@ final class SmallShop {
             LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).equals(FIRST_DAY),
             owedSince != null && isAnHourAgo(owedSince),
             pointsSpent(),
+            successor != null,
             warehouse.state(),
             provider.state(),
             bill.state(),

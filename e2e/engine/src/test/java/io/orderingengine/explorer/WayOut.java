@@ -3,13 +3,21 @@ package io.orderingengine.explorer;
 import static io.orderingengine.explorer.Shopkeeper.has;
 import static io.orderingengine.explorer.SmallShop.PAGE;
 
+import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.order.AlreadyReplaced;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NotReplaceable;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.TooManyReplacements;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.Reports;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -58,6 +66,28 @@ final class WayOut {
     }
     checkGoodsAndMoney();
     new Shopkeeper(shop).checkClosedDays();
+    if (shop.hasSchema(11)) {
+      orderWithStaleSession();
+    }
+  }
+
+  /**
+   * Orders another product with a session that names the ended order, as each rejection advises.
+   */
+  private void orderWithStaleSession() {
+    NewProduct plate = NewProduct.named("Plate", Money.of(Cart.UNIT_PRICE), 1);
+    var option = shop.engine.catalog().add(plate).orElseThrow().options().get(0).id();
+    Checkout cart = Checkout.by(shop.user).item(option, 1);
+    Order ended = shop.order();
+    Outcome<Order> outcome = shop.orders.place(cart.replacing(shop.id));
+    Rejection rejection = outcome.rejection().orElse(null);
+    if (rejection instanceof AlreadyReplaced replaced) {
+      outcome = shop.orders.place(cart.replacing(replaced.successorId()));
+    } else if (rejection instanceof NotReplaceable) {
+      outcome = shop.orders.place(cart);
+    }
+    shop.mustAccept(outcome, "a customer with a stale session can order again");
+    shop.require(shop.order().equals(ended), "a stale session never changes an ended order");
   }
 
   private void recordEverything() {
@@ -168,6 +198,8 @@ final class WayOut {
     boolean awaitsPayment = shop.order().expiresAt() != null && isUnpaid();
     if (awaitsPayment && shop.cart.hasOwnCoupon()) {
       orderAgainWithoutCoupon();
+    } else if (awaitsPayment && isReplacedTooOften()) {
+      shop.perform(ShopAction.CANCEL);
     } else if (awaitsPayment) {
       shop.perform(ShopAction.NEXT_DAY);
       shop.perform(ShopAction.MAINTENANCE);
@@ -184,6 +216,14 @@ final class WayOut {
       shop.provider.open = 0;
       shop.engine.payments().close(shop.id, Provider.CARD).orElseThrow();
     }
+  }
+
+  private boolean isReplacedTooOften() {
+    return shop.cart == Cart.OFTEN_CHANGED
+        && shop.orders
+            .quotePlace(shop.checkout().replacing(shop.id))
+            .problems()
+            .contains(new TooManyReplacements(shop.id));
   }
 
   /** Gets the coupon back as coupons.md says, because the engine refuses to remove it. */
