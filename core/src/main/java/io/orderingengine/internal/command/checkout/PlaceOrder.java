@@ -200,8 +200,7 @@ public record PlaceOrder(
     return new QuoteCart(this, firstProblem);
   }
 
-  private record QuoteCart(PlaceOrder order, @Nullable Rejection firstProblem)
-      implements Command<Quote> {
+  record QuoteCart(PlaceOrder order, @Nullable Rejection firstProblem) implements Command<Quote> {
     @Override
     public String kind() {
       return "quote";

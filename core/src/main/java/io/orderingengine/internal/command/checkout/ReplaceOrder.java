@@ -49,9 +49,7 @@ public final class ReplaceOrder implements IdempotentCommand<Order> {
   /** Looks up the order that the cart replaces, and returns the command that only quotes it. */
   public static Command<Quote> quote(PlaceOrder next, StoreQueries queries) {
     ReplacedOrder old = ReplacedOrder.find(next, queries);
-    return old == null
-        ? next.quote(notFound(next))
-        : new QuoteReplacement(old, next, next.quote(null));
+    return old == null ? next.quote(notFound(next)) : new QuoteReplacement(old, next);
   }
 
   private static Rejection notFound(PlaceOrder next) {
@@ -119,32 +117,32 @@ public final class ReplaceOrder implements IdempotentCommand<Order> {
     return next.read(queries, resultId, now);
   }
 
-  /** If the old order cannot be replaced, that is the first problem of an ordinary quote. */
-  private record QuoteReplacement(ReplacedOrder old, PlaceOrder next, Command<Quote> quote)
-      implements Command<Quote> {
+  /** If the old order cannot be replaced, that is the first problem of a quote on the same rows. */
+  private record QuoteReplacement(ReplacedOrder old, PlaceOrder next) implements Command<Quote> {
     @Override
     public String kind() {
-      return quote.kind();
+      return next.quote(null).kind();
     }
 
     @Override
     public RowKeys keys() {
-      return RowKeys.union(List.of(old.keys(), quote.keys()));
+      return RowKeys.union(List.of(old.keys(), next.keys()));
     }
 
     @Override
     public Decision<Quote> decide(DecisionContext context) {
       Decision<?> cancelled = old.cancel(next.paysNow(), context);
-      if (cancelled instanceof Decision.Reject<?> rejected) {
-        return Decision.continueWith(next.quote(rejected.reason()));
-      }
       if (cancelled instanceof Decision.NeedsRows) {
-        return new Decision.NeedsRows<>(queries -> ReplaceOrder.quote(next, queries));
+        return new Decision.NeedsRows<>(queries -> quote(next, queries));
       }
-      Decision<Quote> quoted = quote.decide(context.after(cancelled.changes()));
+      Rejection problem =
+          cancelled instanceof Decision.Reject<?> rejected ? rejected.reason() : null;
+      Decision<Quote> quoted = next.quote(problem).decide(context.after(cancelled.changes()));
       return quoted instanceof Decision.NeedsRows<Quote> more
           ? new Decision.NeedsRows<>(
-              queries -> new QuoteReplacement(old, next, more.lookup().command(queries)))
+              queries ->
+                  new QuoteReplacement(
+                      old, ((PlaceOrder.QuoteCart) more.lookup().command(queries)).order()))
           : quoted;
     }
   }
