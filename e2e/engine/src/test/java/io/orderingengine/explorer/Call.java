@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.orderingengine.Maintenance;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.UserOrders;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -30,7 +31,7 @@ record Call(Call receiver, Method method, List<Object> arguments) {
           var call =
               new Call(receiver, method, arguments == null ? List.of() : Arrays.asList(arguments));
           Class<?> type = method.getReturnType();
-          if (type == api || (receiver == null && type.isInterface())) {
+          if (type == api || type == UserOrders.class || (receiver == null && type.isInterface())) {
             return recording(type, Rehearsal.invoke(real, method, arguments), call, calls);
           }
           calls.accept(call);
