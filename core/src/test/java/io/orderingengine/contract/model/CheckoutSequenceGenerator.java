@@ -125,8 +125,7 @@ final class CheckoutSequenceGenerator {
       case 0, 1 -> new Call.AdvanceClock(oneOf(600, 600, 1_800));
       case 2 -> new Call.Expire(null);
       case 3 -> new Call.Cancel(null, order, null);
-      case 4, 5 ->
-          new Call.RecordEvent(order, PaymentEvent.Type.RECEIVED, "p" + order, "p" + order, 2);
+      case 4, 5 -> payment(order);
       case 6 -> new Call.ChangePrice(2, oneOf(1, 20, Long.MAX_VALUE), null);
       case 7 -> new Call.SetOnSale(2, random.nextBoolean(), null);
       case 8 -> new Call.PayFromBalance(null, order, oneOf(0, 4, 9));
@@ -134,6 +133,12 @@ final class CheckoutSequenceGenerator {
       case 10 -> new Call.AcceptUnpaid(order);
       default -> new Call.TopUp(2, 20, null);
     };
+  }
+
+  private static Call payment(long order) {
+    List<String> known = PaymentEventGenerator.REFERENCES;
+    String id = known.get((int) (order % known.size()));
+    return new Call.RecordEvent(order, PaymentEvent.Type.RECEIVED, id, id, 2);
   }
 
   private Call withKey(Call call) {
