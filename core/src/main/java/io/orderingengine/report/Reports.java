@@ -22,6 +22,9 @@ public interface Reports {
    * include older and imported orders. The time grows with the orders in the period, and on H2 and
    * in memory with the whole shop: cache the result if you show it often.
    *
+   * <p>The totals take several reads. If a paid order is replaced meanwhile, they can include its
+   * refund and not yet the new sale.
+   *
    * @param first the first day
    * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
    * @param zone the shop's time zone, in which the days begin

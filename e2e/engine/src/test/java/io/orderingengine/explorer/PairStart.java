@@ -90,7 +90,14 @@ final class PairStart {
         pairs.add(new Pair(second, second));
       }
     }
+    pairs.removeIf(PairStart::sumsTwoSales);
     return pairs;
+  }
+
+  /** The totals see each order at one moment, but not both orders of a paid replacement. */
+  private static boolean sumsTwoSales(Pair pair) {
+    return pair.first().method().getName().equals("totals")
+        && pair.second().method().getName().equals("checkout");
   }
 
   /** Runs an action in a new shop, whose rows have the same ids as {@link #rows}. */
