@@ -55,17 +55,22 @@ record InnoDbErrorClassifier(
           // to a read-only server or transaction.
           Set.of(1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1290, 1792, 1836));
 
-  /**
-   * The errors that quote a value or a part of the SQL text: a duplicate key, a syntax error, and
-   * values that cannot be converted.
-   */
+  /** The errors that quote a value: a duplicate key, and values that cannot be converted. */
   private static final Set<Integer> QUOTING =
-      Set.of(1062, 1586, 1064, 1292, 1300, 1366, 1367, 1411, 1525, 3141, 3854);
+      Set.of(1062, 1586, 1292, 1300, 1366, 1367, 1411, 1525, 3141, 3854);
+
+  /**
+   * This error quotes a part of the SQL text, in which the store writes strings as hex literals.
+   */
+  private static final int SYNTAX_ERROR = 1064;
 
   /** Also drops the SQL text, which MariaDB's driver can append in a line of its own. */
   @Override
   public String withoutValues(SQLException e) {
     String message = String.valueOf(e.getMessage()).replaceFirst("(?s)\nQuery is: .*", "");
+    if (e.getErrorCode() == SYNTAX_ERROR) {
+      return message.replaceAll("(?<=['\"])[0-9a-f]{2,}", "...");
+    }
     return QUOTING.contains(e.getErrorCode())
         ? message.replaceFirst("(?s)'(.*'(?= for (key|column) )|.*)", "'...'")
         : message;
