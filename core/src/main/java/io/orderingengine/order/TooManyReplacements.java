@@ -21,7 +21,7 @@ public record TooManyReplacements(OrderId orderId) implements Rejection {
 
   @Override
   public String message() {
-    return "Order %s follows %s replacements; pay it, or cancel it and place a new order."
+    return "Order %s follows %s replacements; keep it, or cancel it and place a new order."
         .formatted(orderId, Checkout.MAX_REPLACEMENTS);
   }
 }
