@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,14 +124,14 @@ class FixedTablesStoreTest {
     var shop = new SmallShop(Cart.CARD_ONLY, store);
     Checkout cart = Checkout.by(shop.user).item(shop.mug, 1).replacing(shop.id);
     String before = shop.state();
-    List<Runnable> calls =
+    List<Supplier<?>> calls =
         List.of(
             () -> shop.orders.place(cart).orElseThrow(),
             () -> shop.orders.checkout(cart, "key").orElseThrow(),
             () -> shop.orders.quote(cart),
             () -> shop.orders.quotePlace(cart));
-    for (Runnable call : calls) {
-      assertThatThrownBy(call::run)
+    for (Supplier<?> call : calls) {
+      assertThatThrownBy(call::get)
           .isInstanceOf(UnsupportedOperationException.class)
           .hasMessageContaining("order_replacement");
     }

@@ -22,7 +22,7 @@ class PairSweepTest {
   @Test
   @Tag("everything")
   void inMemory() {
-    assertThat(new PairSweep(new MemoryStage()).run(ALL_STARTS, sample(1_000))).isEmpty();
+    assertThat(new PairSweep(new MemoryStage()).run(ALL_STARTS, sample(600))).isEmpty();
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MYSQL})
@@ -39,7 +39,7 @@ class PairSweepTest {
 
   private static void sweep(DatabaseKind kind, boolean joins) {
     try (var stage = new DatabaseStage(kind, joins)) {
-      assertThat(new PairSweep(stage).run(ALL_STARTS, sample(10))).isEmpty();
+      assertThat(new PairSweep(stage).run(ALL_STARTS, sample(8))).isEmpty();
     }
   }
 

@@ -2,6 +2,7 @@ package io.orderingengine.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
@@ -117,7 +118,8 @@ final class StorefrontPageTest {
 
   private List<OrderingEvent> events(EventType type) {
     List<OrderingEvent> events = new CopyOnWriteArrayList<>();
-    engine.events().deliver(Delivery.to(events::add));
+    MaintenanceSettings.of(engine.maintenance()).eventDelivery(Delivery.to(events::add));
+    var unused = engine.maintenance().runOnce();
     return events.stream().filter(event -> event.type() == type).toList();
   }
 
