@@ -130,7 +130,8 @@ final class OrderController {
     Order order = find(id);
     if (order.canCancel()) {
       Map<String, String> change = Map.of(Cart.ADDRESS, StoreMessages.required(address));
-      engine.orders().ifVersion(order.version()).changeMetadata(id, change).orElseThrow();
+      UserOrders unchanged = engine.orders().ifVersion(order.version()).forUser(order.userId());
+      unchanged.changeMetadata(id, change).orElseThrow();
     } else {
       next.addFlashAttribute("problem", "The address of this order can no longer be changed.");
     }
