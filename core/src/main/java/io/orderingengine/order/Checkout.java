@@ -463,7 +463,7 @@ public final class Checkout implements Serializable {
    * <p>With an idempotency key, naming the order that the same key has created is a replay. So a
    * double click is safe, even if its first request has already put that order's id into the
    * session. Naming a replaced or cancelled order is a replay too; naming any other order is
-   * rejected with {@link KeyReused}.
+   * rejected with {@link io.orderingengine.value.KeyReused}.
    */
   public Checkout replacing(OrderId orderId) {
     return replacing(orderId, /* evenIfPaid= */ false);

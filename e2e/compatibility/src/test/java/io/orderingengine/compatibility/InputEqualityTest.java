@@ -15,6 +15,7 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.RowKeys;
@@ -77,6 +78,9 @@ final class InputEqualityTest {
         cart.coupon(IssuedCouponId.of(1)),
         cart.claimCoupon(CouponId.of(1)),
         cart.metadata("a", "b"),
+        Checkout.by(UserId.of(1)).itemAtPrice(MUG, 1, FIVE),
+        cart.replacing(OrderId.of(1)),
+        cart.replacingEvenIfPaid(OrderId.of(1)),
         cart.addDiscount(FIVE),
         cart.addDiscount(MUG, FIVE),
         cart.addCharge(MUG, FIVE),
