@@ -91,4 +91,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>shop</id>
+      <properties>
+        <compile.phase>compile</compile.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>
