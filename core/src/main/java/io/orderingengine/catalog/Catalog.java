@@ -1,6 +1,7 @@
 package io.orderingengine.catalog;
 
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
@@ -11,6 +12,8 @@ import io.orderingengine.value.SearchText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -334,7 +337,10 @@ public interface Catalog {
     return findByExternalId(text).stream().toList();
   }
 
-  /** Returns the option with the given external id, or empty if there is none. */
+  /**
+   * Returns the option with the given external id, or empty if there is none. A {@linkplain
+   * NewProduct#externalId(String) product's external id} does not identify its options.
+   */
   Optional<ProductOption> findOptionByExternalId(String externalId);
 
   /**
@@ -346,6 +352,33 @@ public interface Catalog {
    */
   default List<ProductOption> searchOptionsByExternalId(String text) {
     return findOptionByExternalId(text).stream().toList();
+  }
+
+  /**
+   * Returns the options with exactly these external ids, such as the SKUs of a cart, in one round
+   * trip. The map iterates in the order of {@code externalIds} and omits unknown ids. The default
+   * implementation makes one call per id.
+   *
+   * @param externalIds at most 1,000, each of 1 to 255 characters
+   */
+  default Map<String, ProductOption> findOptionsByExternalId(Collection<String> externalIds) {
+    Map<String, ProductOption> found = new LinkedHashMap<>();
+    for (String id : Require.present("externalIds", externalIds)) {
+      findOptionByExternalId(id).ifPresent(option -> found.put(id, option));
+    }
+    return Collections.unmodifiableMap(found);
+  }
+
+  /**
+   * Returns one numbered page of the products that match a query, and their total. A page beyond
+   * the last one is empty, and still has the total. If the catalog changes between two calls, a
+   * product can move to another page.
+   *
+   * <p>On a database, the call takes one round trip, or two for a page beyond the last one. The
+   * default implementation reads the whole catalog through {@link #page}.
+   */
+  default ProductPage search(ProductQuery query) {
+    return new ProductScan(Require.present("query", query)).in(this);
   }
 
   /** Returns one page of all products, ordered by creation time. */

@@ -88,7 +88,12 @@ public final class NewProduct {
     return new NewProduct(fields.with(next -> next.id = id));
   }
 
-  /** Sets the application's own id for this product: 1 to 255 characters, unique among products. */
+  /**
+   * Sets the application's own id for this product: 1 to 255 characters, unique among products.
+   *
+   * <p>A SKU belongs to an option, even if the product has no variants: {@code
+   * NewProduct.named("Mug").option(NewProductOption.only(price, stock).externalId("MUG"))}.
+   */
   public NewProduct externalId(String externalId) {
     Require.text("externalId", externalId, Require.TEXT);
     return new NewProduct(fields.with(next -> next.externalId = externalId));

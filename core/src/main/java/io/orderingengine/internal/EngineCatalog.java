@@ -6,9 +6,12 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductMatch;
 import io.orderingengine.catalog.ProductNotFound;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductPage;
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.exception.InvalidArgumentException;
@@ -33,11 +36,15 @@ import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.ProductSearchRows;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -362,6 +369,44 @@ public final class EngineCatalog implements Catalog {
   @Override
   public Optional<ProductOption> findOptionByExternalId(String externalId) {
     return gateway.findByExternalId(Table.PRODUCT_OPTIONS, externalId, RowConverter::productOption);
+  }
+
+  @Override
+  public Map<String, ProductOption> findOptionsByExternalId(Collection<String> externalIds) {
+    Require.within(
+        0, MAX_OPTIONS, "externalIds", Require.present("externalIds", externalIds).size());
+    Map<String, UniqueKey<ProductOptionRow>> keys = new LinkedHashMap<>();
+    for (String id : externalIds) {
+      keys.put(id, Table.PRODUCT_OPTIONS.key(Require.text("externalIds", id, Require.TEXT)));
+    }
+    if (keys.isEmpty()) {
+      return Map.of();
+    }
+    RowKeys.Builder wanted = RowKeys.builder();
+    keys.values().forEach(wanted::row);
+    Rows rows = gateway.readRows(wanted.build());
+    Map<String, ProductOption> found = new LinkedHashMap<>();
+    keys.forEach(
+        (id, key) ->
+            Optional.ofNullable(rows.find(key))
+                .ifPresent(row -> found.put(id, RowConverter.productOption(row))));
+    return Collections.unmodifiableMap(found);
+  }
+
+  @Override
+  public ProductPage search(ProductQuery query) {
+    Require.present("query", query);
+    return gateway
+        .find(queries -> queries.searchProducts(query), rows -> productPage(query, rows))
+        .orElseGet(() -> Catalog.super.search(query));
+  }
+
+  private static ProductPage productPage(ProductQuery query, ProductSearchRows rows) {
+    List<ProductMatch> matches =
+        rows.page().stream()
+            .flatMap(product -> query.match(RowConverter.product(product)).stream())
+            .toList();
+    return new ProductPage(matches, query.pageNumber(), query.pageSize(), rows.total());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.orderingengine.spi;
 
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.order.OrderStatus;
@@ -124,6 +125,17 @@ public interface StoreQueries {
 
   /** Returns a page of products with their options. */
   List<ProductRows> products(Keyset keyset);
+
+  /**
+   * Returns the query's page of exactly those products that {@link ProductQuery#match} accepts, and
+   * their total. Products that tie are ordered by id: descending for the newest first, and
+   * otherwise ascending.
+   *
+   * <p>The default implementation returns null. The engine then scans {@link #products}.
+   */
+  default @Nullable ProductSearchRows searchProducts(ProductQuery query) {
+    return null;
+  }
 
   /** Returns a page of coupons. */
   List<CouponRow> coupons(Keyset keyset);

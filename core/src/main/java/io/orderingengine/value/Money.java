@@ -1,7 +1,13 @@
 package io.orderingengine.value;
 
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.support.Require;
+import io.orderingengine.support.Truncate;
 import java.io.Serializable;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.Currency;
 
 /**
  * An amount of money in minor units, such as cents, won or yen. An engine uses a single currency.
@@ -18,6 +24,9 @@ public record Money(long amount) implements Serializable, Comparable<Money> {
   /** An amount of zero. */
   public static final Money ZERO = new Money(0);
 
+  /** The number of digits of {@link Long#MAX_VALUE}. */
+  private static final int MAX_DIGITS = 19;
+
   /** Returns an amount in minor units: {@code Money.of(1250)} is 12.50 in a currency with cents. */
   public static Money of(long amount) {
     return amount == 0 ? ZERO : new Money(amount);
@@ -30,6 +39,47 @@ public record Money(long amount) implements Serializable, Comparable<Money> {
    */
   public static Money of(String amount) {
     return of(Require.number("amount", amount));
+  }
+
+  /**
+   * Converts an amount in major units, such as 19.99 dollars, without rounding. Trailing zeros do
+   * not matter. A currency without minor units, such as the won or gold, counts whole units.
+   *
+   * @throws InvalidArgumentException if the amount is not a whole number of minor units, or if that
+   *     number overflows a {@code long}
+   */
+  public static Money of(BigDecimal amount, Currency currency) {
+    int decimals = decimals(currency);
+    if (Require.present("amount", amount).signum() == 0) {
+      return ZERO;
+    }
+    // Checked before any scaling, which would expand an exponent such as that of 1E+999999999.
+    long digits = (long) amount.precision() - amount.scale() + decimals;
+    if (digits > MAX_DIGITS) {
+      throw invalid(amount, "must fit into a long in minor units of " + currency);
+    }
+    if (digits <= 0 || amount.setScale(decimals, RoundingMode.DOWN).compareTo(amount) != 0) {
+      throw invalid(amount, "must have at most " + decimals + " decimals in " + currency);
+    }
+    BigInteger minorUnits = amount.movePointRight(decimals).toBigInteger();
+    if (minorUnits.bitLength() >= Long.SIZE) {
+      throw invalid(amount, "must fit into a long in minor units of " + currency);
+    }
+    return of(minorUnits.longValue());
+  }
+
+  private static InvalidArgumentException invalid(BigDecimal amount, String rule) {
+    return new InvalidArgumentException(
+        "amount", amount, rule + ", but was " + Truncate.value(amount));
+  }
+
+  private static int decimals(Currency currency) {
+    return Math.max(0, Require.present("currency", currency).getDefaultFractionDigits());
+  }
+
+  /** Returns this amount in major units with the currency's decimals, such as 19.90 dollars. */
+  public BigDecimal toDecimal(Currency currency) {
+    return BigDecimal.valueOf(amount, decimals(currency));
   }
 
   /** Returns this amount plus {@code other}. */

@@ -20,6 +20,8 @@ import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
@@ -311,6 +313,12 @@ public final class CommandGateway {
       knownTables.add(table);
     }
     return knownTables.contains(table);
+  }
+
+  /** Reads rows by their keys in one round trip, without locks. */
+  public Rows readRows(RowKeys keys) {
+    OrderingStore store = Objects.requireNonNullElse(context.store().joined(), context.store());
+    return read(queries -> store.read(keys));
   }
 
   /** Lets a command decide on one read of its rows, without locks, and discards its changes. */

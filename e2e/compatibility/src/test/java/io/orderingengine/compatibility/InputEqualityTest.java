@@ -8,6 +8,8 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -71,6 +73,7 @@ final class InputEqualityTest {
     NewProduct product = NewProduct.of("Acme", "Mug");
     NewCoupon coupon = NewCoupon.of(FIVE, 1);
     Delivery delivery = Delivery.to(HANDLER);
+    ProductQuery products = ProductQuery.all();
     return List.of(
         cart,
         Checkout.by(UserId.of(2)).item(MUG, 1),
@@ -106,6 +109,17 @@ final class InputEqualityTest {
         NewProduct.of("Bolt", "Pot").id(ProductId.of(1)),
         product.option(red),
         product.externalId("x"),
+        products,
+        products.containing("mug"),
+        products.ofBrand("Acme"),
+        products.among(List.of()),
+        products.forSale(),
+        products.priceAtLeast(FIVE),
+        products.priceAtMost(FIVE),
+        products.stockAtLeast(1),
+        products.stockAtMost(1),
+        products.sortedBy(ProductSort.NAME),
+        products.page(2, 5),
         coupon,
         NewCoupon.percent(10, 1).atMost(FIVE).minimumOrder(FIVE),
         coupon.named("Winter").id(CouponId.of(1)),

@@ -1,0 +1,63 @@
+package io.orderingengine.catalog;
+
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.SearchText;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+
+/**
+ * Answers a {@link ProductQuery} by reading the whole catalog. Keeps only the matches up to the end
+ * of the requested page in memory. Not thread-safe.
+ */
+final class ProductScan {
+  private static final PageRequest CHUNK = PageRequest.oldestFirst(500);
+
+  private final ProductQuery query;
+  private final Comparator<Candidate> order;
+  private final PriorityQueue<Candidate> best;
+  private long total;
+
+  /** A match with its folded name, which is empty unless the query sorts by name. */
+  private record Candidate(ProductMatch match, String name) {}
+
+  ProductScan(ProductQuery query) {
+    this.query = query;
+    order = order(query.sort());
+    best = new PriorityQueue<>(order.reversed());
+  }
+
+  private static Comparator<Candidate> order(ProductSort sort) {
+    Comparator<Candidate> byId = Comparator.comparingLong(one -> one.match.product().id().value());
+    return switch (sort) {
+      case NEWEST ->
+          Comparator.comparing((Candidate one) -> one.match.product().createdAt())
+              .thenComparing(byId)
+              .reversed();
+      case NAME -> Comparator.comparing(Candidate::name).thenComparing(byId);
+      case LOWEST_PRICE ->
+          Comparator.comparing((Candidate one) -> one.match.lowestPrice()).thenComparing(byId);
+    };
+  }
+
+  ProductPage in(Catalog catalog) {
+    Page.stream(CHUNK, catalog::page).forEach(product -> query.match(product).ifPresent(this::add));
+    List<ProductMatch> page =
+        best.stream()
+            .sorted(order)
+            .skip((query.pageNumber() - 1L) * query.pageSize())
+            .map(Candidate::match)
+            .toList();
+    return new ProductPage(page, query.pageNumber(), query.pageSize(), total);
+  }
+
+  private void add(ProductMatch match) {
+    total++;
+    boolean isByName = query.sort() == ProductSort.NAME;
+    best.add(new Candidate(match, isByName ? SearchText.foldName(match.product().name()) : ""));
+    if (best.size() > (long) query.pageNumber() * query.pageSize()) {
+      best.remove();
+    }
+  }
+}
