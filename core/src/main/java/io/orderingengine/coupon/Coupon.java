@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     earlier. If the coupon was created with an end time but no {@linkplain NewCoupon#validFor
  *     validity period}, this is the time from {@code createdAt} to {@code usableUntil}
  * @param issueFrom when issuing begins, or null if there is no start
- * @param issueUntil when issuing ends, or null if there is no end
+ * @param issueUntil when issuing ends, or null if there is no end; the epoch if the coupon
+ *     {@linkplain #hasStoppedIssuing has stopped issuing}
  * @param externalId the application's own id for this coupon, or null
  * @param createdAt when the coupon was created
  * @param modifiedAt when the coupon last changed or was last issued
@@ -44,6 +45,11 @@ public record Coupon(
   /** Returns whether the coupon has an {@linkplain NewCoupon#UNLIMITED unlimited} quantity. */
   public boolean neverRunsOut() {
     return openingQuantity == NewCoupon.UNLIMITED;
+  }
+
+  /** Returns whether {@link Coupons#stopIssuing} has ended the issuing for good. */
+  public boolean hasStoppedIssuing() {
+    return Instant.EPOCH.equals(issueUntil) && !Instant.EPOCH.equals(usableUntil);
   }
 
   /**

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param couponId the coupon
  * @param issueFrom when issuing begins, or null if there is no start
- * @param issueUntil when issuing ends, or null if there is no end
+ * @param issueUntil when issuing ends, or null if there is no end; the epoch after {@link
+ *     Coupons#stopIssuing}
  */
 public record CouponNotOpen(
     CouponId couponId, @Nullable Instant issueFrom, @Nullable Instant issueUntil)
@@ -26,6 +27,9 @@ public record CouponNotOpen(
 
   @Override
   public String message() {
+    if (Instant.EPOCH.equals(issueUntil)) {
+      return "Coupon %s is no longer issued; order without it.".formatted(couponId);
+    }
     String from = issueFrom == null ? "" : " from " + issueFrom;
     String until = issueUntil == null ? "" : " until " + issueUntil;
     return "Coupon %s can only be issued%s%s; request it within that time."

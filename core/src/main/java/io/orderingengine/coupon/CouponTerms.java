@@ -24,7 +24,8 @@ public record CouponTerms(Money amount, int percent, @Nullable Money atMost, Mon
 
   /**
    * Returns the discount for an order, rounded down, or zero if the order is below the minimum
-   * amount.
+   * amount. A coupon for {@linkplain Coupons#products certain products} can grant less, so show
+   * customers the discount of a quote instead.
    *
    * @param total the price of the order's items after the application's own discounts
    */

@@ -1,5 +1,6 @@
 package io.orderingengine.coupon;
 
+import io.orderingengine.catalog.ProductNotFound;
 import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.AmountOutOfRange;
@@ -23,7 +24,14 @@ import org.jspecify.annotations.Nullable;
  * takes precedence over its other rejections.
  */
 public interface Coupons {
-  /** Creates a coupon that can then be issued to users. Rejections: {@link ExternalIdTaken}. */
+  /**
+   * Creates a coupon that can then be issued to users.
+   *
+   * <p>Rejections: {@link ExternalIdTaken}, {@link ProductNotFound}.
+   *
+   * @throws UnsupportedOperationException if the coupon lists products, and a custom store lacks
+   *     the table {@code coupon_product}
+   */
   Outcome<Coupon> create(NewCoupon coupon);
 
   /**
@@ -141,13 +149,35 @@ public interface Coupons {
    * equivalent to calling {@link #changeEnd} with the current time, so it can be slow for a large
    * campaign and must be repeated if it fails.
    *
-   * <p>To stop issuing but keep issued coupons valid, remove the remaining quantity with {@link
-   * #addQuantity(CouponId, long)}. Unpaid orders return the coupons that they have claimed to the
-   * quantity, so also clear a code with {@link #changeExternalId}.
+   * <p>To keep the issued coupons usable, call {@link #stopIssuing} instead.
    *
    * <p>Rejections: {@link CouponNotFound}.
    */
   Outcome<Coupon> stop(CouponId id);
+
+  /**
+   * Stops issuing a coupon for good. Issuing or claiming it then gets {@link CouponNotOpen},
+   * whatever quantity remains, is added, or is released by unpaid orders. {@link #changeEnd} does
+   * not resume issuing. Coupons that users hold stay usable, and unpaid orders keep theirs.
+   * Repeating the call has no effect.
+   *
+   * <p>Rejections: {@link CouponNotFound}.
+   *
+   * <p>The change emits an event with the subtype {@code COUPON_END_CHANGED}.
+   *
+   * @see Coupon#hasStoppedIssuing
+   */
+  default Outcome<Coupon> stopIssuing(CouponId id) {
+    throw new UnsupportedOperationException("this Coupons cannot stop issuing");
+  }
+
+  /**
+   * Returns the products that a coupon discounts, or empty if there is no such coupon. An ordinary
+   * coupon has {@link CouponProducts#ALL}.
+   */
+  default Optional<CouponProducts> products(CouponId id) {
+    throw new UnsupportedOperationException("this Coupons cannot read a coupon's products");
+  }
 
   /** Returns the coupon with the given id, or empty if there is none. */
   Optional<Coupon> find(CouponId id);

@@ -1,12 +1,15 @@
 package io.orderingengine.coupon;
 
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.support.CopyOnWriteFields;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +46,7 @@ public final class NewCoupon {
     final long quantity;
     @Nullable Money atMost;
     Money minimumOrder = Money.ZERO;
+    CouponProducts products = CouponProducts.ALL;
     @Nullable Duration validity;
     @Nullable Instant issueFrom;
     @Nullable Instant issueUntil;
@@ -90,7 +94,7 @@ public final class NewCoupon {
 
   /**
    * Creates a coupon without a built-in discount. The engine only issues and redeems the coupon.
-   * The application calculates the discount, for example for specific products only, and adds the
+   * The application calculates the discount, such as three for the price of two, and adds the
    * discount to the checkout. Such a coupon cannot be removed from its order, or replaced.
    */
   public static NewCoupon withoutDiscount(long quantity) {
@@ -132,6 +136,41 @@ public final class NewCoupon {
   public NewCoupon minimumOrder(Money total) {
     Require.positive("minimumOrder", Require.present("minimumOrder", total).amount());
     return new NewCoupon(fields.with(next -> next.minimumOrder = total));
+  }
+
+  /**
+   * Limits the discount to these products. A percentage is calculated from their price, and a fixed
+   * discount is at most their price. The {@linkplain #minimumOrder minimum order} still counts all
+   * items. An order without any of the products gets {@link CouponNotApplicable}. The list cannot
+   * be changed after the coupon is created.
+   *
+   * @param products 1 to {@value CouponProducts#MAX_IDS} different products
+   * @throws InvalidArgumentException if the coupon already has a list of products
+   */
+  public NewCoupon forProducts(Collection<ProductId> products) {
+    return listing(products, /* excluded= */ false);
+  }
+
+  /**
+   * Limits the discount like {@link #forProducts}, but to all products except these, such as gift
+   * cards. Products that you add later get the discount.
+   *
+   * @param products up to {@value CouponProducts#MAX_IDS} different products
+   * @throws InvalidArgumentException if the coupon already has a list of products
+   */
+  public NewCoupon exceptProducts(Collection<ProductId> products) {
+    return listing(products, /* excluded= */ true);
+  }
+
+  private NewCoupon listing(Collection<ProductId> ids, boolean excluded) {
+    var products = new CouponProducts(new ArrayList<>(Require.present("products", ids)), excluded);
+    int size = products.ids().size();
+    Require.within(excluded ? 0 : 1, CouponProducts.MAX_IDS, "products", size);
+    if (!fields.products.equals(CouponProducts.ALL)) {
+      throw new InvalidArgumentException(
+          "products", size, "are already set: call forProducts or exceptProducts once");
+    }
+    return new NewCoupon(fields.with(next -> next.products = products));
   }
 
   /**
@@ -189,6 +228,11 @@ public final class NewCoupon {
     return new CouponTerms(fields.discount, fields.percent, fields.atMost, fields.minimumOrder);
   }
 
+  /** Returns the products that get the discount; by default, {@link CouponProducts#ALL}. */
+  public CouponProducts products() {
+    return fields.products;
+  }
+
   /** Returns the number of coupons that can be issued. */
   public long quantity() {
     return fields.quantity;
@@ -241,7 +285,7 @@ public final class NewCoupon {
 
   @Override
   public String toString() {
-    return "NewCoupon[terms=%s, quantity=%s, validity=%s, issueFrom=%s, issueUntil=%s, usableUntil=%s, name=%s, externalId=%s, id=%s]"
+    return "NewCoupon[terms=%s, quantity=%s, validity=%s, issueFrom=%s, issueUntil=%s, usableUntil=%s, name=%s, externalId=%s, id=%s%s]"
         .formatted(
             terms(),
             quantity(),
@@ -251,7 +295,8 @@ public final class NewCoupon {
             usableUntil(),
             name(),
             externalId(),
-            id());
+            id(),
+            products().ids().isEmpty() ? "" : ", products=" + products());
   }
 
   @Override
@@ -271,6 +316,7 @@ public final class NewCoupon {
         fields.quantity,
         fields.atMost,
         fields.minimumOrder,
+        fields.products,
         fields.validity,
         fields.issueFrom,
         fields.issueUntil,

@@ -7,7 +7,10 @@ package io.orderingengine.event;
 public enum EventSubtype {
   /** For {@link EventType#COUPON_EXTENDED}: the coupon's name or external id was changed. */
   COUPON_RENAMED,
-  /** For {@link EventType#COUPON_EXTENDED}: the coupon's end time was changed. */
+  /**
+   * For {@link EventType#COUPON_EXTENDED}: the coupon's end time was changed, or its issuing was
+   * stopped.
+   */
   COUPON_END_CHANGED,
   /**
    * For {@link EventType#ORDER_REFUNDED}: the order's coupon was restored; no money was refunded.

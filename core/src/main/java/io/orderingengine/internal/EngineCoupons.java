@@ -2,6 +2,7 @@ package io.orderingengine.internal;
 
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.CouponProducts;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
@@ -14,9 +15,11 @@ import io.orderingengine.internal.command.coupon.ChangeCouponQuantity;
 import io.orderingengine.internal.command.coupon.CreateCoupon;
 import io.orderingengine.internal.command.coupon.IssueCoupon;
 import io.orderingengine.internal.command.coupon.RenameCoupon;
+import io.orderingengine.internal.command.coupon.StopIssuing;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.job.CouponEndDateUpdater;
 import io.orderingengine.internal.query.HeldCoupons;
+import io.orderingengine.internal.rows.CouponProductRows;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -50,12 +53,19 @@ public final class EngineCoupons implements Coupons {
 
   @Override
   public Outcome<Coupon> create(NewCoupon coupon) {
-    return gateway.run(new CreateCoupon(Require.present("coupon", coupon)));
+    return gateway.run(createCommand(coupon));
   }
 
   @Override
   public Outcome<Coupon> create(NewCoupon coupon, String key) {
-    return gateway.run(new CreateCoupon(Require.present("coupon", coupon)), Require.key(key));
+    return gateway.run(createCommand(coupon), Require.key(key));
+  }
+
+  private CreateCoupon createCommand(NewCoupon coupon) {
+    if (!Require.present("coupon", coupon).products().ids().isEmpty()) {
+      gateway.requireTable(Table.COUPON_PRODUCTS);
+    }
+    return new CreateCoupon(coupon);
   }
 
   @Override
@@ -105,6 +115,20 @@ public final class EngineCoupons implements Coupons {
   @Override
   public Outcome<Coupon> stop(CouponId id) {
     return endDateUpdater.change(Require.present("id", id), null);
+  }
+
+  @Override
+  public Outcome<Coupon> stopIssuing(CouponId id) {
+    return gateway.run(new StopIssuing(Require.present("id", id)));
+  }
+
+  @Override
+  public Optional<CouponProducts> products(CouponId id) {
+    Require.present("id", id);
+    return gateway.read(
+        queries ->
+            Optional.ofNullable(queries.find(Table.COUPONS, id.value()))
+                .map(coupon -> CouponProductRows.read(coupon, queries)));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.orderingengine.coupon.BelowMinimumOrder;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponExpired;
 import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.CouponNotApplicable;
 import io.orderingengine.coupon.CouponNotFound;
 import io.orderingengine.coupon.CouponNotOpen;
 import io.orderingengine.coupon.CouponSoldOut;
@@ -52,8 +53,8 @@ public interface Orders {
    * (only with metadata), {@link ExternalIdTaken}; for each item {@link ProductOptionNotFound},
    * {@link NotForSale}, {@link OutOfStock}; {@link CustomerLimitReached}, {@link AmountOutOfRange},
    * {@link TotalChanged}, {@link IssuedCouponNotFound}, {@link CouponAlreadyUsed}, {@link
-   * CouponExpired}, {@link BelowMinimumOrder}, {@link PaymentAmountChanged}, {@link
-   * RemainderUnpaid}, {@link InsufficientBalance}.
+   * CouponExpired}, {@link CouponNotApplicable}, {@link BelowMinimumOrder}, {@link
+   * PaymentAmountChanged}, {@link RemainderUnpaid}, {@link InsufficientBalance}.
    *
    * <p>A cart that {@linkplain Checkout#replacing replaces an order} is first checked for {@link
    * OrderNotFound}, {@link AlreadyReplaced} and {@link NotReplaceable}.
@@ -180,7 +181,7 @@ public interface Orders {
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotAwaitingPayment}; {@link NotPayable}, if the order is overdue; {@link CouponNotChangeable},
    * {@link IssuedCouponNotFound}, {@link CouponAlreadyUsed}, {@link CouponExpired}, {@link
-   * BelowMinimumOrder}, {@link AmountOutOfRange}.
+   * CouponNotApplicable}, {@link BelowMinimumOrder}, {@link AmountOutOfRange}.
    *
    * <p>The coupon cannot change once the order is overdue, accepted unpaid, partly waived, or
    * partly paid through a provider, or if the order has a coupon without a discount.

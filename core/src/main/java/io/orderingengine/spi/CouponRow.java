@@ -20,9 +20,11 @@ import org.jspecify.annotations.Nullable;
  *     time from {@code createdAt} to {@code usableUntil} means "valid until the end date" and is
  *     recalculated when the end date changes. To avoid that meaning, a fixed duration of the same
  *     length is stored with one extra microsecond, which {@link #validity} removes
- * @param percent the discount as a percentage of the item subtotal, or 0
+ * @param percent the discount as a percentage of the item subtotal, or 0. If the coupon has {@link
+ *     CouponProductRow}s, the column is -1 minus that number
  * @param highestDiscount the cap on a discount that depends on the order, or null
- * @param minimumOrder the minimum item subtotal
+ * @param minimumOrder the minimum item subtotal. If the coupon has {@link CouponProductRow}s, the
+ *     column is {@link Long#MAX_VALUE} minus that amount
  * @param usableUntil the end date, by which all issued coupons expire, or null
  * @param earlierEnd a time before every old end date that an issued coupon may still have. Set only
  *     while a new end date is being applied to the issued coupons

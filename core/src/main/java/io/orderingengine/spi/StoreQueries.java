@@ -140,6 +140,17 @@ public interface StoreQueries {
   /** Returns a page of coupons. */
   List<CouponRow> coupons(Keyset keyset);
 
+  /**
+   * Returns the products that a coupon lists, in any order. The default implementation scans that
+   * table.
+   */
+  default List<CouponProductRow> couponProducts(long couponId) {
+    return new TableScans(this)
+        .all(Table.COUPON_PRODUCTS)
+        .filter(row -> row.couponId() == couponId)
+        .toList();
+  }
+
   /** Returns a page of a user's issued coupons. */
   List<IssuedCouponRow> issuedCoupons(long userId, Keyset keyset);
 

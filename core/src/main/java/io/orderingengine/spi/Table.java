@@ -130,9 +130,13 @@ public final class Table<R> {
   public static final Table<OrderReplacementRow> ORDER_REPLACEMENTS =
       new Table<>(30, "order_replacement", OrderReplacementRow.class);
 
+  /** The products that coupons are for, or that they exclude. */
+  public static final Table<CouponProductRow> COUPON_PRODUCTS =
+      new Table<>(31, "coupon_product", CouponProductRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(31, "command_key", CommandKeyRow.class);
+      new Table<>(32, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -167,7 +171,8 @@ public final class Table<R> {
           ITEM_EXCHANGES,
           COUPON_CLAIMS,
           ORDER_METADATA,
-          ORDER_REPLACEMENTS);
+          ORDER_REPLACEMENTS,
+          COUPON_PRODUCTS);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

@@ -96,6 +96,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class CouponProducts extends CouponProductsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class CouponEnds extends CouponEndsContract {
     @Override
     protected StoreFixture newFixture() {

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponExpired;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
+import io.orderingengine.coupon.CouponNotOpen;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
@@ -16,6 +19,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventRow;
@@ -324,5 +328,62 @@ public abstract class CouponEndsContract extends StoreContract {
         assertExpires(first, end);
       }
     }
+  }
+
+  @Test
+  @Tag("storage")
+  void stoppedIssuingSurvivesReleasedClaimsAndKeepsHeldCouponsUsable() {
+    CouponId coupon = coupon(100, 5);
+    ProductOptionId mug = option(1_000, 9);
+    UserId holder = user(1_000);
+    IssuedCouponId held = engine.coupons().issue(coupon, holder).orElseThrow().id();
+    UserId leaver = user(1_000);
+    OrderId abandoned =
+        engine.orders().place(cart(leaver, mug, 1).claimCoupon(coupon)).orElseThrow().id();
+    OrderId open =
+        engine.orders().place(cart(user(1_000), mug, 1).claimCoupon(coupon)).orElseThrow().id();
+    var closed = new CouponNotOpen(coupon, null, Instant.EPOCH);
+
+    assertThat(engine.coupons().stopIssuing(coupon).orElseThrow().hasStoppedIssuing()).isTrue();
+    engine.orders().cancel(abandoned).orElseThrow();
+
+    assertRejected(() -> engine.coupons().issue(coupon, leaver), closed);
+    assertRejected(
+        () -> engine.orders().checkout(cart(leaver, mug, 1).claimCoupon(coupon)), closed);
+    assertThat(
+            engine
+                .orders()
+                .checkout(cart(holder, mug, 1).coupon(held))
+                .orElseThrow()
+                .discountAmount())
+        .isEqualTo(Money.of(100));
+    assertThat(engine.orders().pay(open).orElseThrow().discountAmount()).isEqualTo(Money.of(100));
+  }
+
+  @Test
+  void nothingResumesIssuing() {
+    UserId late = user(0);
+    for (Instant end : List.of(Instant.EPOCH, START, START.plusSeconds(60))) {
+      Coupon created =
+          engine.coupons().create(NewCoupon.percent(5, 1).usableUntil(end)).orElseThrow();
+      CouponId coupon = created.id();
+      assertThat(created.hasStoppedIssuing()).isFalse();
+
+      engine.coupons().stopIssuing(coupon).orElseThrow();
+      List<Row> stopped = rows();
+      engine.coupons().stopIssuing(coupon).orElseThrow();
+      assertThat(rows()).as("rows after a repeat").isEqualTo(stopped);
+      engine.coupons().stop(coupon).orElseThrow();
+      engine.coupons().changeEnd(coupon, START.plusSeconds(600)).orElseThrow();
+      engine.coupons().addQuantity(coupon, 5).orElseThrow();
+
+      try (OrderingEngine slow = engine(store, new ContractClock(START.minusSeconds(30)))) {
+        assertRejected(
+            () -> slow.coupons().issue(coupon, late),
+            new CouponNotOpen(coupon, null, Instant.EPOCH));
+      }
+    }
+    var unknown = CouponId.of(987_654_321);
+    assertRejected(() -> engine.coupons().stopIssuing(unknown), new CouponNotFound(unknown));
   }
 }

@@ -5,6 +5,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Changes.Update;
+import io.orderingengine.spi.CouponProductRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
@@ -216,8 +217,8 @@ final class InMemoryCommit {
 
   /**
    * Returns the key of the timeline index that lists the row. The key is the id of the row's user,
-   * product, option or order, or {@link InMemoryTables#SHOP_TIMELINE}. Returns {@link #NO_OWNER} if
-   * no index lists the row.
+   * coupon, product, option or order, or {@link InMemoryTables#SHOP_TIMELINE}. Returns {@link
+   * #NO_OWNER} if no index lists the row.
    */
   private static long owner(Row row) {
     if (row instanceof OrderItemRow item) {
@@ -261,6 +262,9 @@ final class InMemoryCommit {
     }
     if (row instanceof IssuedCouponRow coupon) {
       return coupon.userId();
+    }
+    if (row instanceof CouponProductRow product) {
+      return product.couponId();
     }
     if (row instanceof ProductOptionRow option) {
       return option.productId();

@@ -5,6 +5,7 @@ import io.orderingengine.memory.InMemoryTables.Expiry;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.CouponProductRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
@@ -115,6 +116,11 @@ final class InMemoryQueries implements StoreQueries {
   @Override
   public List<CouponRow> coupons(Keyset keyset) {
     return page(InMemoryTables.SHOP_TIMELINE, Table.COUPONS, keyset, row -> row);
+  }
+
+  @Override
+  public List<CouponProductRow> couponProducts(long couponId) {
+    return rowsOf(Table.COUPON_PRODUCTS, RowIds.of(couponId));
   }
 
   @Override

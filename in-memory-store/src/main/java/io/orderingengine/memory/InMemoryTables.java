@@ -133,8 +133,8 @@ final class InMemoryTables implements ReadIsolation {
   }
 
   /**
-   * Returns the time-ordered index of the rows that belong to a user, product, option or order, or
-   * to the shop itself.
+   * Returns the time-ordered index of the rows that belong to a user, coupon, product, option or
+   * order, or to the shop itself.
    */
   TimelineIndex timeline(long owner) {
     return Objects.requireNonNullElse(timelines.get(owner), TimelineIndex.EMPTY);

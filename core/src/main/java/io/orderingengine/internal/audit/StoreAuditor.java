@@ -5,6 +5,7 @@ import io.orderingengine.audit.Drift;
 import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
 import io.orderingengine.order.Exchange;
+import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
@@ -36,7 +37,7 @@ public final class StoreAuditor {
   private static final int MAX_DRIFTS = 1_000;
 
   /** The number of table scans per pass. Order items and payments are read with their orders. */
-  private static final int SCANS_PER_PASS = 18;
+  private static final int SCANS_PER_PASS = 19;
 
   private final StoreQueries queries;
   private final long lastId;
@@ -49,6 +50,7 @@ public final class StoreAuditor {
   private final ReturnAuditRules returns;
   private final StoreCreditAuditRules credits;
   private final ReplacementAuditRules replacements;
+  private final CouponProductAuditRules couponProducts;
   private final ExchangeAuditRules exchanges = new ExchangeAuditRules(comparisons);
   private int completedScans;
   private long rows;
@@ -61,6 +63,7 @@ public final class StoreAuditor {
     credits = new StoreCreditAuditRules(comparisons, queries);
     returns = new ReturnAuditRules(comparisons, queries);
     replacements = new ReplacementAuditRules(comparisons, queries);
+    couponProducts = new CouponProductAuditRules(comparisons, queries);
   }
 
   /**
@@ -94,7 +97,8 @@ public final class StoreAuditor {
     eachRow(Table.USERS, row -> rules.balances.expected(row.id(), 1));
     eachRow(Table.BALANCES, rules::balance);
     eachRow(Table.BALANCE_HISTORIES, rules::history);
-    eachRow(Table.COUPONS, rules::coupon);
+    eachRow(Table.COUPONS, this::coupon);
+    eachRow(Table.COUPON_PRODUCTS, couponProducts::product);
     eachRow(Table.ISSUED_COUPONS, rules::issuedCoupon);
     eachRow(Table.CUSTOMER_LIMITS, rules::limit);
     eachRow(Table.REFUNDS, this::refund);
@@ -110,6 +114,11 @@ public final class StoreAuditor {
     each(Table.STOCK_ADJUSTMENTS, ORDER_CHUNK_SIZE, chunk -> adjustments(chunk, shortages));
     each(Table.ORDERS, ORDER_CHUNK_SIZE, chunk -> orders(chunk, shortages));
     eachRow(Table.PRODUCT_OPTIONS, row -> option(row, shortages));
+  }
+
+  private void coupon(CouponRow row) {
+    rules.coupon(row);
+    couponProducts.coupon(row);
   }
 
   private void refund(RefundRow row) {
@@ -141,6 +150,7 @@ public final class StoreAuditor {
     whole.forEach(shipments::order);
     whole.forEach(shortages::order);
     ledgers.orders(whole);
+    couponProducts.orders(whole);
     rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();
   }
 

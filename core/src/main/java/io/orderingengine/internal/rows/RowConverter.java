@@ -83,7 +83,7 @@ public final class RowConverter {
   }
 
   public static Coupon coupon(CouponRow row) {
-    CouponTerms terms = terms(row);
+    CouponTerms terms = CouponTermsEncoding.decode(row);
     return new Coupon(
         CouponId.of(row.id()),
         terms.amount(),
@@ -98,15 +98,6 @@ public final class RowConverter {
         row.name(),
         terms,
         row.usableUntil());
-  }
-
-  public static CouponTerms terms(CouponRow row) {
-    Money highest = row.highestDiscount() == null ? null : Money.of(row.highestDiscount());
-    Money minimum = Money.of(row.minimumOrder());
-    return row.percent() > 0
-        ? new CouponTerms(Money.ZERO, (int) row.percent(), highest, minimum)
-        : new CouponTerms(
-            highest == null ? Money.of(row.discountPrice()) : highest, 0, null, minimum);
   }
 
   /**
@@ -125,7 +116,7 @@ public final class RowConverter {
         end,
         row.createdAt(),
         coupon.name(),
-        terms(coupon));
+        CouponTermsEncoding.decode(coupon));
   }
 
   /** Returns the earlier of an issued coupon's own expiry time and its coupon's end date. */

@@ -17,7 +17,7 @@ public record StoreTables(Database database, TablePrefix prefix) {
           "V8__open_work.sql",
           "V9__after_sales.sql",
           "V10__ordinary_checkout.sql",
-          "V11__replaced_orders.sql");
+          "V11__storefront.sql");
 
   /** The schema version that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();

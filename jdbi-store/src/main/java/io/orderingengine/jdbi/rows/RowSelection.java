@@ -132,6 +132,11 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
         "t.%s = %s".formatted(column, parameter), List.of("id"), List.of(value, MAX_ROWS));
   }
 
+  /** Selects a coupon's products in the order of their unique key. */
+  static RowSelection productsOf(long couponId) {
+    return new RowSelection("t.coupon_id = ?", List.of("product_id"), List.of(couponId, MAX_ROWS));
+  }
+
   static RowSelection page(Keyset keyset) {
     return page("", List.of(), keyset);
   }

@@ -8,6 +8,7 @@ import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.CouponProductRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
@@ -480,5 +481,10 @@ public final class SqlStoreQueries implements StoreQueries {
             selection.arguments(),
             (row, context) -> Map.entry(products.read(row, 1), options.read(row, second))),
         ProductRows::new);
+  }
+
+  @Override
+  public List<CouponProductRow> couponProducts(long couponId) {
+    return rows(Table.COUPON_PRODUCTS, RowSelection.productsOf(couponId));
   }
 }

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.command.checkout;
 
 import io.orderingengine.coupon.BelowMinimumOrder;
+import io.orderingengine.coupon.CouponNotApplicable;
 import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.mapper.NewOrderWriter;
@@ -121,7 +122,9 @@ final class CartCheck {
     coupon = new ChosenCoupon(command.coupon(), userId(), context);
     Rejection unusable = coupon.applyTo(price);
     // An amount that lacks an item or the coupon says nothing about what the customer expects.
-    report(isWhole || !(unusable instanceof BelowMinimumOrder) ? unusable : null);
+    boolean dependsOnItems =
+        unusable instanceof BelowMinimumOrder || unusable instanceof CouponNotApplicable;
+    report(isWhole || !dependsOnItems ? unusable : null);
     report(isWhole && unusable == null ? checkExpectedPayment() : null);
     fromBalance =
         price.balancePart(command.paysNow() ? price.payment() : checkout.fromBalance().amount());
@@ -139,6 +142,7 @@ final class CartCheck {
       long unitPrice = own == null ? options.get(priced).price() : own.amount();
       try {
         price.addLine(
+            item.optionId().value(),
             unitPrice,
             item.quantity(),
             checkout.discount(item.optionId()).amount(),
@@ -198,6 +202,10 @@ final class CartCheck {
         Money.of(fromBalance),
         Money.of(price.payment() - fromBalance),
         problems);
+  }
+
+  List<ProductOptionRow> options() {
+    return options;
   }
 
   List<Rejection> problems() {

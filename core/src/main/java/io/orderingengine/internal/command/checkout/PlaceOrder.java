@@ -17,8 +17,11 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Quote;
+import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
@@ -39,7 +42,11 @@ import org.jspecify.annotations.Nullable;
  *     the options are read
  */
 public record PlaceOrder(
-    Checkout checkout, NewOrderWriter.Terms terms, RefundTrackingMode tracking, RowKeys laterKeys)
+    Checkout checkout,
+    NewOrderWriter.Terms terms,
+    RefundTrackingMode tracking,
+    ChosenCoupon.Choice coupon,
+    RowKeys laterKeys)
     implements IdempotentCommand<Order> {
   /** The command kind, which is stored with idempotency keys. */
   public static final String KIND = "order";
@@ -51,7 +58,12 @@ public record PlaceOrder(
 
   /** Creates the initial command, without later keys. */
   public PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTrackingMode tracking) {
-    this(checkout, terms, tracking, NO_KEYS);
+    this(
+        checkout,
+        terms,
+        tracking,
+        new ChosenCoupon.Choice(checkout.issuedCouponId(), checkout.claimedCouponId()),
+        NO_KEYS);
   }
 
   @Override
@@ -71,9 +83,9 @@ public record PlaceOrder(
 
   @Override
   public void describe(Fingerprint fingerprint) {
-    IssuedCouponId coupon = checkout.issuedCouponId();
+    IssuedCouponId held = checkout.issuedCouponId();
     Money expected = checkout.expectedTotal();
-    fingerprint.flag(paysNow()).number(coupon == null ? null : coupon.value());
+    fingerprint.flag(paysNow()).number(held == null ? null : held.value());
     fingerprint.number(expected == null ? null : expected.amount()).text(checkout.externalId());
     CheckoutItem[] items = checkout.items().toArray(CheckoutItem[]::new);
     Arrays.sort(items, BY_OPTION);
@@ -140,10 +152,6 @@ public record PlaceOrder(
     return !debits() || !checkout.metadata().isEmpty();
   }
 
-  ChosenCoupon.Choice coupon() {
-    return new ChosenCoupon.Choice(checkout.issuedCouponId(), checkout.claimedCouponId());
-  }
-
   @Override
   public RowKeys keys() {
     RowKeys.Builder keys = RowKeys.builder();
@@ -153,7 +161,7 @@ public record PlaceOrder(
     if (readsUser()) {
       keys.row(Table.USERS, userId());
     }
-    coupon().addKeys(userId(), keys);
+    coupon.addKeys(userId(), keys);
     keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(checkout.items(), item -> item.optionId().value()));
     RowKeys own = assignedIds().addKeys(keys).build();
     return laterKeys.size() == 0 ? own : RowKeys.union(List.of(own, laterKeys));
@@ -170,9 +178,9 @@ public record PlaceOrder(
     checkout.validate();
     var cart = new CartCheck(this, context);
     if (cart.problems().isEmpty()) {
-      PlaceOrder next = withKeys(cart.laterKeys());
+      Function<StoreQueries, PlaceOrder> next = followUp(cart, context);
       if (next != null) {
-        return Decision.continueWith(next);
+        return new Decision.NeedsRows<>(next::apply);
       }
       cart.checkTerms();
     }
@@ -184,11 +192,24 @@ public record PlaceOrder(
         context, OrderConverter.order(order, /* hidesToReturn= */ false), order.id());
   }
 
-  /** Returns the command that reads these later keys, or null if this command does. */
-  private @Nullable PlaceOrder withKeys(RowKeys needed) {
-    return needed.uniqueKeys().equals(laterKeys.uniqueKeys())
-        ? null
-        : new PlaceOrder(checkout, terms, tracking, needed);
+  /**
+   * Returns the lookup of the command that has what only the first read can tell: the later keys
+   * and the coupon's scope. Returns null if this command has both.
+   */
+  private @Nullable Function<StoreQueries, PlaceOrder> followUp(CartCheck cart, Rows rows) {
+    RowKeys needed = cart.laterKeys();
+    CouponRow unread = coupon.withUnreadScope(rows);
+    if (unread == null && needed.uniqueKeys().equals(laterKeys.uniqueKeys())) {
+      return null;
+    }
+    List<ProductOptionRow> options = cart.options();
+    return queries ->
+        new PlaceOrder(
+            checkout,
+            terms,
+            tracking,
+            unread == null ? coupon : coupon.withScope(unread, options, queries),
+            needed);
   }
 
   /**
@@ -215,9 +236,9 @@ public record PlaceOrder(
     public Decision<Quote> decide(DecisionContext context) {
       order.checkout.validate();
       var cart = new CartCheck(order, context);
-      PlaceOrder next = order.withKeys(cart.laterKeys());
+      Function<StoreQueries, PlaceOrder> next = order.followUp(cart, context);
       if (next != null) {
-        return Decision.continueWith(next.quote(firstProblem));
+        return new Decision.NeedsRows<>(queries -> next.apply(queries).quote(firstProblem));
       }
       cart.checkTerms();
       if (firstProblem != null) {

@@ -1,5 +1,7 @@
 package io.orderingengine.internal.command.coupon;
 
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductNotFound;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.NewCoupon;
@@ -8,13 +10,15 @@ import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.rows.CouponProductRows;
+import io.orderingengine.internal.rows.CouponTermsEncoding;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +47,14 @@ public record CreateCoupon(NewCoupon coupon) implements IdempotentCommand<Coupon
       fingerprint.number(terms.atMost() == null ? null : terms.atMost().amount());
     }
     assignedIds().describe(fingerprint);
+    if (listsProducts()) {
+      fingerprint.text("products").flag(coupon.products().excluded());
+      coupon.products().ids().forEach(product -> fingerprint.number(product.value()));
+    }
+  }
+
+  private boolean listsProducts() {
+    return !coupon.products().ids().isEmpty();
   }
 
   private AssignedIds assignedIds() {
@@ -52,7 +64,8 @@ public record CreateCoupon(NewCoupon coupon) implements IdempotentCommand<Coupon
 
   @Override
   public RowKeys keys() {
-    return assignedIds().addKeys(RowKeys.builder()).build();
+    RowIds products = RowIds.of(coupon.products().ids(), ProductId::value);
+    return assignedIds().addKeys(RowKeys.builder().rows(Table.PRODUCTS, products)).build();
   }
 
   @Override
@@ -61,25 +74,26 @@ public record CreateCoupon(NewCoupon coupon) implements IdempotentCommand<Coupon
     if (taken != null) {
       return Decision.reject(taken);
     }
+    for (ProductId product : coupon.products().ids()) {
+      if (context.find(Table.PRODUCTS, product.value()) == null) {
+        return Decision.reject(new ProductNotFound(product));
+      }
+    }
     CouponRow row =
         row(assignedIds().idOrNext(context), context.now())
             .validFor(coupon.lastsUntilEnd() ? null : coupon.validity());
     context.insert(Table.COUPONS, row);
+    CouponProductRows.insert(row.id(), coupon.products(), context);
     context.emit(EventType.COUPON_CREATED, row.id(), 0, row.openingQuantity());
     return Decision.accept(context, RowConverter.coupon(row), row.id());
   }
 
-  /**
-   * Creates the coupon's row, without its validity period. If the discount depends on the order,
-   * the row's fixed discount is 0. Older engine versions read only the fixed discount, and would
-   * grant a non-zero value on every order.
-   */
+  /** Creates the coupon's row, without its validity period. */
   private CouponRow row(long id, Instant now) {
-    CouponTerms terms = coupon.terms();
-    Money highest = terms.percent() == 0 ? terms.amount() : terms.atMost();
+    var terms = CouponTermsEncoding.of(coupon.terms(), listsProducts());
     return new CouponRow(
         id,
-        terms.dependsOnOrder() ? 0 : terms.amount().amount(),
+        terms.discountPrice(),
         coupon.quantity(),
         coupon.quantity(),
         /* validityMicros= */ 0,
@@ -90,8 +104,8 @@ public record CreateCoupon(NewCoupon coupon) implements IdempotentCommand<Coupon
         now,
         coupon.name(),
         terms.percent(),
-        terms.dependsOnOrder() && highest != null ? (Long) highest.amount() : null,
-        terms.minimumOrder().amount(),
+        terms.highestDiscount(),
+        terms.minimumOrder(),
         coupon.usableUntil(),
         /* earlierEnd= */ null);
   }

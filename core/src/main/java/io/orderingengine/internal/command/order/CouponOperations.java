@@ -5,9 +5,13 @@ import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.mapper.OrderResults;
 import io.orderingengine.internal.order.model.CustomerCoupon;
+import io.orderingengine.internal.order.model.Line;
 import io.orderingengine.internal.order.model.SalesOrder;
+import io.orderingengine.internal.rows.CouponProductRows;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.CouponClaimRow;
+import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.value.Rejection;
 import java.util.function.Function;
@@ -45,7 +49,8 @@ public final class CouponOperations {
   }
 
   /**
-   * Only the user's issued coupon tells the key of an earlier claim, so that takes a second read.
+   * Only the user's issued coupon tells the key of an earlier claim, and only the coupon tells
+   * whether it lists products, so both take a second read.
    */
   private static OrderOperation<Order> of(
       Use use, ChosenCoupon.Choice choice, @Nullable UniqueKey<CouponClaimRow> claim) {
@@ -58,9 +63,20 @@ public final class CouponOperations {
             update -> {
               UniqueKey<CouponClaimRow> needed =
                   choice.claimKey(update.order().facts().userId(), update.context());
-              return needed == null || needed.equals(claim)
-                  ? update.decide(call(use, choice, update))
-                  : update.continueWith(queries -> of(use, choice, needed));
+              CouponRow unread = choice.withUnreadScope(update.context());
+              if (unread == null && (needed == null || needed.equals(claim))) {
+                return update.decide(call(use, choice, update));
+              }
+              RowIds options = RowIds.of(update.order().facts().goods().lines(), Line::optionId);
+              return update.continueWith(
+                  queries ->
+                      of(
+                          use,
+                          unread == null
+                              ? choice
+                              : choice.withScope(
+                                  unread, CouponProductRows.options(options, queries), queries),
+                          needed));
             })
         .keyed(fingerprint -> describe(choice, fingerprint), OrderResults::readOrder);
   }

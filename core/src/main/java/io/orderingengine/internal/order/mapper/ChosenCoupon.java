@@ -7,15 +7,21 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.internal.order.model.CartPrice;
 import io.orderingengine.internal.order.model.CustomerCoupon;
 import io.orderingengine.internal.rows.CouponIssuer;
+import io.orderingengine.internal.rows.CouponProductRows;
+import io.orderingengine.internal.rows.CouponTermsEncoding;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.value.Rejection;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +30,42 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChosenCoupon {
 
-  /** What the caller has named: an issued coupon, a coupon to claim, or neither. */
-  public record Choice(@Nullable IssuedCouponId held, @Nullable CouponId claimed) {
+  /**
+   * What the caller has named: an issued coupon, a coupon to claim, or neither.
+   *
+   * @param scope the options that a coupon for certain products discounts; null until it is read,
+   *     and for an ordinary coupon
+   */
+  public record Choice(
+      @Nullable IssuedCouponId held,
+      @Nullable CouponId claimed,
+      CustomerCoupon.@Nullable Scope scope) {
+    public Choice(@Nullable IssuedCouponId held, @Nullable CouponId claimed) {
+      this(held, claimed, null);
+    }
+
+    /** Returns the coupon if the decision first needs {@link #withScope}, or null. */
+    public @Nullable CouponRow withUnreadScope(Rows rows) {
+      CouponRow coupon = scope == null ? coupon(rows) : null;
+      return coupon != null && CouponTermsEncoding.listsProducts(coupon) ? coupon : null;
+    }
+
+    private @Nullable CouponRow coupon(Rows rows) {
+      if (held == null) {
+        return claimed == null ? null : rows.find(Table.COUPONS, claimed.value());
+      }
+      IssuedCouponRow issued = rows.find(Table.ISSUED_COUPONS, held.value());
+      return issued == null ? null : rows.find(Table.COUPONS, issued.couponId());
+    }
+
+    /** Reads which of these options the coupon discounts. */
+    public Choice withScope(
+        CouponRow coupon, List<ProductOptionRow> options, StoreQueries queries) {
+      Set<Long> eligible =
+          CouponProductRows.eligible(CouponProductRows.read(coupon, queries), options);
+      return new Choice(
+          held, claimed, new CustomerCoupon.Scope(CouponId.of(coupon.id()), eligible));
+    }
 
     public void addKeys(long userId, RowKeys.Builder keys) {
       if (held != null) {
@@ -58,7 +98,10 @@ public final class ChosenCoupon {
   /** Set if the coupon has yet to be issued. */
   private @Nullable CouponIssuer issuer;
 
-  /** Finds the coupon. The command's keys must include the choice's keys and its claim key. */
+  /**
+   * Finds the coupon. The command's keys must include the choice's keys and its claim key, and the
+   * choice must have its scope.
+   */
   public ChosenCoupon(Choice choice, long userId, DecisionContext context) {
     this.userId = userId;
     this.context = context;
@@ -68,13 +111,15 @@ public final class ChosenCoupon {
       coupon =
           issued == null
               ? null
-              : OrderCoupons.decode(issued, context.get(Table.COUPONS, issued.couponId()));
+              : OrderCoupons.decode(
+                  issued, context.get(Table.COUPONS, issued.couponId()), choice.scope);
     } else if (choice.claimed != null) {
-      unavailable = claim(choice.claimed, choice.claimKey(userId, context));
+      unavailable = claim(choice.claimed, choice);
     }
   }
 
-  private @Nullable Rejection claim(CouponId claimed, @Nullable UniqueKey<CouponClaimRow> claim) {
+  private @Nullable Rejection claim(CouponId claimed, Choice choice) {
+    UniqueKey<CouponClaimRow> claim = choice.claimKey(userId, context);
     CouponRow row = context.find(Table.COUPONS, claimed.value());
     if (row == null) {
       return new CouponNotFound(claimed);
@@ -96,7 +141,7 @@ public final class ChosenCoupon {
       issued = source.draft();
     }
     id = IssuedCouponId.of(issued.id());
-    coupon = OrderCoupons.decode(issued, row);
+    coupon = OrderCoupons.decode(issued, row, choice.scope);
     return null;
   }
 
@@ -113,6 +158,10 @@ public final class ChosenCoupon {
   /** Returns the issued coupon's row, which may not be stored yet, or null. */
   public @Nullable IssuedCouponRow issued() {
     return issued;
+  }
+
+  boolean listsProducts() {
+    return coupon != null && coupon.scope() != null;
   }
 
   @Nullable CustomerCoupon coupon() {

@@ -85,6 +85,11 @@ public record NewOrderWriter(
     return fromBalance == price.payment();
   }
 
+  /** A later change of coupon needs these discounts, and so does the audit of eligible lines. */
+  private boolean storesOwnDiscounts() {
+    return !isPaid() || coupon.listsProducts();
+  }
+
   private List<OrderItemRow> writeItems(long orderId) {
     List<Line.Price> lines = price.lines();
     Map<Long, Long> limits =
@@ -119,7 +124,7 @@ public record NewOrderWriter(
         option.itemName(),
         limit,
         nullIfZero(line.charge()),
-        /* ownDiscount= */ isPaid() ? null : nullIfZero(line.ownDiscount()),
+        /* ownDiscount= */ storesOwnDiscounts() ? nullIfZero(line.ownDiscount()) : null,
         /* shipped= */ null,
         /* returned= */ null);
   }
@@ -171,7 +176,7 @@ public record NewOrderWriter(
         /* settledAmount= */ null,
         /* couponId= */ issued == null ? 0 : issued.couponId(),
         /* isExpired= */ false,
-        /* ownDiscount= */ paid ? null : price.orderDiscount(),
+        /* ownDiscount= */ storesOwnDiscounts() ? (Long) price.orderDiscount() : null,
         /* openPayments= */ null);
   }
 }

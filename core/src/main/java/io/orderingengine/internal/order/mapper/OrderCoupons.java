@@ -6,6 +6,7 @@ import io.orderingengine.internal.order.model.CustomerCoupon;
 import io.orderingengine.internal.order.model.Effects;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.rows.CouponIssuer;
+import io.orderingengine.internal.rows.CouponTermsEncoding;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponClaimRow;
@@ -25,12 +26,14 @@ public final class OrderCoupons implements CustomerCoupon.Lookup {
     this.context = context;
   }
 
-  static CustomerCoupon decode(IssuedCouponRow issued, CouponRow coupon) {
+  static CustomerCoupon decode(
+      IssuedCouponRow issued, CouponRow coupon, CustomerCoupon.@Nullable Scope scope) {
     return new CustomerCoupon(
         issued.userId(),
         issued.status() == IssuedCouponStatus.USED,
         RowConverter.effectiveExpiry(issued.expiredAt(), coupon),
-        RowConverter.terms(coupon));
+        CouponTermsEncoding.decode(coupon),
+        scope);
   }
 
   /** Finds the coupon that the order is to use next. */
@@ -39,14 +42,19 @@ public final class OrderCoupons implements CustomerCoupon.Lookup {
     return chosen;
   }
 
-  /** {@inheritDoc} It must be the chosen coupon, or among the command's keys. */
+  /**
+   * {@inheritDoc} It must be the chosen coupon, or among the command's keys. Only the chosen coupon
+   * has its scope.
+   */
   @Override
   public @Nullable CustomerCoupon find(long issuedCouponId) {
     if (chosen != null && IssuedCouponId.of(issuedCouponId).equals(chosen.id())) {
       return chosen.coupon();
     }
     IssuedCouponRow issued = context.find(Table.ISSUED_COUPONS, issuedCouponId);
-    return issued == null ? null : decode(issued, context.get(Table.COUPONS, issued.couponId()));
+    return issued == null
+        ? null
+        : decode(issued, context.get(Table.COUPONS, issued.couponId()), null);
   }
 
   /** Returns {@link OrderRow#couponId} after a change of the coupon. */

@@ -3,6 +3,7 @@ package io.orderingengine.internal.order.model;
 import io.orderingengine.coupon.BelowMinimumOrder;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponExpired;
+import io.orderingengine.coupon.CouponNotApplicable;
 import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponNotFound;
@@ -10,7 +11,10 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +27,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Discounts apply only to the goods, in that sequence, and never exceed their price. The order's
- * discount and the coupon's are split among the lines in proportion to their discounted prices.
+ * discount and the coupon's are split among the lines in proportion to their discounted prices. If
+ * the coupon is only for some of the lines, the order's discount is split first, and the coupon
+ * applies to what those lines still cost.
  */
 public final class CartPrice {
   private final List<Item> items;
@@ -34,7 +40,10 @@ public final class CartPrice {
   private long orderDiscount;
   private long couponDiscount;
 
-  private record Item(long unitPrice, long quantity, long discount, long charge) {
+  /** What the coupon can discount of each line, or null if the coupon is for all lines. */
+  private long @Nullable [] couponBase;
+
+  private record Item(long optionId, long unitPrice, long quantity, long discount, long charge) {
     long net() {
       return unitPrice * quantity - discount;
     }
@@ -55,10 +64,10 @@ public final class CartPrice {
    *
    * @throws ArithmeticException if the total would overflow; the line is then left out
    */
-  public void addLine(long unitPrice, long quantity, long discount, long charge) {
+  public void addLine(long optionId, long unitPrice, long quantity, long discount, long charge) {
     long price = Math.multiplyExact(unitPrice, quantity);
     total = Math.addExact(total, Math.addExact(price, charge));
-    var item = new Item(unitPrice, quantity, Math.min(price, discount), charge);
+    var item = new Item(optionId, unitPrice, quantity, Math.min(price, discount), charge);
     items.add(item);
     goods += price;
     lineDiscounts += item.discount;
@@ -84,24 +93,69 @@ public final class CartPrice {
     if (!now.isBefore(coupon.expiresAt())) {
       return new CouponExpired(id, coupon.expiresAt());
     }
-    CouponTerms terms = coupon.terms();
-    Money discounted = Money.of(goods - lineDiscounts - orderDiscount);
-    if (discounted.amount() < terms.minimumOrder().amount()) {
-      return new BelowMinimumOrder(id, terms.minimumOrder(), discounted);
+    CustomerCoupon.Scope scope = coupon.scope();
+    if (scope != null
+        && items.stream().noneMatch(item -> scope.optionIds().contains(item.optionId))) {
+      return new CouponNotApplicable(id, scope.couponId());
     }
-    couponDiscount = terms.discountOn(discounted).amount();
+    CouponTerms terms = coupon.terms();
+    if (discountedGoods() < terms.minimumOrder().amount()) {
+      return new BelowMinimumOrder(id, terms.minimumOrder(), Money.of(discountedGoods()));
+    }
+    deductCoupon(terms, scope == null ? null : scope.optionIds());
     return null;
   }
 
-  /** Returns the price of each line, with its share of all discounts. */
-  public List<Line.Price> lines() {
+  private long discountedGoods() {
+    return goods - lineDiscounts - orderDiscount;
+  }
+
+  /**
+   * Deducts the discount of a coupon whose conditions are met.
+   *
+   * @param eligible the ids of the options that get the discount, or null for all
+   */
+  public void deductCoupon(CouponTerms terms, @Nullable Set<Long> eligible) {
+    if (eligible == null
+        || items.stream().allMatch(item -> item.net() == 0 || eligible.contains(item.optionId))) {
+      couponDiscount = terms.discountOn(Money.of(discountedGoods())).amount();
+      return;
+    }
+    long[] base = netPrices();
+    long[] orderShares = DiscountShares.of(orderDiscount, base);
+    for (int i = 0; i < base.length; i++) {
+      base[i] = eligible.contains(items.get(i).optionId) ? base[i] - orderShares[i] : 0;
+    }
+    var withoutMinimum =
+        new CouponTerms(terms.amount(), terms.percent(), terms.atMost(), Money.ZERO);
+    couponDiscount = withoutMinimum.discountOn(Money.of(LongStream.of(base).sum())).amount();
+    couponBase = base;
+  }
+
+  private long[] netPrices() {
     long[] net = new long[items.size()];
     for (int i = 0; i < net.length; i++) {
       net[i] = items.get(i).net();
     }
-    long[] shares = DiscountShares.of(orderDiscount + couponDiscount, net);
-    List<Line.Price> lines = new ArrayList<>(net.length);
-    for (int i = 0; i < net.length; i++) {
+    return net;
+  }
+
+  /** Returns each line's share of the order's discount and the coupon's. */
+  private long[] shares() {
+    if (couponBase == null) {
+      return DiscountShares.of(orderDiscount + couponDiscount, netPrices());
+    }
+    long[] shares = DiscountShares.of(orderDiscount, netPrices());
+    long[] couponShares = DiscountShares.of(couponDiscount, couponBase);
+    Arrays.setAll(shares, i -> shares[i] + couponShares[i]);
+    return shares;
+  }
+
+  /** Returns the price of each line, with its share of all discounts. */
+  public List<Line.Price> lines() {
+    long[] shares = shares();
+    List<Line.Price> lines = new ArrayList<>(shares.length);
+    for (int i = 0; i < shares.length; i++) {
       Item item = items.get(i);
       lines.add(
           new Line.Price(item.unitPrice, item.discount, item.discount + shares[i], item.charge));

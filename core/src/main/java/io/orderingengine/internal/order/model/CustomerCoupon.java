@@ -1,11 +1,20 @@
 package io.orderingengine.internal.order.model;
 
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponTerms;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The values of an issued coupon that pricing needs. */
-public record CustomerCoupon(long userId, boolean isUsed, Instant expiresAt, CouponTerms terms) {
+/**
+ * The values of an issued coupon that pricing needs.
+ *
+ * @param scope which options get the discount, or null if all do
+ */
+public record CustomerCoupon(
+    long userId, boolean isUsed, Instant expiresAt, CouponTerms terms, @Nullable Scope scope) {
+  /** The options of one cart or order that a coupon for certain products discounts. */
+  public record Scope(CouponId couponId, Set<Long> optionIds) {}
 
   /** Finds issued coupons. */
   @FunctionalInterface

@@ -22,7 +22,8 @@ final class Repricing {
     price = new CartPrice(lines.size());
     for (Line line : lines) {
       Line.Price old = line.price();
-      price.addLine(old.perUnit(), line.units().ordered(), old.ownDiscount(), old.charge());
+      price.addLine(
+          line.optionId(), old.perUnit(), line.units().ordered(), old.ownDiscount(), old.charge());
     }
     price.addFee(order.pricing().total() - price.total());
     price.discountOrder(Objects.requireNonNullElse(order.pricing().ownDiscount(), 0L));

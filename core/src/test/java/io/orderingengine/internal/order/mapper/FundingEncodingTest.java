@@ -75,7 +75,7 @@ class FundingEncodingTest {
   @Test
   void choiceAboveDiscountedPriceIsLowered() {
     var terms = new CouponTerms(Money.of(2_700), 0, null, Money.ZERO);
-    var coupon = new CustomerCoupon(0, false, Instant.MAX, terms);
+    var coupon = new CustomerCoupon(0, false, Instant.MAX, terms, null);
     TestRows rows =
         placedWith500Points().change(o -> o.applyCoupon(IssuedCouponId.of(5), id -> coupon));
     assertColumns(rows, null, 300L, new Funding(300, 300, 0, 0, false));

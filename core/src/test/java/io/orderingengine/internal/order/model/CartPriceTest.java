@@ -12,15 +12,15 @@ final class CartPriceTest {
   private final CartPrice cart = new CartPrice(2);
 
   private void apply(NewCoupon coupon) {
-    var issued = new CustomerCoupon(7, false, Instant.MAX, coupon.terms());
+    var issued = new CustomerCoupon(7, false, Instant.MAX, coupon.terms(), null);
     assertThat(cart.applyCoupon(IssuedCouponId.of(1), issued, 7, Instant.EPOCH)).isNull();
   }
 
   @Test
   void discountsApplyInSequenceAndOnlyToTheGoods() {
     cart.addFee(500);
-    cart.addLine(600, 2, 200, 120);
-    cart.addLine(3_000, 1, 0, 300);
+    cart.addLine(1, 600, 2, 200, 120);
+    cart.addLine(2, 3_000, 1, 0, 300);
     cart.discountOrder(400);
     apply(NewCoupon.percent(10, 1));
 
@@ -36,8 +36,8 @@ final class CartPriceTest {
 
   @Test
   void discountsNeverExceedPriceOfGoods() {
-    cart.addLine(1_000, 1, 1_500, 0);
-    cart.addLine(2_000, 1, 300, 0);
+    cart.addLine(3, 1_000, 1, 1_500, 0);
+    cart.addLine(4, 2_000, 1, 300, 0);
     cart.discountOrder(5_000);
 
     assertThat(cart.orderDiscount()).isEqualTo(1_700);
@@ -49,7 +49,7 @@ final class CartPriceTest {
 
   @Test
   void balancePaysAtMostThePayment() {
-    cart.addLine(1_000, 1, 100, 0);
+    cart.addLine(5, 1_000, 1, 100, 0);
 
     assertThat(cart.balancePart(899)).isEqualTo(899);
     assertThat(cart.balancePart(901)).isEqualTo(900);
@@ -57,9 +57,9 @@ final class CartPriceTest {
 
   @Test
   void lineThatOverflowsTheTotalIsLeftOut() {
-    cart.addLine(1, 1, 0, 0);
+    cart.addLine(6, 1, 1, 0, 0);
 
-    assertThatThrownBy(() -> cart.addLine(Long.MAX_VALUE, 1, 5, 0))
+    assertThatThrownBy(() -> cart.addLine(7, Long.MAX_VALUE, 1, 5, 0))
         .isInstanceOf(ArithmeticException.class);
     assertThat(cart.payment()).isOne();
     assertThat(cart.lines()).hasSize(1);

@@ -65,7 +65,7 @@ class CouponsTest {
   }
 
   private void issue(IssuedCouponId id, CouponTerms terms) {
-    issued.put(id.value(), new CustomerCoupon(USER, false, Instant.MAX, terms));
+    issued.put(id.value(), new CustomerCoupon(USER, false, Instant.MAX, terms, null));
   }
 
   private static List<Long> shares(TestOrder order) {
@@ -209,15 +209,15 @@ class CouponsTest {
   void couponMustBeIssuedToCustomer() {
     TestOrder order =
         placed().withCoupon().rejects(this::applyOther, new IssuedCouponNotFound(OTHER));
-    issued.put(OTHER.value(), new CustomerCoupon(USER + 1, false, Instant.MAX, off(900)));
+    issued.put(OTHER.value(), new CustomerCoupon(USER + 1, false, Instant.MAX, off(900), null));
     order.rejects(this::applyOther, new IssuedCouponNotFound(OTHER));
   }
 
   @Test
   void couponMustBeUnusedAndUnexpired() {
-    issued.put(OTHER.value(), new CustomerCoupon(USER, true, NOW, off(900)));
+    issued.put(OTHER.value(), new CustomerCoupon(USER, true, NOW, off(900), null));
     placed().rejects(this::applyOther, new CouponAlreadyUsed(OTHER));
-    issued.put(OTHER.value(), new CustomerCoupon(USER, false, NOW, off(900)));
+    issued.put(OTHER.value(), new CustomerCoupon(USER, false, NOW, off(900), null));
     placed().rejects(this::applyOther, new CouponExpired(OTHER, NOW));
   }
 

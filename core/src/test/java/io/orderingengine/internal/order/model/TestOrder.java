@@ -128,7 +128,7 @@ final class TestOrder {
   /** Applies {@link #COUPON}, which takes 600 off. */
   TestOrder withCoupon() {
     var terms = new CouponTerms(Money.of(600), 0, null, Money.ZERO);
-    var coupon = new CustomerCoupon(USER, false, Instant.MAX, terms);
+    var coupon = new CustomerCoupon(USER, false, Instant.MAX, terms, null);
     return accepts(o -> o.applyCoupon(COUPON, id -> coupon));
   }
 

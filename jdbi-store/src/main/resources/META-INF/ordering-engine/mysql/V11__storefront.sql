@@ -1,4 +1,4 @@
--- The links between replaced orders and their successors. It only adds, so processes of version 10 keep running.
+-- The links between replaced orders and their successors, and the products of coupons. It only adds, so processes of version 10 keep running.
 
 CREATE TABLE IF NOT EXISTS ${prefix}order_replacement (
   id BIGINT NOT NULL,
@@ -10,6 +10,17 @@ CREATE TABLE IF NOT EXISTS ${prefix}order_replacement (
   CONSTRAINT ${prefix}order_replacement_replaced_key UNIQUE (replaced_order_id),
   INDEX ${prefix}order_replacement_order_id (order_id, id),
   CONSTRAINT ${prefix}order_replacement_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
+) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_0900_bin;
+
+CREATE TABLE IF NOT EXISTS ${prefix}coupon_product (
+  id BIGINT NOT NULL,
+  coupon_id BIGINT NOT NULL,
+  product_id BIGINT NOT NULL,
+  is_excluded BOOLEAN NOT NULL,
+  created_at DATETIME(6) NOT NULL,
+  CONSTRAINT ${prefix}coupon_product_pk PRIMARY KEY (id),
+  CONSTRAINT ${prefix}coupon_product_key UNIQUE (coupon_id, product_id),
+  CONSTRAINT ${prefix}coupon_product_coupon_id_fk FOREIGN KEY (coupon_id) REFERENCES ${prefix}coupon (id)
 ) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_0900_bin;
 
 INSERT IGNORE INTO ${prefix}schema_version (version, installed_at) VALUES (-11, UTC_TIMESTAMP(6));

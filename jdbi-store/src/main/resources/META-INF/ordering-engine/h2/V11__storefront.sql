@@ -1,4 +1,4 @@
--- The links between replaced orders and their successors. It only adds, so processes of version 10 keep running.
+-- The links between replaced orders and their successors, and the products of coupons. It only adds, so processes of version 10 keep running.
 
 CREATE TABLE IF NOT EXISTS ${prefix}order_replacement (
   id BIGINT NOT NULL,
@@ -11,6 +11,17 @@ CREATE TABLE IF NOT EXISTS ${prefix}order_replacement (
   CONSTRAINT ${prefix}order_replacement_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
 );
 CREATE INDEX IF NOT EXISTS ${prefix}order_replacement_order_id ON ${prefix}order_replacement (order_id, id);
+
+CREATE TABLE IF NOT EXISTS ${prefix}coupon_product (
+  id BIGINT NOT NULL,
+  coupon_id BIGINT NOT NULL,
+  product_id BIGINT NOT NULL,
+  is_excluded BOOLEAN NOT NULL,
+  created_at TIMESTAMP(6) WITH TIME ZONE NOT NULL,
+  CONSTRAINT ${prefix}coupon_product_pk PRIMARY KEY (id),
+  CONSTRAINT ${prefix}coupon_product_key UNIQUE (coupon_id, product_id),
+  CONSTRAINT ${prefix}coupon_product_coupon_id_fk FOREIGN KEY (coupon_id) REFERENCES ${prefix}coupon (id)
+);
 
 INSERT INTO ${prefix}schema_version (version, installed_at)
 SELECT -11, CURRENT_TIMESTAMP WHERE NOT EXISTS (SELECT 1 FROM ${prefix}schema_version WHERE version = -11);

@@ -1,0 +1,35 @@
+package io.orderingengine.internal.command.coupon;
+
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.event.EventSubtype;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.spi.CouponRow;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * Ends a coupon's issuing period at the epoch. Unlike the current time, that closes the period for
+ * every clock, and {@link ChangeCouponEnd} never mistakes it for the coupon's end date.
+ */
+public record StopIssuing(CouponId id) implements CouponCommand {
+  @Override
+  public String kind() {
+    return "stop-issuing";
+  }
+
+  @Override
+  public Decision<Coupon> decide(CouponRow row, DecisionContext context) {
+    var after = new CouponRowBuilder(row);
+    after.issueUntil = Instant.EPOCH;
+    if (Instant.EPOCH.equals(row.usableUntil())) { // an imported coupon that had been deleted
+      after.usableUntil = Instant.EPOCH.plus(1, ChronoUnit.MICROS);
+    }
+    if (after.build().equals(row)) {
+      return unchanged(row, context);
+    }
+    after.modifiedAt = context.now();
+    return update(row, after.build(), EventSubtype.COUPON_END_CHANGED, context);
+  }
+}
