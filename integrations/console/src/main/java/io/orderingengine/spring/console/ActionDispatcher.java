@@ -31,6 +31,7 @@ final class ActionDispatcher implements FormPage {
     this.actionLog = actionLog;
     var catalog = new CatalogActions(engine);
     add("stop-coupon", Message.STOP_COUPON, catalog::stopCoupon);
+    add("stop-issuing", Message.STOP_ISSUING, catalog::stopIssuing);
     add("sale", Message.TAKE_OFF_SALE, catalog::changeSale);
     add("on-sale", Message.PUT_ON_SALE, catalog::changeSale);
     add("price", Message.CHANGE_PRICE, catalog::changePrice);

@@ -27,6 +27,7 @@ enum ActionResultType {
   PAYMENT_KNOWN(Message.PAYMENT_KNOWN),
   PAYMENT_REPEATED(Message.PAYMENT_REPEATED),
   COUPON_STOPPED(Message.STOP_COUPON_DONE),
+  ISSUING_STOPPED(Message.STOP_ISSUING_DONE),
   RETRY_SCHEDULED(Message.RETRY_DONE);
 
   /** The notices that need no page of their own, and so follow a redirect. */

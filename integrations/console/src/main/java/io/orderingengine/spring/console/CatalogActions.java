@@ -32,21 +32,32 @@ record CatalogActions(OrderingEngine engine) {
    * stopped, because an earlier attempt may have failed halfway.
    */
   PreparedAction stopCoupon(PageContext context) {
-    Coupon coupon = context.require(engine.coupons().find(CouponId.of(context.id("id"))));
-    var html = new LocalizedHtml(context);
-    Html facts =
-        html.definitionList(
-            Message.COUPON, EntityDetails.name(coupon),
-            Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
-            Message.LEFT, EntityDetails.remainingQuantity(coupon),
-            Message.EXPIRES, coupon.usableUntil());
-    String address = EntityType.COUPON.url(coupon.id().value());
+    Coupon coupon = coupon(context);
     return new PreparedAction(
-        new ActionTarget(address, EntityDetails.name(coupon), coupon.id(), facts, Html.NOTHING),
-        html.hint(Message.STOP_COUPON_HINT),
+        target(context, coupon),
+        new LocalizedHtml(context).hint(Message.STOP_COUPON_HINT),
         () ->
             PreparedAction.runMultiCommit(() -> engine.coupons().stop(coupon.id()))
                 .map(stopped -> ActionResult.of(ActionResultType.COUPON_STOPPED)));
+  }
+
+  PreparedAction stopIssuing(PageContext context) {
+    Coupon coupon = coupon(context);
+    return new PreparedAction(
+            target(context, coupon),
+            new LocalizedHtml(context).hint(Message.STOP_ISSUING_HINT),
+            () ->
+                coupon.hasStoppedIssuing()
+                    ? UNCHANGED
+                    : engine
+                        .coupons()
+                        .stopIssuing(coupon.id())
+                        .map(stopped -> ActionResult.of(ActionResultType.ISSUING_STOPPED)))
+        .offeredIf(!coupon.hasStoppedIssuing(), context.translate(Message.STOP_ISSUING_DONE));
+  }
+
+  private Coupon coupon(PageContext context) {
+    return context.require(engine.coupons().find(CouponId.of(context.id("id"))));
   }
 
   PreparedAction changeSale(PageContext context) {
@@ -190,5 +201,17 @@ record CatalogActions(OrderingEngine engine) {
                 Message.FOR_SALE, option.forSale());
     String address = EntityType.OPTION.url(option.id().value());
     return new ActionTarget(address, name, seen, tag("div", facts, List.of(more)), Html.NOTHING);
+  }
+
+  private static ActionTarget target(PageContext context, Coupon coupon) {
+    Html facts =
+        new LocalizedHtml(context)
+            .definitionList(
+                Message.COUPON, EntityDetails.name(coupon),
+                Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
+                Message.LEFT, CouponDetails.remainingQuantity(coupon),
+                Message.EXPIRES, CouponDetails.endDate(coupon));
+    String address = EntityType.COUPON.url(coupon.id().value());
+    return new ActionTarget(address, EntityDetails.name(coupon), coupon.id(), facts, Html.NOTHING);
   }
 }

@@ -4,7 +4,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponTerms;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,24 +27,9 @@ record CouponsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     CouponTerms terms = coupon.terms();
     return Arrays.asList(
         LocalizedHtml.link(coupon),
-        status(coupon, context),
+        new CouponDetails(engine, new LocalizedHtml(context), clock).status(coupon),
         terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
-        EntityDetails.remainingQuantity(coupon),
-        coupon.usableUntil());
-  }
-
-  private Html status(Coupon coupon, PageContext context) {
-    if (hasPassed(coupon.usableUntil())) {
-      return StatusBadge.CLOSED.of(Message.COUPON_ENDED, context);
-    } else if (coupon.remaining() == 0 || hasPassed(coupon.issueUntil())) {
-      return StatusBadge.NOTICE.of(Message.COUPON_CLOSED, context);
-    }
-    return coupon.issueFrom() == null || hasPassed(coupon.issueFrom())
-        ? StatusBadge.GOOD.of(Message.COUPON_ACTIVE, context)
-        : StatusBadge.OPEN.of(Message.COUPON_SCHEDULED, context);
-  }
-
-  private boolean hasPassed(@Nullable Instant time) {
-    return time != null && !time.isAfter(clock.instant());
+        CouponDetails.remainingQuantity(coupon),
+        CouponDetails.endDate(coupon));
   }
 }

@@ -9,15 +9,12 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.Coupon;
-import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCoupon;
-import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.order.Order;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +56,6 @@ final class EntityDetails {
 
   static String name(Coupon coupon) {
     return coupon.name() == null ? "" + coupon.id() : coupon.name();
-  }
-
-  static Object remainingQuantity(Coupon coupon) {
-    return coupon.neverRunsOut() ? Message.UNLIMITED : coupon.remaining();
   }
 
   Html of(Order order) {
@@ -185,41 +178,6 @@ final class EntityDetails {
   }
 
   Html of(Coupon coupon) {
-    CouponTerms terms = coupon.terms();
-    return html.section(
-        Message.COUPON,
-        html.definitionList(
-            Message.ID, "" + coupon.id(),
-            Message.NAME, coupon.name(),
-            Message.EXTERNAL_ID, coupon.externalId(),
-            Message.DISCOUNT, terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
-            Message.MAX_DISCOUNT, terms.atMost(),
-            Message.MINIMUM_ORDER, terms.minimumOrder(),
-            Message.LEFT, remainingQuantity(coupon),
-            Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
-            Message.EXPIRES, coupon.usableUntil(),
-            Message.CREATED, coupon.createdAt()),
-        tag(
-            "p",
-            Map.of("class", "links"),
-            isStopped(coupon)
-                ? null
-                : html.actionLink("stop-coupon", Message.STOP_COUPON, Map.of("id", coupon.id())),
-            html.actionLink(
-                "coupon-external-id", Message.CHANGE_EXTERNAL_ID, Map.of("id", coupon.id())),
-            html.link("orders?coupon=" + coupon.id(), Message.ORDERS)));
-  }
-
-  /** Returns whether the coupon has ended. Its newest holders reveal a stop that failed halfway. */
-  private boolean isStopped(Coupon coupon) {
-    Instant end = coupon.usableUntil();
-    return end != null
-        && !end.isAfter(clock.instant())
-        && engine
-            .coupons()
-            .holders(coupon.id(), PageRequest.newestFirst(PageRequest.MAX_SIZE))
-            .items()
-            .stream()
-            .noneMatch(issued -> issued.status() == IssuedCouponStatus.ISSUED);
+    return new CouponDetails(engine, html, clock).of(coupon);
   }
 }

@@ -46,6 +46,7 @@ record LocalizedHtml(PageContext context) {
           Message.WRITE_OFF,
           Message.MARK_REFUNDED,
           Message.STOP_COUPON,
+          Message.STOP_ISSUING,
           Message.TAKE_OFF_SALE);
 
   /**

@@ -4,6 +4,9 @@ import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.Coupons;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -46,7 +49,9 @@ final class OlderApplicationsTest {
           "collect",
           "settleAsStoreCredit",
           "confirmRefundNotMade",
-          "waived");
+          "waived",
+          "stopIssuing",
+          "products");
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
@@ -65,6 +70,7 @@ final class OlderApplicationsTest {
             return result instanceof Orders
                     || result instanceof Payments
                     || result instanceof Reports
+                    || result instanceof Coupons
                 ? decorated(method.getReturnType(), result)
                 : result;
           } catch (InvocationTargetException failure) {
@@ -126,6 +132,18 @@ final class OlderApplicationsTest {
   @Test
   void releasedActionsWorkOnAnOlderStore() throws Exception {
     runReleasedActions(new ConsoleFixture(new OlderStore()));
+  }
+
+  @Test
+  void olderDecoratorCanStopACouponButNotOnlyItsIssuing() throws Exception {
+    ConsoleFixture shop = withDecorators();
+    CouponId coupon = shop.engine.coupons().create(NewCoupon.percent(10, 9)).orElseThrow().id();
+    String page = shop.page("find?of=coupon&q=" + coupon);
+
+    assertThat(page).doesNotContain("do=stop-issuing", "Applies to");
+    assertThat(shop.submitForm(shop.page("act?do=stop-issuing&id=" + coupon)))
+        .contains("Nothing was changed", "does not support");
+    assertThat(shop.performAction(linkOf(page, "Stop coupon"))).contains("The coupon is stopped.");
   }
 
   private static void runReleasedActions(ConsoleFixture shop) throws Exception {
