@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.examples.shop.Cart.Contact;
 import io.orderingengine.order.AlreadyReplaced;
 import io.orderingengine.order.Checkout;
@@ -16,7 +17,6 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Rejection;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Locale;
@@ -64,7 +64,7 @@ final class CartController {
   }
 
   @GetMapping
-  String show(Model page) {
+  String show(ProductSearch search, Model page) {
     Cart cart = visit.cart();
     if (!cart.quantities().isEmpty()) {
       Quote quote = quote(cart);
@@ -75,7 +75,9 @@ final class CartController {
       }
       page.addAttribute("quote", quote).addAttribute("problems", StoreMessages.problems(quote));
     }
-    page.addAttribute("products", engine.catalog().page(PageRequest.oldestFirst(100)).items());
+    ProductPage found = engine.catalog().search(search.query());
+    page.addAttribute("products", found.matches()).addAttribute("found", found);
+    page.addAllAttributes(search.parameters());
     page.addAttribute("cart", cart).addAttribute("token", UUID.randomUUID());
     return "store";
   }
@@ -136,10 +138,15 @@ final class CartController {
   }
 
   @PostMapping("/cart/items")
-  String add(@RequestParam ProductOptionId option, @RequestParam(defaultValue = "1") byte units) {
+  String add(
+      @RequestParam ProductOptionId option,
+      @RequestParam(defaultValue = "1") byte units,
+      ProductSearch search,
+      RedirectAttributes next) {
     if (engine.catalog().findOption(option).isPresent()) {
       visit.update(cart -> cart.plus(option, units));
     }
+    next.addAllAttributes(search.parameters());
     return CART;
   }
 

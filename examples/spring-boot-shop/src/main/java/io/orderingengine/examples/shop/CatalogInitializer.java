@@ -8,6 +8,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.value.Money;
 import jakarta.annotation.PostConstruct;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Creates the shop's products and coupon at startup. Idempotency keys prevent duplicates after a
+ * Creates the shop's products and coupons at startup. Idempotency keys prevent duplicates after a
  * restart.
  */
 @Component
 final class CatalogInitializer {
   static final Money DELIVERY = cents(4_00);
   private static final String COUPON = "welcome";
+  private static final String SCHOOL = "school";
 
   private final OrderingEngine engine;
   private final Map<ProductOptionId, Long> initialStock = new ConcurrentHashMap<>();
@@ -51,13 +53,16 @@ final class CatalogInitializer {
   void fill() {
     add(product("Mug").option("red", cents(12_00), 40).option("blue", cents(12_00), 25));
     add(product("Teapot").option("0.8 l", cents(34_00), 12));
-    add(product("Notebook").option("A5", cents(7_50), 80).option("A4", cents(9_50), 60));
+    Product notebook =
+        add(product("Notebook").option("A5", cents(7_50), 80).option("A4", cents(9_50), 60));
     add(product("Poster").option("50 x 70", cents(18_00), 30));
     add(product("Tote bag").option("canvas", cents(15_00), 50));
-    add(product("Pencils").option("set of 6", cents(5_00), 100));
+    Product pencils = add(product("Pencils").option("set of 6", cents(5_00), 100));
     namePlate = add(product("Name plate").option("oak", cents(10_00), 50)).onlyOption().id();
     NewCoupon coupon = NewCoupon.of(cents(5_00), 100).minimumOrder(cents(10_00));
     couponId = engine.coupons().create(coupon.externalId(COUPON), COUPON).orElseThrow().id();
+    NewCoupon school = NewCoupon.percent(20, 100).forProducts(List.of(notebook.id(), pencils.id()));
+    engine.coupons().create(school.externalId(SCHOOL), SCHOOL).orElseThrow();
   }
 
   private static NewProduct product(String name) {

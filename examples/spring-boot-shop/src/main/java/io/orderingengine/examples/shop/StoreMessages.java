@@ -81,6 +81,8 @@ final class StoreMessages {
       case "NOT_FOR_SALE" -> item + " is no longer for sale.";
       case "COUPON_SOLD_OUT", "COUPON_NOT_OPEN", "COUPON_EXPIRED", "COUPON_ALREADY_USED" ->
           "Your code is no longer valid. Remove it to go on.";
+      case "COUPON_NOT_APPLICABLE" ->
+          "Your code is for other products. Add one of them, or remove the code.";
       case "INSUFFICIENT_BALANCE" -> "You do not have enough points.";
       case "PAYMENT_AMOUNT_CHANGED", "KEY_REUSED" -> "Your cart has changed. Check its total.";
       case "NOT_REPLACEABLE", "ALREADY_REPLACED" -> "This order can no longer be changed.";

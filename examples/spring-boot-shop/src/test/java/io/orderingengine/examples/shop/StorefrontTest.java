@@ -9,6 +9,7 @@ import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.examples.shop.HttpBrowser.Tab;
@@ -79,6 +80,35 @@ final class StorefrontTest {
     assertThat(engine.orders().metadata(order))
         .isEqualTo(Map.of("email", EMAIL, "address", ADDRESS));
     assertThat(browser.get("/store").text()).contains("Nothing yet.");
+  }
+
+  @Test
+  void productsAreSearchedSortedAndPaged() {
+    for (int i = 1; i <= 7; i++) {
+      product("Café cup " + i, 20_00 - i, 1);
+    }
+    Tab first = browser.get("/store?q=CAFE+cup&sort=LOWEST_PRICE");
+    assertThat(first.text())
+        .containsSubsequence("cup 7", "cup 2", "Page 1 of 2", "Next")
+        .doesNotContain("cup 1", "Previous");
+    assertThat(first.html()).contains("\"/store?q=CAFE%20cup&amp;sort=LOWEST_PRICE&amp;page=2\"");
+
+    String secondPage = "/store/cart/items?q=cafe&sort=LOWEST_PRICE&page=2";
+    assertThat(browser.post(secondPage, Map.of("option", plate)).text())
+        .contains("cup 1", "Page 2 of 2", "Previous", "Total $13.00")
+        .doesNotContain("Next");
+    assertThat(browser.get("/store?q=%25").text()).contains("No products found.");
+    assertThat(browser.get("/store?page=0").text()).contains("Page 1 of");
+  }
+
+  @Test
+  void schoolCodeDiscountsOnlyItsProducts() {
+    add(plate);
+    assertThat(enter("SCHOOL").text()).contains("Your code is for other products.");
+    var pencils = engine.catalog().search(ProductQuery.all().containing("pencils")).products();
+    Tab cart = add(pencils.get(0).onlyOption().id());
+    assertThat(cart.text()).contains("Code −$1.00", "Total $17.00");
+    assertThat(payByCard(checkOut(cart)).text()).contains("Thank you!", "Total $17.00");
   }
 
   @Test
