@@ -35,7 +35,7 @@ public final class DeliveryAndTaxMain {
           Checkout.by(ada)
               .item(shoes, 1)
               .item(socks, 2)
-              .addDiscount(shoes, Money.of(4_000)) // a coupon for shoes
+              .addDiscount(shoes, Money.of(4_000)) // a staff discount
               .addCharge(shoes, Money.of(1_280)) // 8 % tax on what is left
               .addCharge(socks, Money.of(160))
               .addFee(Money.of(3_000)) // delivery
@@ -75,7 +75,7 @@ public final class DeliveryAndTaxMain {
       print(item.quantity() + " " + item.name(), item.unitPrice().times(item.quantity()));
       tax = tax.plus(item.charge());
     }
-    print("coupon for shoes", Money.ZERO.minus(order.discountAmount()));
+    print("staff discount", Money.ZERO.minus(order.discountAmount()));
     print("8 % tax", tax);
     print("delivery", order.feeAmount());
   }

@@ -6,9 +6,9 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponAlreadyUsed;
+import io.orderingengine.coupon.CouponNotOpen;
 import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.Coupons;
-import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -79,20 +79,20 @@ final class CouponCodesTest {
     NewCoupon spring = NewCoupon.of(Money.of(100), quantity).externalId("SPRING");
     Coupon coupon = coupons.create(spring).orElseThrow();
     User holder = shop.user("Ada", 5_000);
-    IssuedCoupon held = coupons.issue(coupon.id(), holder.id()).orElseThrow();
+    coupons.issue(coupon.id(), holder.id()).orElseThrow();
     Checkout cart = Checkout.by(shop.user("Bob", 0).id()).item(mug, 1);
     Order unpaid = engine.orders().place(withCode(cart, "SPRING").orElseThrow()).orElseThrow();
 
     // tag::endIssuing[]
-    coupons.addQuantity(coupon.id(), -Long.MAX_VALUE).orElseThrow(); // leaves none
-    coupons.changeExternalId(coupon.id(), null).orElseThrow(); // if it has a code
+    engine.coupons().stopIssuing(coupon.id()).orElseThrow();
     // end::endIssuing[]
 
     assertThat(coupons.issue(coupon.id(), shop.user("Eve", 0).id()).rejection())
-        .containsInstanceOf(CouponSoldOut.class);
+        .containsInstanceOf(CouponNotOpen.class);
     engine.orders().cancel(unpaid.id()).orElseThrow();
-    assertThat(withCode(cart, "SPRING")).isEmpty();
-    Checkout ofHolder = Checkout.by(holder.id()).item(mug, 1).coupon(held.id());
+    assertThat(engine.orders().place(withCode(cart, "SPRING").orElseThrow()).rejection())
+        .containsInstanceOf(CouponNotOpen.class);
+    Checkout ofHolder = withCode(Checkout.by(holder.id()).item(mug, 1), "SPRING").orElseThrow();
     assertThat(engine.orders().checkout(ofHolder).orElseThrow().discountAmount())
         .isEqualTo(Money.of(100));
   }

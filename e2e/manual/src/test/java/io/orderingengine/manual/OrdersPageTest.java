@@ -10,6 +10,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponNotApplicable;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
@@ -67,12 +68,15 @@ final class OrdersPageTest {
   }
 
   // tag::page[]
-  /** Returns each coupon's discount on this total. */
-  List<String> couponPage(UserId user, Money total) {
+  /** Returns each coupon's discount on this customer's cart. */
+  List<String> couponPage(UserId user, Checkout cart) {
     var newest = PageRequest.newestFirst(20);
-    return engine.coupons().issuedTo(user, IssuedCouponStatus.ISSUED, newest).items().stream()
-        .map(mine -> mine.name() + ": " + mine.terms().discountOn(total) + " off")
-        .toList();
+    List<String> page = new ArrayList<>();
+    for (var mine : engine.coupons().issuedTo(user, IssuedCouponStatus.ISSUED, newest).items()) {
+      Quote quote = engine.orders().quote(cart.coupon(mine.id()));
+      page.add(mine.name() + ": " + quote.couponDiscount() + " off");
+    }
+    return page;
   }
 
   // end::page[]
@@ -210,7 +214,8 @@ final class OrdersPageTest {
     Coupon coupon = engine.coupons().create(winter).orElseThrow();
     // end::coupon[]
     engine.coupons().issue(coupon.id(), ada.id()).orElseThrow();
-    assertThat(couponPage(ada.id(), Money.of(40_000))).containsExactly("Winter sale: 8000 off");
+    Checkout cart = Checkout.by(ada.id()).item(shop.product("Coat", 40_000, 5).id(), 1);
+    assertThat(couponPage(ada.id(), cart)).containsExactly("Winter sale: 8000 off");
     // tag::stop[]
     engine.coupons().rename(coupon.id(), "Long winter sale").orElseThrow();
     engine.coupons().changeEnd(coupon.id(), newYear.plus(Duration.ofDays(7))).orElseThrow();
@@ -219,7 +224,31 @@ final class OrdersPageTest {
     // tag::endCampaign[]
     engine.coupons().stop(coupon.id()).orElseThrow();
     // end::endCampaign[]
-    assertThat(couponPage(ada.id(), Money.of(40_000))).isEmpty();
+    assertThat(couponPage(ada.id(), cart)).isEmpty();
+  }
+
+  @Test
+  void productCouponIsListedWithWhatTheCheckoutGrants() {
+    ProductOption boots = shop.product("Boots", 4_000, 5);
+    ProductOption socks = shop.product("Socks", 1_500, 5);
+    var shoes = List.of(boots.productId());
+    // tag::products[]
+    NewCoupon shoeSale = NewCoupon.percent(20, 500).named("Shoes").forProducts(shoes);
+    Coupon coupon = engine.coupons().create(shoeSale).orElseThrow();
+    // end::products[]
+    IssuedCouponId held = engine.coupons().issue(coupon.id(), ada.id()).orElseThrow().id();
+    Checkout onlySocks = Checkout.by(ada.id()).item(socks.id(), 1);
+    assertThat(couponPage(ada.id(), onlySocks)).containsExactly("Shoes: 0 off");
+    assertThat(engine.orders().checkout(onlySocks.coupon(held)).rejection())
+        .containsInstanceOf(CouponNotApplicable.class);
+
+    Checkout both = onlySocks.item(boots.id(), 1);
+    assertThat(couponPage(ada.id(), both)).containsExactly("Shoes: 800 off");
+    Order order = engine.orders().checkout(both.coupon(held)).orElseThrow();
+    assertThat(order.discountAmount()).isEqualTo(Money.of(800));
+    List<ReturnedItem> back = List.of(ReturnedItem.toStock(socks.id(), 1));
+    assertThat(engine.orders().refundItems(order.id(), back).orElseThrow().amount())
+        .isEqualTo(Money.of(1_500));
   }
 
   @Test
