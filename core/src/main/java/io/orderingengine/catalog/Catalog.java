@@ -374,8 +374,8 @@ public interface Catalog {
    * the last one is empty, and still has the total. If the catalog changes between two calls, a
    * product can move to another page.
    *
-   * <p>On a database, the call takes one round trip, or two for a page beyond the last one. The
-   * default implementation reads the whole catalog through {@link #page}.
+   * <p>On a database, the call runs one SELECT, or two for a page beyond the last one. The default
+   * implementation reads the whole catalog through {@link #page}.
    */
   default ProductPage search(ProductQuery query) {
     return new ProductScan(Require.present("query", query)).in(this);

@@ -45,14 +45,15 @@ public record Product(
   }
 
   /**
-   * Returns the first option with the given value, such as {@code red}.
+   * Returns the option with the given value, such as {@code red}. If several options have that
+   * value, returns the first one that is for sale, or else the first one.
    *
    * @throws InvalidArgumentException if no option has that value
    */
   public ProductOption option(String value) {
     return options.stream()
         .filter(option -> option.value().equals(value))
-        .findFirst()
+        .reduce((first, later) -> later.forSale() && !first.forSale() ? later : first)
         .orElseThrow(
             () -> {
               List<String> known = options.stream().map(ProductOption::value).toList();

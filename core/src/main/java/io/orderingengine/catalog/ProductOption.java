@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param stock the units available for sale
  * @param forSale whether the option can be ordered
  * @param externalId the application's own id for this option, or null
- * @param createdAt when the option was added
+ * @param createdAt when the option was added; never before the product's previous option, even if
+ *     the clocks of two engines differ
  * @param modifiedAt when the option or its stock last changed
  * @param perCustomer how many units each customer can buy, or null if there is no limit
  * @param sharedLimitId identifies a {@linkplain Catalog#limitPerCustomer shared purchase limit}, or

@@ -15,6 +15,9 @@ import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.CommandLookup;
+import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.catalog.AddOption;
 import io.orderingengine.internal.command.catalog.AddProduct;
 import io.orderingengine.internal.command.catalog.AdjustStock;
@@ -140,18 +143,25 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Outcome<ProductOption> addOption(ProductId productId, NewProductOption option) {
-    return gateway.run(addCommand(productId, option));
+    return addOption(productId, option, command -> command);
   }
 
   @Override
   public Outcome<ProductOption> addOption(
       ProductId productId, NewProductOption option, String key) {
-    return gateway.run(addCommand(productId, option), Require.key(key));
+    Require.key(key);
+    return addOption(productId, option, command -> new KeyedCommand<>(command, key));
   }
 
-  private static AddOption addCommand(ProductId productId, NewProductOption option) {
+  private Outcome<ProductOption> addOption(
+      ProductId productId,
+      NewProductOption option,
+      Function<AddOption, Command<ProductOption>> wrap) {
     Require.present("productId", productId);
-    return new AddOption(productId, Require.present("option", option));
+    Require.present("option", option);
+    CommandLookup<ProductOption> lookup =
+        queries -> wrap.apply(AddOption.lookUp(productId, option, queries));
+    return gateway.run(lookup);
   }
 
   @Override

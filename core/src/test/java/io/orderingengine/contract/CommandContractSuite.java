@@ -32,6 +32,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class ProductSearch extends ProductQueryContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class IdSearch extends IdSearchContract {
     @Override
     protected StoreFixture newFixture() {

@@ -25,10 +25,17 @@ import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Instant;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /** Converts rows to the types of the public API. */
 public final class RowConverter {
+  /**
+   * The order in which options were added. Ids only break ties, as each engine has its own block.
+   */
+  public static final Comparator<ProductOptionRow> OPTION_ORDER =
+      Comparator.comparing(ProductOptionRow::createdAt).thenComparingLong(ProductOptionRow::id);
+
   private RowConverter() {}
 
   public static User user(UserRow row) {
@@ -64,7 +71,7 @@ public final class RowConverter {
         row.externalId(),
         row.createdAt(),
         row.modifiedAt(),
-        rows.options().stream().map(RowConverter::productOption).toList());
+        rows.options().stream().sorted(OPTION_ORDER).map(RowConverter::productOption).toList());
   }
 
   public static ProductOption productOption(ProductOptionRow row) {

@@ -11,8 +11,12 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.PriceChanged;
 import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductMatch;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductPage;
+import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.PaymentAmountChanged;
@@ -22,10 +26,12 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import io.orderingengine.value.Page;
-import io.orderingengine.value.PageRequest;
+import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Currency;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -38,6 +44,7 @@ final class CatalogPageTest {
   private final Product shirt;
   private final ProductOptionId small;
   private final ProductOptionId large;
+  private final List<String> lines = new ArrayList<>();
 
   CatalogPageTest(TestShop shop) {
     engine = shop.engine();
@@ -95,28 +102,47 @@ final class CatalogPageTest {
     engine.orders().ship(placed.id()).orElseThrow();
   }
 
-  // tag::storefront[]
-  /** Returns up to {@code max} products that have an option on sale, newest first. */
-  List<Product> storefront(int max) {
-    return Page.stream(PageRequest.newestFirst(100), catalog::page)
-        .filter(product -> product.options().stream().anyMatch(ProductOption::forSale))
-        .limit(max)
-        .toList();
+  @Test
+  void storefrontShowsTheLowestPriceThatCanBeOrdered() {
+    NewProduct mug =
+        NewProduct.named("Mug").option("red", Money.of(999), 0).option("blue", Money.of(1_999), 1);
+    catalog.add(mug).orElseThrow();
+    // tag::decimal[]
+    Currency dollars = Currency.getInstance("USD");
+    Money price = Money.of(new BigDecimal("19.99"), dollars); // 1,999 cents
+    BigDecimal shown = price.toDecimal(dollars); // 19.99
+    // end::decimal[]
+    // tag::storefront[]
+    ProductQuery mugs =
+        ProductQuery.all()
+            .containing("mug")
+            .forSale()
+            .stockAtLeast(1)
+            .sortedBy(ProductSort.LOWEST_PRICE)
+            .page(1, 20);
+    ProductPage page = catalog.search(mugs);
+    for (ProductMatch match : page.matches()) {
+      show(match.product().name() + " from " + match.lowestPrice().toDecimal(dollars));
+    }
+    show("Page " + page.number() + " of " + page.pageCount());
+    // end::storefront[]
+    assertThat(lines).containsExactly("Mug from " + shown, "Page 1 of 1");
   }
 
-  // end::storefront[]
+  private void show(String line) {
+    lines.add(line);
+  }
 
   @Test
-  void storefrontIsFullDespitePagesOfProductsOffSale(TestShop shop) {
-    for (int i = 0; i < 150; i++) {
-      catalog.setForSale(shop.product("Old " + i, 100, 1).id(), false).orElseThrow();
-    }
-    ProductOption soldOut = shop.product("Cup", 100, 0);
-    catalog.setForSale(small, false).orElseThrow();
-
-    assertThat(storefront(2)).map(Product::id).containsExactly(soldOut.productId(), shirt.id());
-    catalog.setForSale(large, false).orElseThrow();
-    assertThat(storefront(2)).hasSize(1);
+  void simpleProductIsFoundByItsSku() {
+    // tag::simple[]
+    NewProductOption only = NewProductOption.only(Money.of(1_999), 40).externalId("MUG");
+    Product mug = catalog.add(NewProduct.named("Mug").option(only)).orElseThrow();
+    // end::simple[]
+    // tag::skus[]
+    Map<String, ProductOption> bySku = catalog.findOptionsByExternalId(List.of("MUG", "SHIRT-L"));
+    // end::skus[]
+    assertThat(bySku).containsEntry("MUG", mug.onlyOption()).hasSize(2);
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.orderingengine.value.Money;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.Currency;
 import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,8 @@ record InvoiceLine(
     LocalDate date,
     BigDecimal price,
     String customer) {
+  static final Currency CURRENCY = Currency.getInstance("GBP");
+
   /**
    * Parses a CSV row.
    *
@@ -96,6 +99,6 @@ record InvoiceLine(
 
   /** Returns the unit price in pence. */
   Money unitPrice() {
-    return Money.of(price.movePointRight(2).longValueExact());
+    return Money.of(price, CURRENCY);
   }
 }

@@ -143,7 +143,7 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
 
   private static BigDecimal sum(List<Order> orders, Function<Order, Money> money) {
     Money sum = orders.stream().map(money).reduce(Money.ZERO, Money::plus);
-    return BigDecimal.valueOf(sum.amount(), 2);
+    return sum.toDecimal(InvoiceLine.CURRENCY);
   }
 
   private static void compare(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.NotRefundable;
@@ -51,6 +52,16 @@ final class EngineJacksonModulesTest {
           Checkout.by(shop.user("Ada", 90).id()).item(shop.product("Mug", 40, 5).id(), 2);
       assertThat(roundTrip(shop.engine().orders().checkout(cart).orElseThrow()))
           .allMatch(json -> json.contains("\"paymentAmount\":80"));
+    }
+  }
+
+  @Test
+  void productPagesAreReadBack() throws Exception {
+    try (TestShop shop = TestShop.open()) {
+      shop.product("Mug", 40, 5);
+      assertThat(roundTrip(shop.engine().catalog().search(ProductQuery.all())))
+          .allMatch(
+              json -> json.contains("\"lowestPrice\":40") && json.contains("\"pageCount\":1"));
     }
   }
 

@@ -89,6 +89,16 @@ abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, M
   }
 
   @Override
+  public String pageClause() {
+    return " LIMIT ?, ?";
+  }
+
+  @Override
+  public String inAlphabeticalOrder(String column) {
+    return column + " COLLATE utf8mb4_unicode_520_ci";
+  }
+
+  @Override
   public String shareLockClause() {
     return " LOCK IN SHARE MODE";
   }

@@ -120,6 +120,16 @@ public interface SqlSyntax {
     return " FETCH FIRST ? ROWS ONLY";
   }
 
+  /** Returns the clause that selects a page. The offset and the size are JDBC parameters. */
+  default String pageClause() {
+    return " OFFSET ? ROWS FETCH FIRST ? ROWS ONLY";
+  }
+
+  /** Returns an expression that sorts a text column alphabetically, ignoring case. */
+  default String inAlphabeticalOrder(String column) {
+    return "LOWER(" + column + ")";
+  }
+
   /** Returns the clause that keeps only one row of a SELECT, counted from 1. */
   default String nthRowClause(int row) {
     return " OFFSET " + (row - 1) + " ROWS FETCH FIRST ROW ONLY";

@@ -15,7 +15,7 @@ final class NamePattern {
   /** Keeps the expression within MariaDB's size limit; a vowel has about 70 forms. */
   private static final int MAX_CHARACTERS = 48;
 
-  private static final CharacterForms FORMS = new CharacterForms(SearchText::foldName);
+  static final CharacterForms FORMS = new CharacterForms(SearchText::foldName);
 
   /** Lists each accent, because a range would be wrong if the database matches byte by byte. */
   private static final String ACCENTS = "[" + String.join("", FORMS.removed()) + "]*";
@@ -60,7 +60,7 @@ final class NamePattern {
         : "(?:" + String.join("|", literals) + ")";
   }
 
-  private static String literal(String character) {
+  static String literal(String character) {
     char first = character.charAt(0);
     return first < 128 && !Character.isLetterOrDigit(first) ? "\\" + character : character;
   }

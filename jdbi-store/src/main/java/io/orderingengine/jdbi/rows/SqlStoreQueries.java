@@ -2,6 +2,7 @@ package io.orderingengine.jdbi.rows;
 
 import static io.orderingengine.jdbi.rows.SelectRunner.first;
 
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
@@ -25,8 +26,8 @@ import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.ProductOptionRow;
-import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.ProductSearchRows;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
@@ -46,7 +47,6 @@ import io.orderingengine.spi.UserRow;
 import io.orderingengine.spi.WriteOffRow;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -62,6 +62,7 @@ public final class SqlStoreQueries implements StoreQueries {
   private final SqlSyntax syntax;
   private final boolean probesStandbys;
   private final OrderBatchReader batches;
+  private final ProductQueries products;
   private final OrderQueries orders;
   private final StockQueries stock;
   private final ReportQueries reports;
@@ -81,6 +82,7 @@ public final class SqlStoreQueries implements StoreQueries {
     syntax = tables.syntax();
     probesStandbys = tables.database().probesStandbys();
     batches = new OrderBatchReader(runner, tables);
+    products = new ProductQueries(this.runner);
     orders = new OrderQueries(this.runner);
     stock = new StockQueries(this.runner);
     reports = new ReportQueries(this.runner);
@@ -136,7 +138,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public @Nullable ProductRows product(long id) {
-    return first(products(RowSelection.byId(id)));
+    return products.find(id);
   }
 
   @Override
@@ -172,7 +174,12 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<ProductRows> products(Keyset keyset) {
-    return products(RowSelection.page(keyset));
+    return products.list(RowSelection.page(keyset));
+  }
+
+  @Override
+  public ProductSearchRows searchProducts(ProductQuery query) {
+    return products.search(query);
   }
 
   @Override
@@ -459,28 +466,6 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public <R extends Row> List<R> chunk(Table<R> table, long afterId, int limit) {
     return rows(table, RowSelection.chunk(afterId, limit));
-  }
-
-  private List<ProductRows> products(RowSelection selection) {
-    TableMapping<ProductRow> products = runner.mapping(Table.PRODUCTS);
-    TableMapping<ProductOptionRow> options = runner.mapping(Table.PRODUCT_OPTIONS);
-    String sql =
-        "SELECT %s, %s FROM (SELECT %s FROM %s AS t%s) AS p%s ORDER BY %s, d.id"
-            .formatted(
-                products.select("p"),
-                options.select("d"),
-                products.names("t"),
-                products.name,
-                selection.sql(syntax) + runner.lock,
-                runner.join(Table.PRODUCT_OPTIONS, "d", "product_id", "p.id"),
-                selection.orderOf("p"));
-    int second = 1 + products.columns.size();
-    return SelectRunner.groupByParent(
-        runner.list(
-            sql,
-            selection.arguments(),
-            (row, context) -> Map.entry(products.read(row, 1), options.read(row, second))),
-        ProductRows::new);
   }
 
   @Override

@@ -11,15 +11,32 @@ import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
+import io.orderingengine.spi.ProductRows;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Adds an option to a product. */
-public record AddOption(ProductId productId, NewProductOption option)
+/**
+ * Adds an option to a product.
+ *
+ * @param last the product's last option when the call began, or null if none was found
+ */
+public record AddOption(
+    ProductId productId, NewProductOption option, @Nullable ProductOptionRow last)
     implements IdempotentCommand<ProductOption> {
+  /** Reads the product's last option, and returns the command. */
+  public static AddOption lookUp(
+      ProductId productId, NewProductOption option, StoreQueries queries) {
+    ProductRows rows = queries.product(productId.value());
+    List<ProductOptionRow> options = rows == null ? List.of() : rows.options();
+    return new AddOption(
+        productId, option, options.stream().max(RowConverter.OPTION_ORDER).orElse(null));
+  }
+
   @Override
   public String kind() {
     return "add-option";
@@ -48,7 +65,7 @@ public record AddOption(ProductId productId, NewProductOption option)
       return Decision.reject(taken);
     }
     context.guard(Table.PRODUCTS, product); // the option stores a copy of the product name
-    ProductOptionRow row = NewOptionWriter.insert(product, option, context);
+    ProductOptionRow row = NewOptionWriter.insert(product, option, last, context);
     return Decision.accept(context, RowConverter.productOption(row), row.id());
   }
 

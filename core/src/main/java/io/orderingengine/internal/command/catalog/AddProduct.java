@@ -69,8 +69,10 @@ public record AddProduct(NewProduct product) implements IdempotentCommand<Produc
     context.insert(Table.PRODUCTS, row);
     context.emit(EventType.PRODUCT_ADDED, id, 0, 0);
     List<ProductOptionRow> options = new ArrayList<>();
+    ProductOptionRow last = null;
     for (NewProductOption option : product.options()) {
-      options.add(NewOptionWriter.insert(row, option, context));
+      last = NewOptionWriter.insert(row, option, last, context);
+      options.add(last);
     }
     return Decision.accept(context, RowConverter.product(new ProductRows(row, options)), id);
   }

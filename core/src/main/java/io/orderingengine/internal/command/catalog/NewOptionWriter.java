@@ -10,6 +10,8 @@ import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Inserts the rows of a new option: the option, a stock adjustment for its opening stock, and an
@@ -35,11 +37,22 @@ final class NewOptionWriter {
     return new AssignedIds(Table.PRODUCT_OPTIONS, id, option.externalId());
   }
 
+  /**
+   * Inserts an option that is listed after {@code last}, the product's last option so far.
+   *
+   * <p>If this engine's clock and id would sort the option earlier, its creation time is moved just
+   * past that of {@code last}. Its {@code countedAt} then holds the clock's time, so that later
+   * stock counts are not ignored as older than the option.
+   */
   static ProductOptionRow insert(
-      ProductRow product, NewProductOption option, DecisionContext context) {
+      ProductRow product,
+      NewProductOption option,
+      @Nullable ProductOptionRow last,
+      DecisionContext context) {
     Instant now = context.now();
     long id = assignedIds(option).idOrNext(context);
     long stock = option.stock();
+    Instant createdAt = last == null ? now : creationTimeAfter(last, id, now);
     var row =
         new ProductOptionRow(
             id,
@@ -49,14 +62,14 @@ final class NewOptionWriter {
             stock,
             /* onSale= */ true,
             option.externalId(),
-            now,
-            now,
+            createdAt,
+            createdAt,
             product.itemName(option.value()),
             option.perCustomer(),
             /* onLimitedSale= */ false,
             /* onSharedSale= */ false,
             /* limitOptionId= */ null,
-            /* countedAt= */ null,
+            /* countedAt= */ createdAt.equals(now) ? null : now.minus(1, ChronoUnit.MICROS),
             /* shortage= */ null,
             /* countVersion= */ null);
     context.insert(Table.PRODUCT_OPTIONS, row);
@@ -72,5 +85,10 @@ final class NewOptionWriter {
             /* shelfUnits= */ null));
     context.emit(EventType.OPTION_ADDED, id, 0, stock);
     return row;
+  }
+
+  private static Instant creationTimeAfter(ProductOptionRow last, long id, Instant now) {
+    Instant earliest = last.createdAt().plus(id > last.id() ? 0 : 1, ChronoUnit.MICROS);
+    return now.isBefore(earliest) ? earliest : now;
   }
 }

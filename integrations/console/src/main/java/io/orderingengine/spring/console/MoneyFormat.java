@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console;
 
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.value.Money;
 import java.math.BigDecimal;
 import java.text.Normalizer;
@@ -40,6 +41,13 @@ record MoneyFormat(@Nullable Currency currency) {
 
   private static final Map<String, String> LOCAL_UNITS = Map.of("KRW", "원", "JPY", "円", "CNY", "元");
 
+  /** The code for "no currency", which has no minor units. */
+  private static final Currency NONE = Currency.getInstance("XXX");
+
+  private Currency currencyOrNone() {
+    return currency == null ? NONE : currency;
+  }
+
   private int digits() {
     return currency == null ? 0 : Math.max(0, currency.getDefaultFractionDigits());
   }
@@ -53,12 +61,12 @@ record MoneyFormat(@Nullable Currency currency) {
     format.setCurrency(currency);
     format.setMinimumFractionDigits(digits());
     format.setMaximumFractionDigits(digits());
-    return format.format(BigDecimal.valueOf(amount.amount(), digits()));
+    return format.format(amount.toDecimal(currency));
   }
 
   /** Formats an amount in a form that {@link #parse} accepts. */
   String plain(Money amount) {
-    return BigDecimal.valueOf(amount.amount(), digits()).toPlainString();
+    return amount.toDecimal(currencyOrNone()).toPlainString();
   }
 
   /**
@@ -95,9 +103,8 @@ record MoneyFormat(@Nullable Currency currency) {
 
   private Optional<Money> exactly(String decimal) {
     try {
-      return Optional.of(
-          Money.of(new BigDecimal(decimal).movePointRight(digits()).longValueExact()));
-    } catch (ArithmeticException tooPreciseOrLarge) {
+      return Optional.of(Money.of(new BigDecimal(decimal), currencyOrNone()));
+    } catch (InvalidArgumentException tooPreciseOrLarge) {
       return Optional.empty();
     }
   }

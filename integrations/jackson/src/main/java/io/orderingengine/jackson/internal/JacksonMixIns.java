@@ -11,8 +11,12 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.orderingengine.audit.AuditReport;
+import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductMatch;
+import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.DelayedEvents;
@@ -26,6 +30,7 @@ import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +57,8 @@ public final class JacksonMixIns {
           entry(PageRequest.class, PageRequestMixIn.class),
           entry(AuditReport.class, DerivedPropertiesMixIn.class),
           entry(DelayedEvents.class, DerivedPropertiesMixIn.class),
+          entry(ProductPage.class, ProductPageMixIn.class),
+          entry(ProductMatch.class, ProductMatchMixIn.class),
           entry(OrderItem.class, OrderItemMixIn.class),
           entry(RecordedPaymentEvent.class, RecordedPaymentEventMixIn.class));
 
@@ -172,5 +179,47 @@ public final class JacksonMixIns {
     static Object of(String token) {
       return token;
     }
+  }
+
+  @JsonIgnoreProperties(value = "pageCount", allowGetters = true)
+  private abstract static class ProductPageMixIn {
+    @JsonCreator(mode = PROPERTIES)
+    ProductPageMixIn(
+        @JsonProperty("matches") List<ProductMatch> matches,
+        @JsonProperty("number") int number,
+        @JsonProperty("size") int size,
+        @JsonProperty("total") long total) {}
+
+    @JsonProperty("matches")
+    abstract List<ProductMatch> matches();
+
+    @JsonProperty("number")
+    abstract int number();
+
+    @JsonProperty("size")
+    abstract int size();
+
+    @JsonProperty("total")
+    abstract long total();
+
+    @JsonProperty("pageCount")
+    abstract long pageCount();
+  }
+
+  @JsonIgnoreProperties(value = "lowestPrice", allowGetters = true)
+  private abstract static class ProductMatchMixIn {
+    @JsonCreator(mode = PROPERTIES)
+    ProductMatchMixIn(
+        @JsonProperty("product") Product product,
+        @JsonProperty("options") List<ProductOption> options) {}
+
+    @JsonProperty("product")
+    abstract Product product();
+
+    @JsonProperty("options")
+    abstract List<ProductOption> options();
+
+    @JsonProperty("lowestPrice")
+    abstract Money lowestPrice();
   }
 }
