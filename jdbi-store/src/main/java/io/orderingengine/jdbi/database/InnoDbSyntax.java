@@ -89,8 +89,8 @@ abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, M
   }
 
   @Override
-  public String pageClause() {
-    return " LIMIT ?, ?";
+  public String pageClause(long offset, int size) {
+    return " LIMIT " + size + " OFFSET " + offset;
   }
 
   @Override

@@ -120,9 +120,12 @@ public interface SqlSyntax {
     return " FETCH FIRST ? ROWS ONLY";
   }
 
-  /** Returns the clause that selects a page. The offset and the size are JDBC parameters. */
-  default String pageClause() {
-    return " OFFSET ? ROWS FETCH FIRST ? ROWS ONLY";
+  /**
+   * Returns the clause that selects a page. The numbers are literals, because with parameters
+   * PostgreSQL would plan each call anew.
+   */
+  default String pageClause(long offset, int size) {
+    return " OFFSET " + offset + " ROWS FETCH FIRST " + size + " ROWS ONLY";
   }
 
   /** Returns an expression that sorts a text column alphabetically, ignoring case. */

@@ -119,7 +119,7 @@ final class ProductSearchSql {
         + " AS total"
         + (joinsOptions ? fromJoin() + groupBy() : fromProducts())
         + orderBy("sort_key", "t.id")
-        + syntax.pageClause();
+        + syntax.pageClause(offset(), query.pageSize());
   }
 
   List<Object> pageArguments() {
@@ -127,8 +127,7 @@ final class ProductSearchSql {
     if (!joinsOptions) {
       all.addAll(arguments);
     }
-    all.add(offset());
-    all.add(query.pageSize());
+
     return all;
   }
 

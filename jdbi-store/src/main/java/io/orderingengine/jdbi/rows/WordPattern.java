@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * @param unicodeClasses whether the database matches characters, and not UTF-8 bytes
  */
 record WordPattern(String word, boolean unicodeClasses) {
-  private static final char FIRST_JAMO = '\u1100';
+  private static final int FIRST_JAMO = 0x1100;
 
   /** The Hangul vowels, final consonants and kana voicing marks, which complete a syllable. */
   private static final List<String> SYLLABLE_PARTS =
