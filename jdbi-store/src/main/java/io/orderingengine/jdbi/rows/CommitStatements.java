@@ -9,12 +9,14 @@ import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Changes.Update;
 import io.orderingengine.spi.Column;
+import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -73,6 +75,7 @@ public final class CommitStatements {
 
   private final List<Write> writes;
   private final List<Write> guardsFirst;
+  private final List<Write> guardsFirstWithClaim;
   private final List<Write> beforeOptions;
   private final List<Write> fromOptions;
   private final StoreTables tables;
@@ -118,6 +121,10 @@ public final class CommitStatements {
                 deletes.stream())
             .flatMap(Function.identity())
             .toList();
+    guardsFirstWithClaim = new ArrayList<>(guardsFirst);
+    Write issue = writeOf(Table.ISSUED_COUPONS, inserts);
+    guardsFirstWithClaim.remove(issue);
+    guardsFirstWithClaim.add(guardsFirst.indexOf(writeOf(Table.ORDERS, updates)), issue);
     writes =
         Stream.concat(
                 tables.database().insertsLockReferencedRows()
@@ -138,6 +145,10 @@ public final class CommitStatements {
                 deletes.stream())
             .flatMap(Function.identity())
             .toList();
+  }
+
+  private static Write writeOf(Table<?> table, List<Write> writes) {
+    return writes.stream().filter(write -> write.table == table).findFirst().orElseThrow();
   }
 
   /**
@@ -260,9 +271,22 @@ public final class CommitStatements {
    * that no insert has to be rolled back. At REPEATABLE READ, MySQL keeps a gap lock for an insert
    * that is rolled back to a savepoint. That lock would block all new orders until the
    * application's transaction ends, and would deadlock two commands that retry.
+   *
+   * <p>The exception is a coupon that an existing order claims. The order's foreign key needs the
+   * issued coupon to be inserted first.
    */
   public List<SqlStatement> guardsFirst(Changes changes) {
-    return of(changes, guardsFirst);
+    return of(changes, claimsForExistingOrder(changes) ? guardsFirstWithClaim : guardsFirst);
+  }
+
+  private static boolean claimsForExistingOrder(Changes changes) {
+    for (IssuedCouponRow issued : changes.inserts(Table.ISSUED_COUPONS)) {
+      if (changes.updates(Table.ORDERS).stream()
+          .anyMatch(order -> Objects.equals(order.after().issuedCouponId(), issued.id()))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
