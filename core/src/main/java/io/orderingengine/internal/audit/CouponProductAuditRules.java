@@ -24,12 +24,14 @@ import java.util.stream.Collectors;
 final class CouponProductAuditRules {
   private final StoreQueries queries;
   private final SumComparison lists;
+  private final SumComparison products;
   private final SumComparison shares;
   private final Map<Long, CouponTerms> coupons = new HashMap<>();
 
   CouponProductAuditRules(SumComparisons comparisons, StoreQueries queries) {
     this.queries = queries;
     lists = comparisons.of("number of product lists of coupon");
+    products = comparisons.of("number of listed products of coupon");
     shares = comparisons.of("discount share of order item");
   }
 
@@ -40,6 +42,10 @@ final class CouponProductAuditRules {
       List<CouponProductRow> listed = queries.couponProducts(row.id());
       lists.expected(row.id(), 1);
       lists.actual(row.id(), listed.stream().map(CouponProductRow::isExcluded).distinct().count());
+      products.expected(row.id(), listed.size());
+      products.actual(
+          row.id(),
+          queries.find(Table.PRODUCTS, RowIds.of(listed, CouponProductRow::productId)).size());
     }
   }
 
@@ -59,7 +65,10 @@ final class CouponProductAuditRules {
     List<CouponProductRow> listed = queries.couponProducts(couponId);
     List<OrderItemRow> items = orders.stream().flatMap(rows -> rows.items().stream()).toList();
     List<ProductOptionRow> options =
-        queries.find(Table.PRODUCT_OPTIONS, RowIds.of(items, OrderItemRow::productDetailId));
+        RowIds.of(items, OrderItemRow::productDetailId)
+            .chunks()
+            .flatMap(ids -> queries.find(Table.PRODUCT_OPTIONS, ids).stream())
+            .toList();
     Set<Long> eligible =
         listed.isEmpty()
             ? Set.of()

@@ -7,13 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.CouponProductRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReplacementRow;
 import io.orderingengine.spi.OrderRow;
@@ -382,6 +385,45 @@ class AuditCorruptionTest {
 
     assertThat(drifts(row -> row.equals(link) ? wrong : row))
         .containsExactly(new Drift("same user's successor of order", link.replacedOrderId(), 0, 1));
+  }
+
+  @Test
+  void brokenLinksOfACouponsProductsAreReported() {
+    assertLinksAreChecked(Table.COUPON_PRODUCTS, "coupon_id", "product_id");
+  }
+
+  @Test
+  void missingProductOfAnUnusedCouponIsReported() {
+    long coupon;
+    try (OrderingEngine engine = OrderingEngine.builder().store(shop).build()) {
+      List<ProductId> excluded = List.of(ProductId.of(rows(Table.PRODUCTS).get(0).id()));
+      NewCoupon terms = NewCoupon.percent(10, 1).exceptProducts(excluded);
+      coupon = engine.coupons().create(terms).orElseThrow().id().value();
+    }
+    CouponProductRow listed = shop.queries().couponProducts(coupon).get(0);
+    var wrong = new CouponProductRow(listed.id(), coupon, 987_654, true, listed.createdAt());
+
+    assertThat(drifts(row -> row.equals(listed) ? wrong : row)).hasSize(1);
+  }
+
+  @Test
+  void shareThatWasMovedToAnIneligibleItemIsReported() {
+    List<OrderItemRow> items = rows(Table.ORDER_ITEMS);
+    OrderItemRow mugs = items.get(items.size() - 2);
+    OrderItemRow shoes = items.get(items.size() - 1);
+    Map<Row, Row> moved =
+        Map.of(mugs, withShare(mugs, shoes.discountShare()), shoes, withShare(shoes, 0));
+
+    assertThat(drifts(row -> moved.getOrDefault(row, row))).hasSize(2);
+  }
+
+  private static OrderItemRow withShare(OrderItemRow item, long share) {
+    TableColumn<OrderItemRow> column =
+        Table.ORDER_ITEMS.columns().stream()
+            .filter(each -> each.name().equals("discount_share"))
+            .findAny()
+            .orElseThrow();
+    return new ColumnCorruption<>(Table.ORDER_ITEMS, column, item, share).result();
   }
 
   private <R extends Row> void assertLinksAreChecked(Table<R> table, String... names) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
@@ -65,6 +66,7 @@ final class AuditFixture {
     shop.shipParcels();
     shop.creditExchangeAndClaim();
     shop.replaceOrder();
+    shop.discountOneProduct();
     return store;
   }
 
@@ -218,6 +220,14 @@ final class AuditFixture {
 
   private void replaceOrder() {
     place(cart().replacing(place(cart())));
+  }
+
+  /** Sells two products with a coupon that is only for the second. */
+  private void discountOneProduct() {
+    ProductOptionId shoes = option(10);
+    ProductId product = engine.catalog().findOption(shoes).orElseThrow().productId();
+    IssuedCouponId coupon = coupon(NewCoupon.percent(20, 5).forProducts(List.of(product)));
+    orders.checkout(cart().item(shoes, 1).coupon(coupon)).orElseThrow();
   }
 
   private CouponId code() {

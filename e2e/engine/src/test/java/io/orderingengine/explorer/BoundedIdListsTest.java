@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.testing.SettableClock;
+import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -25,7 +30,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests that reports pass a limited number of ids to the queries of an older store. */
+/**
+ * Tests that reports and the audit pass a limited number of ids to the queries of an older store.
+ */
 @Tag("everything")
 final class BoundedIdListsTest {
   private static final Money PRICE = Money.of(10);
@@ -94,6 +101,29 @@ final class BoundedIdListsTest {
 
       assertThat(engine.reports().waived(DAY, DAY, ZoneOffset.UTC))
           .containsEntry(DAY, Money.of(ORDERS));
+      assertThat(sizes).isNotEmpty().allMatch(size -> size <= 1_000);
+    }
+  }
+
+  @Test
+  void auditReadsTheOptionsOfACouponsOrdersInChunks() {
+    var store = new FixedTablesStore(11);
+    try (OrderingEngine engine = engine(store)) {
+      var shop = ShopFixtures.over(engine);
+      List<ProductId> excluded = List.of(shop.product("Gift card", 10, 1).productId());
+      NewCoupon terms = NewCoupon.percent(10, 2).exceptProducts(excluded);
+      CouponId coupon = engine.coupons().create(terms).orElseThrow().id();
+      for (String name : List.of("Ada", "Bob")) {
+        List<CheckoutItem> items =
+            Stream.generate(() -> new CheckoutItem(shop.product("Mug", 10, 1).id(), 1))
+                .limit(501)
+                .toList();
+        Checkout cart = Checkout.by(shop.user(name, 0).id()).items(items).claimCoupon(coupon);
+        engine.orders().place(cart).orElseThrow();
+      }
+      List<Integer> sizes = watch(store);
+
+      assertThat(engine.audit().drifts()).isEmpty();
       assertThat(sizes).isNotEmpty().allMatch(size -> size <= 1_000);
     }
   }

@@ -56,7 +56,8 @@ final class FixedTablesStore extends ForwardingStore {
           case 7 -> Table.ORDER_CHANGES;
           case 8 -> Table.WRITE_OFFS;
           case 9 -> Table.COUPON_CLAIMS;
-          default -> Table.ORDER_METADATA;
+          case 10 -> Table.ORDER_METADATA;
+          default -> Table.COUPON_PRODUCTS;
         };
     if (named instanceof Table<?> table
         && table != Table.COMMAND_KEYS

@@ -8,7 +8,10 @@ import static io.orderingengine.explorer.ShopAction.SHIP_REST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.CouponProducts;
+import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
@@ -142,6 +145,27 @@ class FixedTablesStoreTest {
     assertThat(shop.orders.forUser(shop.user).successors(List.of(shop.id))).isEmpty();
     assertThat(shop.engine.audit().drifts()).isEmpty();
     assertThat(shop.brokenRules).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, false", "10, false", "10, true"})
+  void olderStoreRefusesOnlyCouponsThatListProducts(int version, boolean forwardsPresence) {
+    var store = new FixedTablesStore(version);
+    store.forwardsPresence = forwardsPresence;
+    var shop = new SmallShop(Cart.POINTS_AND_COUPON, store);
+    Coupons coupons = shop.engine.coupons();
+    ProductId mugs = shop.engine.catalog().findOption(shop.mug).orElseThrow().productId();
+    NewCoupon terms = NewCoupon.percent(10, 1);
+
+    assertThatThrownBy(() -> coupons.create(terms.forProducts(List.of(mugs))).orElseThrow())
+        .isInstanceOf(UnsupportedOperationException.class)
+        .hasMessageContaining("coupon_product");
+
+    assertThat(coupons.page(SmallShop.PAGE).items()).hasSize(1);
+    CouponId ordinary = coupons.create(terms.exceptProducts(List.of())).orElseThrow().id();
+    assertThat(coupons.products(ordinary)).contains(CouponProducts.ALL);
+    assertThat(coupons.stopIssuing(ordinary).orElseThrow().hasStoppedIssuing()).isTrue();
+    assertThat(shop.engine.audit().drifts()).isEmpty();
   }
 
   @Test
