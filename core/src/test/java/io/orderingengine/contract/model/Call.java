@@ -67,9 +67,20 @@ sealed interface Call {
 
   /**
    * A coupon's terms. {@code discount} is a percentage or a fixed amount, depending on {@code
-   * isPercent}.
+   * isPercent}. {@code scope} is null if the coupon is for all products.
    */
-  record Terms(long discount, boolean isPercent, Long atMost, long minimum) {}
+  record Terms(long discount, boolean isPercent, Long atMost, long minimum, Scope scope) {
+    Terms(long discount, boolean isPercent, Long atMost, long minimum) {
+      this(discount, isPercent, atMost, minimum, null);
+    }
+
+    boolean includes(long product) {
+      return scope == null || (scope.product == product) != scope.isExcluded;
+    }
+  }
+
+  /** The one product that a coupon is for, or that it excludes. */
+  record Scope(long product, boolean isExcluded) {}
 
   /**
    * Creates a coupon. Times are in seconds since the start of the test, and a {@code validSeconds}
@@ -89,6 +100,8 @@ sealed interface Call {
   record Extend(long coupon, long coupons, String key) implements Call {}
 
   record Stop(long coupon) implements Call {}
+
+  record StopIssuing(long coupon) implements Call {}
 
   record ChangeEnd(long coupon, long usableUntil) implements Call {}
 

@@ -65,6 +65,8 @@ final class CallDependencies {
         || call instanceof Erase
         || call instanceof Call.ChangeExternalId
         || call instanceof Stop
+        || call instanceof Call.StopIssuing
+        || (call instanceof Call.CreateCoupon coupon && coupon.terms().scope() != null)
         || call instanceof ChangeEnd
         || (call instanceof Call.Order c
             && c.lines().stream().anyMatch(line -> numbers.isLimited(line.option())));

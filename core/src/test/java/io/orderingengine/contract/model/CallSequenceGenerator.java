@@ -356,7 +356,7 @@ final class CallSequenceGenerator {
 
   private Call changedCoupon() {
     return switch (random.nextInt(4)) {
-      case 0 -> new Stop(coupon());
+      case 0 -> random.nextInt(3) == 0 ? new Call.StopIssuing(coupon()) : new Stop(coupon());
       case 1 -> new RenameCoupon(coupon(), random.nextBoolean() ? "Winter" : "Spring");
       default -> new ChangeEnd(coupon(), oneOf(0, 60, 90, 2_000, 12_000));
     };

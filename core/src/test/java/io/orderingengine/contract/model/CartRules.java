@@ -206,11 +206,13 @@ final class CartRules {
 
   private String checkCoupon(Call.Cart call, Map<Long, MergedLine> cart) {
     Call.Order c = call.order();
+    List<Option> options = cart.keySet().stream().map(model.rows.options::get).toList();
+    var basket = new Basket(options, goods(cart), c.discount());
     if (call.claim() == null) {
-      return checkCoupon(c.issuedCoupon(), user(call), goods(cart), c.discount());
+      return checkCoupon(c.issuedCoupon(), user(call), basket);
     }
     String rejection = isNewClaim(call) ? model.couponRules.checkAvailable(call.claim()) : null;
-    return rejection != null ? rejection : checkUsable(coupon(call), goods(cart), c.discount());
+    return rejection != null ? rejection : checkUsable(coupon(call), basket);
   }
 
   private String checkLines(Map<Long, MergedLine> cart) {
@@ -305,7 +307,15 @@ final class CartRules {
         : ResultFormat.rejection("TOTAL_CHANGED", expected, total);
   }
 
-  String checkCoupon(Long id, User user, long goods, long discount) {
+  /** What a coupon's conditions depend on. */
+  record Basket(List<Option> options, long goods, long discount) {
+    static Basket of(Order order) {
+      List<Option> options = order.items.stream().map(Item::option).toList();
+      return new Basket(options, Arrays.stream(CartRules.goods(order)).sum(), order.ownDiscount);
+    }
+  }
+
+  String checkCoupon(Long id, User user, Basket basket) {
     if (id == null) {
       return null;
     }
@@ -313,10 +323,10 @@ final class CartRules {
     if (issued == null || !model.isOwner(issued, user)) {
       return ResultFormat.rejection("ISSUED_COUPON_NOT_FOUND", id);
     }
-    return checkUsable(issued, goods, discount);
+    return checkUsable(issued, basket);
   }
 
-  String checkUsable(Issued issued, long goods, long discount) {
+  String checkUsable(Issued issued, Basket basket) {
     long id = issued.id;
     if (issued.used) {
       return ResultFormat.rejection("COUPON_ALREADY_USED", id);
@@ -324,8 +334,12 @@ final class CartRules {
     if (model.isOver(issued.expires)) {
       return ResultFormat.rejection("COUPON_EXPIRED", id, issued.expires);
     }
-    long rest = goods - Math.min(discount, goods);
     Call.Terms terms = issued.coupon.made.terms();
+    if (terms.scope() != null
+        && basket.options.stream().noneMatch(option -> terms.includes(option.product.id))) {
+      return ResultFormat.rejection("COUPON_NOT_APPLICABLE", id, issued.coupon.id);
+    }
+    long rest = basket.goods - Math.min(basket.discount, basket.goods);
     return model.reachesMinimum(rest, terms)
         ? null
         : ResultFormat.rejection("BELOW_MINIMUM_ORDER", id, terms.minimum(), rest);
@@ -364,17 +378,41 @@ final class CartRules {
     long[] byItem = goods(order);
     long goods = Arrays.stream(byItem).sum();
     long shared = Math.min(ownDiscount, goods);
-    if (order.issued != null) {
-      Call.Terms terms = order.issued.coupon.made.terms();
+    Call.Terms terms = order.issued == null ? null : order.issued.coupon.made.terms();
+    boolean isForSome = terms != null && !Arrays.equals(eligible(order, byItem), byItem);
+    if (terms != null && !isForSome) {
       long rest = model.percentageBase(goods - shared, order);
       shared += model.discount(discount(terms, rest), goods - shared);
     }
     long[] shares = shares(byItem, shared, goods);
+    if (isForSome) {
+      shared += addCouponShares(order, shares);
+    }
     order.items =
         IntStream.range(0, shares.length)
             .mapToObj(i -> order.items.get(i).withShare(shares[i] + order.itemDiscounts.get(i)))
             .toList();
     order.discount = shared + order.itemDiscounts.stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** Adds the shares of a coupon that is for only some items, and returns its discount. */
+  private static long addCouponShares(Order order, long[] shares) {
+    long[] costs = goods(order);
+    Arrays.setAll(costs, i -> costs[i] - shares[i]);
+    long[] base = eligible(order, costs);
+    long sum = Arrays.stream(base).sum();
+    long discount = Math.min(sum, discount(order.issued.coupon.made.terms(), sum));
+    long[] added = shares(base, discount, sum);
+    Arrays.setAll(shares, i -> shares[i] + added[i]);
+    return discount;
+  }
+
+  /** Returns the amounts of the items that the order's coupon is for, and 0 for the others. */
+  private static long[] eligible(Order order, long[] amounts) {
+    Call.Terms terms = order.issued.coupon.made.terms();
+    return IntStream.range(0, amounts.length)
+        .mapToLong(i -> terms.includes(order.items.get(i).option().product.id) ? amounts[i] : 0)
+        .toArray();
   }
 
   private static long discount(Call.Terms terms, long goods) {

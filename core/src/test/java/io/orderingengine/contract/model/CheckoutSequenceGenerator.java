@@ -67,7 +67,7 @@ final class CheckoutSequenceGenerator {
     Long limit = oneIn(4) ? 4L : null;
     var options =
         List.of(new Call.NewOption(7, 30, null, null), new Call.NewOption(10, 6, null, limit));
-    calls.add(new Call.AddProduct(null, options, null));
+    options.forEach(option -> calls.add(new Call.AddProduct(null, List.of(option), null)));
     for (int coupon = 1; coupon <= 3; coupon++) {
       long valid = oneOf(600, 99_999, 99_999);
       Long until = oneIn(3) ? 500L : null;
@@ -95,9 +95,10 @@ final class CheckoutSequenceGenerator {
 
   private Terms terms() {
     long minimum = oneOf(0, 0, 18);
+    Call.Scope scope = oneIn(3) ? new Call.Scope(oneOf(1, 2), random.nextBoolean()) : null;
     return random.nextBoolean()
-        ? new Terms(oneOf(15, 33, 100), true, oneIn(3) ? 4L : null, minimum)
-        : new Terms(oneOf(1, 5, 1_000), false, null, minimum);
+        ? new Terms(oneOf(15, 33, 100), true, oneIn(3) ? 4L : null, minimum, scope)
+        : new Terms(oneOf(1, 5, 1_000), false, null, minimum, scope);
   }
 
   private Call step(long order) {
@@ -121,7 +122,7 @@ final class CheckoutSequenceGenerator {
 
   /** Returns a call that changes what a later quote, claim or payment finds. */
   private Call interruption(long order) {
-    return switch (random.nextInt(12)) {
+    return switch (random.nextInt(13)) {
       case 0, 1 -> new Call.AdvanceClock(oneOf(600, 600, 1_800));
       case 2 -> new Call.Expire(null);
       case 3 -> new Call.Cancel(null, order, null);
@@ -131,6 +132,7 @@ final class CheckoutSequenceGenerator {
       case 8 -> new Call.PayFromBalance(null, order, oneOf(0, 4, 9));
       case 9 -> new Call.Pay(null, order, key());
       case 10 -> new Call.AcceptUnpaid(order);
+      case 11 -> new Call.StopIssuing(coupon());
       default -> new Call.TopUp(2, 20, null);
     };
   }

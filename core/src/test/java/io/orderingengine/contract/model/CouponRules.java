@@ -46,6 +46,10 @@ final class CouponRules {
     if (rejection != null) {
       return rejection;
     }
+    Call.Scope scope = c.terms().scope();
+    if (scope != null && !model.rows.products.containsKey(scope.product())) {
+      return ResultFormat.rejection("PRODUCT_NOT_FOUND", scope.product());
+    }
     Coupon coupon = new Coupon();
     coupon.id = model.rows.coupons.size() + 1L;
     coupon.made = c;
@@ -151,6 +155,19 @@ final class CouponRules {
       issued.expires = whole;
     }
     issued.expires = model.end(issued);
+  }
+
+  String stopIssuing(long id) {
+    Coupon coupon = model.rows.coupons.get(id);
+    if (coupon == null) {
+      return ResultFormat.rejection("COUPON_NOT_FOUND", id);
+    }
+    if (!Instant.EPOCH.equals(coupon.openUntil)) {
+      coupon.openUntil = Instant.EPOCH;
+      coupon.modified = model.modified(coupon.modified);
+      model.write("event", "COUPON_EXTENDED", coupon.id, 0, 0, 0, model.now);
+    }
+    return ResultFormat.line("coupon", coupon.id);
   }
 
   String rename(RenameCoupon c) {

@@ -4,6 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.balance.Balances;
 import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
 import io.orderingengine.contract.support.ContractClock;
@@ -22,6 +23,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -119,6 +121,8 @@ final class EngineDriver {
       return format(createCoupon(c), this::coupon);
     } else if (call instanceof Call.Extend c) {
       return format(extend(c), this::coupon);
+    } else if (call instanceof Call.StopIssuing c) {
+      return format(engine.coupons().stopIssuing(coupon(c.coupon())), this::coupon);
     } else if (call instanceof Call.Stop c) {
       return format(engine.coupons().stop(coupon(c.coupon())), this::coupon);
     } else if (call instanceof Call.ChangeEnd c) {
@@ -347,6 +351,11 @@ final class EngineDriver {
 
   private Outcome<Coupon> createCoupon(Call.CreateCoupon c) {
     NewCoupon made = coupon(c.terms(), c.quantity());
+    Call.Scope scope = c.terms().scope();
+    if (scope != null) {
+      List<ProductId> listed = List.of(ProductId.of(numbers.id(Kind.PRODUCT, scope.product())));
+      made = scope.isExcluded() ? made.exceptProducts(listed) : made.forProducts(listed);
+    }
     made = c.validSeconds() == 0 ? made : made.validFor(Duration.ofSeconds(c.validSeconds()));
     made = c.openFrom() == null ? made : made.issueFrom(start.plusSeconds(c.openFrom()));
     made = c.openUntil() == null ? made : made.issueUntil(start.plusSeconds(c.openUntil()));

@@ -103,6 +103,7 @@ public abstract class ModelContract {
           "no COUPON_EXPIRED",
           "no COUPON_ALREADY_ISSUED",
           "no ISSUED_COUPON_NOT_FOUND",
+          "no COUPON_NOT_APPLICABLE",
           "no COUPON_NOT_CHANGEABLE",
           "no COUPON_NOT_FOUND",
           "no COUPON_NOT_OPEN",

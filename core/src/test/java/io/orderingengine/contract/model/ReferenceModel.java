@@ -110,6 +110,8 @@ class ReferenceModel {
       return couponRules.createCoupon(c);
     } else if (call instanceof Call.Extend c) {
       return couponRules.extend(c);
+    } else if (call instanceof Call.StopIssuing c) {
+      return couponRules.stopIssuing(c.coupon());
     } else if (call instanceof Call.Stop c) {
       return couponRules.end(c.coupon(), null);
     } else if (call instanceof Call.ChangeEnd c) {

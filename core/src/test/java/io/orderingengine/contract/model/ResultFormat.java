@@ -19,12 +19,12 @@ final class ResultFormat {
   }
 
   /**
-   * Omits the issued coupon from the rejection of a claim that is below the minimum order amount.
+   * Omits the issued coupon from the rejection of a claim whose conditions the cart does not meet.
    * The engine reports the campaign's id there if the user never held the coupon.
    */
   static String withoutClaimedId(boolean isClaim, String answer) {
     return isClaim
-        ? answer.replaceFirst("BELOW_MINIMUM_ORDER \\d+", "BELOW_MINIMUM_ORDER -")
+        ? answer.replaceFirst("(BELOW_MINIMUM_ORDER|COUPON_NOT_APPLICABLE) \\d+", "$1 -")
         : answer;
   }
 

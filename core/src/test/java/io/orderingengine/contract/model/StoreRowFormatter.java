@@ -2,6 +2,7 @@ package io.orderingengine.contract.model;
 
 import io.orderingengine.contract.model.EntityNumbers.Kind;
 import io.orderingengine.event.EventType;
+import io.orderingengine.spi.CouponProductRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -180,7 +181,16 @@ final class StoreRowFormatter {
         c.modifiedAt());
   }
 
-  private static Call.Terms terms(CouponRow c) {
+  private Call.Terms terms(CouponRow c) {
+    if (c.percent() < 0) {
+      CouponProductRow listed = queries.couponProducts(c.id()).get(0);
+      var scope = new Call.Scope(number(Kind.PRODUCT, listed.productId()), listed.isExcluded());
+      long percent = -1 - c.percent();
+      long minimum = Long.MAX_VALUE - c.minimumOrder();
+      return percent > 0
+          ? new Call.Terms(percent, true, c.highestDiscount(), minimum, scope)
+          : new Call.Terms(c.highestDiscount(), false, null, minimum, scope);
+    }
     if (c.percent() > 0) {
       return new Call.Terms(c.percent(), true, c.highestDiscount(), c.minimumOrder());
     }

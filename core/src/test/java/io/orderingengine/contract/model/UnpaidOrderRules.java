@@ -3,7 +3,6 @@ package io.orderingengine.contract.model;
 import io.orderingengine.contract.model.ModelState.Issued;
 import io.orderingengine.contract.model.ModelState.Order;
 import java.time.Instant;
-import java.util.Arrays;
 
 /** The model's rules for changing the coupon or the deadline of an order that awaits payment. */
 final class UnpaidOrderRules {
@@ -43,7 +42,7 @@ final class UnpaidOrderRules {
     rejection = rejection != null ? rejection : checkChangeable(order);
     return rejection != null
         ? rejection
-        : carts.checkCoupon(coupon, order.user, goods(order), order.ownDiscount);
+        : carts.checkCoupon(coupon, order.user, CartRules.Basket.of(order));
   }
 
   /** Returns why an order cannot claim a coupon, or null. */
@@ -58,7 +57,7 @@ final class UnpaidOrderRules {
     return rejection != null
         ? rejection
         : carts.checkUsable(
-            model.couponRules.draft(coupon, order.user), goods(order), order.ownDiscount);
+            model.couponRules.draft(coupon, order.user), CartRules.Basket.of(order));
   }
 
   /** Applies a checked coupon, or none if it is null. The order claims a coupon that is a draft. */
@@ -114,10 +113,6 @@ final class UnpaidOrderRules {
     return payments.held(order) > 0 || order.deducted > 0
         ? ResultFormat.rejection("COUPON_NOT_CHANGEABLE", order.id, "PARTLY_PAID")
         : null;
-  }
-
-  private static long goods(Order order) {
-    return Arrays.stream(CartRules.goods(order)).sum();
   }
 
   private void replace(Order order, Issued coupon) {

@@ -127,6 +127,8 @@ final class InputEqualityTest {
         NewCoupon.of(FIVE, 2),
         coupon.validFor(Duration.ofHours(1)),
         coupon.usableUntil(TIME),
+        coupon.forProducts(List.of(ProductId.of(1))),
+        coupon.exceptProducts(List.of(ProductId.of(1))),
         coupon.externalId("x"),
         delivery,
         Delivery.to(new Mailer("secret")).timeout(Duration.ofSeconds(77)),

@@ -6,7 +6,10 @@ enum Cart {
   /** The only cart that pays for delivery. */
   DELIVERY_FEE(300, 0, 0),
   POINTS_AND_COUPON(0, 10, Cart.DISCOUNT),
-  /** A coupon that the checkout claims. The only cart that gets exchanges and store credit. */
+  /**
+   * A coupon for mugs, which the checkout claims. The only cart that gets exchanges and store
+   * credit.
+   */
   CLAIMED_COUPON(0, 0, Cart.DISCOUNT),
   /** A coupon whose discount the application calculates. */
   OWN_DISCOUNT(0, 0, Cart.DISCOUNT),

@@ -55,6 +55,7 @@ record CartPage(SmallShop shop) {
     return awaitsPayment(order)
         && shop.provider.received == 0
         && !shop.warehouse.hasLosses
+        && (shop.bill.hasCouponDiscount || !shop.hasStoppedIssuing)
         && shop.cart != Cart.OFTEN_CHANGED;
   }
 

@@ -7,8 +7,21 @@ import io.orderingengine.value.Outcome;
 import java.util.Collections;
 import java.util.Map;
 
-/** Pays with a coupon, and changes the delivery address. */
+/** Claims a coupon or pays with it, and changes the delivery address. */
 record CheckoutPage(SmallShop shop) {
+  void claimCoupon() {
+    if (shop.orders.claimCoupon(shop.id, shop.campaign).isAccepted()) {
+      grantDiscount();
+    }
+  }
+
+  private void grantDiscount() {
+    shop.require(
+        shop.bill.hasCouponDiscount || !shop.hasStoppedIssuing,
+        "a stopped coupon is never claimed again");
+    shop.bill.hasCouponDiscount = true;
+  }
+
   void payWithCoupon() {
     Order before = shop.order();
     int commits = shop.commits;
@@ -17,7 +30,7 @@ record CheckoutPage(SmallShop shop) {
             ? shop.orders.payWithCoupon(shop.id, shop.campaign, shop.newId())
             : shop.orders.payWithCoupon(shop.id, shop.coupon, shop.newId());
     if (outcome.isAccepted()) {
-      shop.bill.hasCouponDiscount = true;
+      grantDiscount();
       shop.require(
           before.status() == OrderStatus.PLACED && shop.order().status() == OrderStatus.PAID,
           "a payment with a coupon makes an unpaid order paid");

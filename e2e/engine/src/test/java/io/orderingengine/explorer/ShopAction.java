@@ -46,6 +46,7 @@ enum ShopAction {
   APPLY_COUPON,
   REMOVE_COUPON,
   CLAIM_COUPON,
+  STOP_ISSUING,
   PAY_WITH_COUPON,
   CHANGE_METADATA,
   CHANGE_CART,
@@ -132,6 +133,7 @@ enum ShopAction {
           shop.hasSchema(7) && !provider.wasOpened && provider.received == 0 && isDue(shop);
       case APPLY_COUPON, REMOVE_COUPON -> shop.hasSchema(7);
       case CLAIM_COUPON -> shop.cart == Cart.CLAIMED_COUPON;
+      case STOP_ISSUING -> shop.cart == Cart.CLAIMED_COUPON && !shop.hasStoppedIssuing;
       case PAY_WITH_COUPON, CHANGE_METADATA -> shop.hasSchema(10);
       case CHANGE_CART, CHANGE_CART_EVEN_IF_PAID -> shop.hasSchema(11);
       case VOID_LAST_SHIPMENT -> shop.hasSchema(7) && mayNotHaveLeft(shop);
@@ -184,8 +186,9 @@ enum ShopAction {
           shop.bill.hasCouponDiscount |= orders.applyCoupon(shop.id, shop.coupon).isAccepted();
       case REMOVE_COUPON ->
           shop.bill.hasCouponDiscount &= !orders.removeCoupon(shop.id).isAccepted();
-      case CLAIM_COUPON ->
-          shop.bill.hasCouponDiscount |= orders.claimCoupon(shop.id, shop.campaign).isAccepted();
+      case CLAIM_COUPON -> new CheckoutPage(shop).claimCoupon();
+      case STOP_ISSUING ->
+          shop.hasStoppedIssuing = shop.engine.coupons().stopIssuing(shop.campaign).isAccepted();
       case PAY_WITH_COUPON -> new CheckoutPage(shop).payWithCoupon();
       case CHANGE_METADATA -> new CheckoutPage(shop).changeAddress();
       case CHANGE_CART, CHANGE_CART_EVEN_IF_PAID ->

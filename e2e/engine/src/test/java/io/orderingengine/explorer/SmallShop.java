@@ -2,6 +2,7 @@ package io.orderingengine.explorer;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.CouponId;
@@ -81,6 +82,8 @@ final class SmallShop {
   /** The order that has replaced the first one, or null. The customer has abandoned it. */
   OrderId successor;
 
+  boolean hasStoppedIssuing;
+
   /** Whether each command is compared with its dry run. */
   boolean rehearses;
 
@@ -111,8 +114,10 @@ final class SmallShop {
     NewUser ada = NewUser.named("Ada").openingBalance(Money.of(OPENING_POINTS));
     user = engine.users().register(ada).orElseThrow().id();
     NewProduct product = NewProduct.named("Mug", Money.of(Cart.UNIT_PRICE), warehouse.shelf);
-    mug = engine.catalog().add(product).orElseThrow().options().get(0).id();
-    campaign = create(NewCoupon.of(Money.of(Cart.DISCOUNT), 1));
+    Product mugs = engine.catalog().add(product).orElseThrow();
+    mug = mugs.onlyOption().id();
+    NewCoupon terms = NewCoupon.of(Money.of(Cart.DISCOUNT), 1);
+    campaign = create(cart == Cart.CLAIMED_COUPON ? terms.forProducts(List.of(mugs.id())) : terms);
     IssuedCouponId issued = cart == Cart.CLAIMED_COUPON ? null : issue(campaign);
     ownCoupon = cart.hasOwnCoupon() ? issue(create(NewCoupon.withoutDiscount(1))) : null;
     id = placeOrder(checkout(issued));
@@ -303,6 +308,7 @@ final class SmallShop {
             owedSince != null && isAnHourAgo(owedSince),
             pointsSpent(),
             successor != null,
+            hasStoppedIssuing,
             warehouse.state(),
             provider.state(),
             bill.state(),

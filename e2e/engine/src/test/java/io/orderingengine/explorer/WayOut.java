@@ -4,6 +4,7 @@ import static io.orderingengine.explorer.Shopkeeper.has;
 import static io.orderingengine.explorer.SmallShop.PAGE;
 
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.coupon.CouponNotApplicable;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.AlreadyReplaced;
 import io.orderingengine.order.Checkout;
@@ -78,6 +79,9 @@ final class WayOut {
     NewProduct plate = NewProduct.named("Plate", Money.of(Cart.UNIT_PRICE), 1);
     var option = shop.engine.catalog().add(plate).orElseThrow().options().get(0).id();
     Checkout cart = Checkout.by(shop.user).item(option, 1);
+    if (shop.cart == Cart.CLAIMED_COUPON) {
+      tryCodeForMugs(cart);
+    }
     Order ended = shop.order();
     Outcome<Order> outcome = shop.orders.place(cart.replacing(shop.id));
     Rejection rejection = outcome.rejection().orElse(null);
@@ -88,6 +92,19 @@ final class WayOut {
     }
     shop.mustAccept(outcome, "a customer with a stale session can order again");
     shop.require(shop.order().equals(ended), "a stale session never changes an ended order");
+  }
+
+  /** The rejection advises ordering without the coupon, which the caller then does. */
+  private void tryCodeForMugs(Checkout plate) {
+    List<IssuedCouponId> usable = shop.usableCoupons();
+    Rejection rejection =
+        shop.orders.place(plate.claimCoupon(shop.campaign)).rejection().orElse(null);
+    shop.require(
+        usable.isEmpty() || shop.hasStoppedIssuing
+            ? rejection != null
+            : rejection instanceof CouponNotApplicable,
+        "a coupon for mugs buys no plate");
+    shop.require(shop.usableCoupons().equals(usable), "a rejected cart keeps its coupon");
   }
 
   private void recordEverything() {

@@ -5,7 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.CouponNotApplicable;
+import io.orderingengine.coupon.CouponProducts;
+import io.orderingengine.coupon.Coupons;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.NotRefundable;
@@ -119,5 +126,19 @@ final class EngineJacksonModulesTest {
     assertThat(new ObjectMapper().findAndRegisterModules().writeValueAsString(id))
         .isEqualTo(JsonMapper.builder().findAndAddModules().build().writeValueAsString(id))
         .isEqualTo("{\"value\":7}");
+  }
+
+  @Test
+  void productsOfACouponAndTheirRejectionAreReadBack() throws Exception {
+    assertThat(roundTrip(new CouponProducts(List.of(ProductId.of(7)), true)))
+        .containsOnly("{\"ids\":[7],\"excluded\":true}");
+    assertThat(roundTrip(new CouponNotApplicable(IssuedCouponId.of(1), CouponId.of(2))))
+        .allMatch(json -> json.contains("\"code\":\"COUPON_NOT_APPLICABLE\""));
+    try (TestShop shop = TestShop.open()) {
+      Coupons coupons = shop.engine().coupons();
+      CouponId id = coupons.create(NewCoupon.percent(5, 1)).orElseThrow().id();
+      assertThat(roundTrip(coupons.stopIssuing(id).orElseThrow()))
+          .noneMatch(json -> json.contains("toppedIssuing"));
+    }
   }
 }

@@ -112,6 +112,8 @@ class IndexUsageTest {
           "order_replacement (id, replaced_order_id, order_id, replacements, created_at)"
               + " SELECT x, x, x, 1, AT",
           "coupon_claim (id, issued_coupon_id, coupon_id, created_at) SELECT x, x, x, AT",
+          "coupon_product (id, coupon_id, product_id, is_excluded, created_at)"
+              + " SELECT x, x, x, FALSE, AT",
           "setting (id, name, created_at) SELECT x, 'unused', AT",
           "order_reason (id, order_id, version, kind, reason, created_at)"
               + " SELECT x, x, 1, 'PLACED', 'by phone', AT",
@@ -246,6 +248,7 @@ class IndexUsageTest {
     queries.findByKeys(Table.ORDER_REPLACEMENTS, RowIds.of(id, id + 1));
     queries.findByKeys(Table.STORE_CREDITS, RowIds.of(id, id + 1));
     queries.findByKeys(Table.COUPON_CLAIMS, RowIds.of(id, id + 1));
+    queries.couponProducts(id);
     queries.repayments(id);
     queries.repayments("x-" + id);
     for (Boolean down : List.of(true, false)) {

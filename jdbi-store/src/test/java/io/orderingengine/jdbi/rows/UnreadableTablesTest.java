@@ -78,7 +78,7 @@ class UnreadableTablesTest {
       TestSql.execute(
           database,
           "DROP TABLE ordering_write_off_end, ordering_store_credit, ordering_item_exchange, ordering_coupon_claim",
-          "DROP TABLE ordering_order_metadata, ordering_order_replacement");
+          "DROP TABLE ordering_order_metadata, ordering_order_replacement, ordering_coupon_product");
 
       assertThat(older.audit().drifts()).isEmpty();
     }
