@@ -62,7 +62,10 @@ final class Campaign {
     return Math.min(most, percent == 0 ? eligible : Cart.part(eligible, percent, 100));
   }
 
-  /** Returns the code of the expected rejection, or null. The customer's order may be null. */
+  /**
+   * Returns the code of the expected rejection, or null. {@code ofOrder} is the current order's
+   * coupon.
+   */
   String rejection(Cart cart, Campaign ofOrder) {
     if (holding == Holding.NONE && isStopped) {
       return "COUPON_NOT_OPEN";
