@@ -9,9 +9,7 @@ import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -25,18 +23,17 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Compares the catalog's queries with hand-written SELECTs. Forking is off, so that all methods
- * share one server and its seed data. JMH varies the parameters in the order of their names, so the
- * two values of {@code via} run back to back.
+ * Compares the catalog's queries with hand-written SELECTs. Each fork starts and fills its own
+ * server. JMH varies the parameters in the order of their names, so the two values of {@code via}
+ * run back to back.
  */
 @OutputTimeUnit(TimeUnit.SECONDS)
-@Fork(0)
-@Warmup(iterations = 2, time = 1)
+@Fork(1)
+@Warmup(iterations = 4, time = 1)
 @Measurement(iterations = 4, time = 1)
 @State(Scope.Benchmark)
 @SuppressWarnings("NullAway.Init") // JMH calls open() first
 public class CatalogBenchmark {
-  private static final Map<String, SeededCatalog> CATALOGS = new HashMap<>();
 
   @Param({"5000", "50000"})
   public int products;
@@ -53,15 +50,9 @@ public class CatalogBenchmark {
 
   @Setup
   public void open() throws IOException, SQLException {
-    SeededCatalog known = CATALOGS.get(store + products);
-    if (known == null) {
-      var kind = StoreKind.valueOf(store.toUpperCase(Locale.ROOT).replace('-', '_'));
-      catalog = SeededCatalog.open(kind, products);
-      CATALOGS.put(store + products, catalog);
-      requireSameResults();
-    } else {
-      catalog = known;
-    }
+    var kind = StoreKind.valueOf(store.toUpperCase(Locale.ROOT).replace('-', '_'));
+    catalog = SeededCatalog.open(kind, products);
+    requireSameResults();
     isEngine = via.equals("engine");
   }
 
@@ -103,7 +94,7 @@ public class CatalogBenchmark {
 
   /** Warms up for longer, because most of this call's time is spent in Java. */
   @Benchmark
-  @Warmup(iterations = 6, time = 1)
+  @Warmup(iterations = 15, time = 1)
   public Product find() throws SQLException {
     long id = 1L + ThreadLocalRandom.current().nextInt(products);
     return isEngine ? findInEngine(id) : catalog.jdbc().find(id);

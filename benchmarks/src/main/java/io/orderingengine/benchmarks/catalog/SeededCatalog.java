@@ -37,6 +37,10 @@ record SeededCatalog(Catalog engine, JdbcCatalog jdbc) {
     String url = DatabaseServer.start(kind, BenchmarkSettings.read()).url();
     boolean isPostgreSql = url.startsWith("jdbc:postgresql:");
     DataSource plain = new HikariDataSource(config(url));
+    try (Connection connection = plain.getConnection();
+        Statement statement = connection.createStatement()) {
+      DatabaseServer.dropTables(statement);
+    }
     Schema.in(plain).migrate();
     OrderingStore store = JdbiStore.of(new HikariDataSource(config(url))).build();
     seed(store, products);

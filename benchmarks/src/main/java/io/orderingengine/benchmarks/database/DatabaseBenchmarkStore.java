@@ -24,10 +24,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -94,16 +91,9 @@ final class DatabaseBenchmarkStore implements BenchmarkStore {
   }
 
   private void createTables() throws SQLException {
-    List<String> tables = new ArrayList<>(List.of("schema_version", "id_block", "commit_marker"));
-    Table.ALL.forEach(table -> tables.add(table.name()));
-    Collections.reverse(tables);
     try (Connection connection = single.getConnection();
         Statement statement = connection.createStatement()) {
-      statement.execute("DROP TABLE IF EXISTS " + Address.TABLE);
-      for (String table : tables) {
-        statement.execute("DROP TABLE IF EXISTS ordering_" + table);
-      }
-      statement.execute("DROP TABLE IF EXISTS " + SimulatedApplicationTransaction.TABLE);
+      DatabaseServer.dropTables(statement);
       statement.execute(
           "CREATE TABLE "
               + SimulatedApplicationTransaction.TABLE
