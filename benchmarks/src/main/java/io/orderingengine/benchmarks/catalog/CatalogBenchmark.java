@@ -29,7 +29,7 @@ import org.openjdk.jmh.annotations.Warmup;
  */
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(1)
-@Warmup(iterations = 4, time = 1)
+@Warmup(iterations = 15, time = 1)
 @Measurement(iterations = 4, time = 1)
 @State(Scope.Benchmark)
 @SuppressWarnings("NullAway.Init") // JMH calls open() first
@@ -92,9 +92,7 @@ public class CatalogBenchmark {
     return isEngine ? search(ProductQuery.all()) : catalog.jdbc().newest();
   }
 
-  /** Warms up for longer, because most of this call's time is spent in Java. */
   @Benchmark
-  @Warmup(iterations = 15, time = 1)
   public Product find() throws SQLException {
     long id = 1L + ThreadLocalRandom.current().nextInt(products);
     return isEngine ? findInEngine(id) : catalog.jdbc().find(id);

@@ -49,7 +49,7 @@ record Cart(List<Line> lines, long discount, long fee) {
       ProductOption option = shop.any(product.options());
       boolean isOwn = shop.oneIn(3);
       long price = isOwn ? shop.amount() : option.price().amount();
-      long quantity = 1 + shop.below(4);
+      long quantity = 1L + shop.below(4);
       if (lines.stream().noneMatch(line -> line.option.equals(option.id()))) {
         lines.add(
             new Line(product.id(), option.id(), quantity, price, isOwn, extra(shop), extra(shop)));
