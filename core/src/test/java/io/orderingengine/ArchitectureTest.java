@@ -184,6 +184,8 @@ class ArchitectureTest {
           .and()
           .areNotInterfaces()
           .and()
+          .doNotHaveModifier(JavaModifier.SYNTHETIC)
+          .and()
           .areNotEnums()
           .and()
           .haveSimpleNameNotEndingWith("package-info")

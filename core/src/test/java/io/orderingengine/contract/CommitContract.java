@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.contract.support.StoreInvariants;
@@ -225,8 +226,9 @@ public abstract class CommitContract extends StoreContract {
             .options()
             .get(0)
             .id();
-    CouponId coupon =
-        engine.coupons().create(NewCoupon.of(Money.of(3), 5).externalId("c")).orElseThrow().id();
+    ProductId mug = engine.catalog().findOption(option).orElseThrow().productId();
+    NewCoupon forMugs = NewCoupon.of(Money.of(3), 5).externalId("c").forProducts(List.of(mug));
+    CouponId coupon = engine.coupons().create(forMugs).orElseThrow().id();
     engine.coupons().issue(coupon, ada).orElseThrow();
     OrderId order =
         engine.orders().place(cart(ada, option, 1).externalId("o"), "k").orElseThrow().id();
