@@ -51,7 +51,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +90,8 @@ final class ShopEngine implements OrderingEngine {
             settings.executor == null ? DefaultExecutor.get() : settings.executor, timeout);
     gateway =
         gateway(
-            new CommandContext(store, clock, ids, settings.events, sold, new AtomicBoolean()),
+            new CommandContext(
+                store, clock, ids, settings.events, sold, ConcurrentHashMap.newKeySet()),
             executor,
             settings);
     users = new EngineUsers(gateway);

@@ -7,6 +7,7 @@ import io.orderingengine.internal.command.order.MetadataOperation;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.history.ItemizedRefunds;
 import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
@@ -16,6 +17,7 @@ import io.orderingengine.internal.order.mapper.OrderVersions;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Exchange;
+import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -166,6 +168,10 @@ abstract class AbstractOrders {
     return calls.read(
         orderId,
         (order, queries) -> OrderHistories.accounts(RowIds.of(order.order().id()), queries).get(0));
+  }
+
+  public final List<ItemizedRefund> refunds(OrderId orderId) {
+    return calls.read(orderId, ItemizedRefunds::of).orElse(List.of());
   }
 
   public final List<Exchange> exchanges(OrderId orderId) {

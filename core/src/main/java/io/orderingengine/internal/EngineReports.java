@@ -4,6 +4,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.history.OrderCharges;
 import io.orderingengine.internal.history.ReportDays;
 import io.orderingengine.internal.history.TotalsQuery;
 import io.orderingengine.internal.history.Waivers;
@@ -13,6 +14,7 @@ import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.Charges;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Reports;
@@ -34,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 
 /**
  * The {@link Reports} implementation. Thread-safe.
@@ -64,12 +67,26 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public Map<OrderId, Money> waived(Collection<OrderId> orderIds) {
-    Require.within(
-        0, PageRequest.MAX_SIZE, "orderIds", Require.present("orderIds", orderIds).size());
-    RowIds ids = RowIds.of(orderIds, id -> Require.present("orderIds", id).value());
-    Map<Long, Money> found = gateway().read(queries -> Waivers.ofOrders(ids, queries));
-    Map<OrderId, Money> ordered = new LinkedHashMap<>();
-    orderIds.forEach(id -> ordered.put(id, found.getOrDefault(id.value(), Money.ZERO)));
+    return byOrder(orderIds, Waivers::ofOrders, Money.ZERO);
+  }
+
+  @Override
+  public Map<LocalDate, Charges> charges(LocalDate first, LocalDate last, ZoneId zone) {
+    return new TotalsQuery(ReportDays.of(first, last, zone)).charges(gateway()::read);
+  }
+
+  @Override
+  public Map<OrderId, Charges> charges(Collection<OrderId> orderIds) {
+    return byOrder(orderIds, OrderCharges::ofOrders, Charges.ZERO);
+  }
+
+  private <V> Map<OrderId, V> byOrder(
+      Collection<OrderId> orderIds, BiFunction<RowIds, StoreQueries, Map<Long, V>> query, V none) {
+    RowIds ids = AbstractOrders.idsOf(orderIds);
+    Map<Long, V> found =
+        ids.isEmpty() ? Map.of() : gateway().read(queries -> query.apply(ids, queries));
+    Map<OrderId, V> ordered = new LinkedHashMap<>();
+    orderIds.forEach(id -> ordered.put(id, found.getOrDefault(id.value(), none)));
     return Collections.unmodifiableMap(ordered);
   }
 

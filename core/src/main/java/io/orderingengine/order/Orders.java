@@ -462,6 +462,16 @@ public interface Orders {
     throw new UnsupportedOperationException("these orders have no exchanges");
   }
 
+  /**
+   * Returns an order's refunds with their lines, oldest first; empty if the order does not exist.
+   * The list includes waivers and returns that lowered an amount due, and ends with the
+   * cancellation if the order was paid. It omits chargebacks, and refunds in a provider's
+   * dashboard; the {@link #history} has those.
+   */
+  default List<ItemizedRefund> refunds(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders do not list refunds");
+  }
+
   /** Returns an order's exchanges, oldest first; empty if the order does not exist. */
   default List<Exchange> exchanges(OrderId orderId) {
     throw new UnsupportedOperationException("these orders have no exchanges");

@@ -147,6 +147,13 @@ public interface UserOrders {
   }
 
   /**
+   * Returns an order's {@linkplain Orders#refunds refunds}; empty unless the order is the user's.
+   */
+  default List<ItemizedRefund> refunds(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders do not list refunds");
+  }
+
+  /**
    * Returns an order's {@linkplain Orders#exchanges exchanges}; empty unless the order is the
    * user's.
    */

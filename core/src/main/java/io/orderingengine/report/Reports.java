@@ -33,6 +33,31 @@ public interface Reports {
   PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone);
 
   /**
+   * Returns the charges, such as tax, that were collected and refunded on each day of a period,
+   * with an entry for every day, in sequence. The days and the cost of the call are those of the
+   * {@link #totals}, and a day that has ended never changes. For the period's sum, add the values
+   * with {@link Charges#plus}.
+   *
+   * @param first the first day
+   * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
+   * @param zone the shop's time zone, in which the days begin
+   * @throws ArithmeticException if a sum overflows a {@code long}
+   */
+  default Map<LocalDate, Charges> charges(LocalDate first, LocalDate last, ZoneId zone) {
+    throw new UnsupportedOperationException("these reports have no charges");
+  }
+
+  /**
+   * Returns each order's part of the {@linkplain #charges(LocalDate, LocalDate, ZoneId) charges},
+   * over all days. The result has an entry for every id, in the same sequence.
+   *
+   * @param orderIds at most {@link PageRequest#MAX_SIZE}
+   */
+  default Map<OrderId, Charges> charges(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these reports have no charges");
+  }
+
+  /**
    * Returns how much was waived on each day of a period, with an entry for every day, in sequence.
    * A waiver counts on its own day, even if the order is never paid. It is not a part of the
    * {@linkplain #totals totals}, which count the lowered price.

@@ -554,6 +554,14 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns the charges for each interval in which an order was paid. The intervals are those of
+   * {@link #paidSums}. The default implementation scans all orders.
+   */
+  default List<ChargeSums> chargeSums(List<Instant> bounds) {
+    return new TableScans(this).chargeSums(bounds);
+  }
+
+  /**
    * Returns the ids of the orders whose payment is {@code PARTLY_REFUNDED} or {@code REFUNDED}, or
    * that have {@code repayment} rows. The default implementation scans both tables.
    *

@@ -134,9 +134,13 @@ public final class Table<R> {
   public static final Table<CouponProductRow> COUPON_PRODUCTS =
       new Table<>(31, "coupon_product", CouponProductRow.class);
 
+  /** The lines of refunds. */
+  public static final Table<RefundItemRow> REFUND_ITEMS =
+      new Table<>(32, "refund_item", RefundItemRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(32, "command_key", CommandKeyRow.class);
+      new Table<>(33, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -172,7 +176,8 @@ public final class Table<R> {
           COUPON_CLAIMS,
           ORDER_METADATA,
           ORDER_REPLACEMENTS,
-          COUPON_PRODUCTS);
+          COUPON_PRODUCTS,
+          REFUND_ITEMS);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

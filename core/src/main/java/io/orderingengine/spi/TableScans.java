@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
@@ -46,7 +48,27 @@ record TableScans(StoreQueries queries) {
   }
 
   List<PaidSums> paidSums(List<Instant> bounds) {
-    Map<Integer, PaidSums> sums = new TreeMap<>();
+    return sumPaidOrders(bounds, TableScans::sums, TableScans::plus);
+  }
+
+  List<ChargeSums> chargeSums(List<Instant> bounds) {
+    return sumPaidOrders(
+        bounds,
+        (interval, rows) ->
+            new ChargeSums(
+                interval,
+                rows.items().stream().mapToLong(item -> orZero(item.charge())).sum(),
+                orZero(rows.order().deductedAmount())),
+        (one, other) ->
+            new ChargeSums(
+                one.interval(),
+                Math.addExact(one.charges(), other.charges()),
+                Math.addExact(one.deducted(), other.deducted())));
+  }
+
+  private <S> List<S> sumPaidOrders(
+      List<Instant> bounds, BiFunction<Integer, OrderRows, S> ofOrder, BinaryOperator<S> plus) {
+    Map<Integer, S> sums = new TreeMap<>();
     orders()
         .forEach(
             rows -> {
@@ -56,7 +78,7 @@ record TableScans(StoreQueries queries) {
                   && paidAt.isBefore(bounds.get(bounds.size() - 1))) {
                 int interval =
                     (int) bounds.stream().filter(start -> !start.isAfter(paidAt)).count() - 1;
-                sums.merge(interval, sums(interval, rows), TableScans::plus);
+                sums.merge(interval, ofOrder.apply(interval, rows), plus);
               }
             });
     return List.copyOf(sums.values());

@@ -453,6 +453,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class RefundLines extends RefundLinesContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class OrderMoney extends OrderMoneyContract {
     @Override
     protected StoreFixture newFixture() {

@@ -1,4 +1,4 @@
--- The links between replaced orders and their successors, and the products of coupons. It only adds, so processes of version 10 keep running.
+-- The links between replaced orders and their successors, the products of coupons, and the lines of refunds. It only adds, so processes of version 10 keep running.
 
 CREATE TABLE IF NOT EXISTS ${prefix}order_replacement (
   id BIGINT NOT NULL,
@@ -22,6 +22,22 @@ CREATE TABLE IF NOT EXISTS ${prefix}coupon_product (
   CONSTRAINT ${prefix}coupon_product_key UNIQUE (coupon_id, product_id),
   CONSTRAINT ${prefix}coupon_product_coupon_id_fk FOREIGN KEY (coupon_id) REFERENCES ${prefix}coupon (id)
 );
+
+CREATE TABLE IF NOT EXISTS ${prefix}refund_item (
+  id BIGINT NOT NULL,
+  order_id BIGINT NOT NULL,
+  refund_id BIGINT NOT NULL,
+  order_item_id BIGINT NOT NULL,
+  quantity BIGINT NOT NULL,
+  price BIGINT NOT NULL,
+  discount_share BIGINT NOT NULL,
+  charge BIGINT NOT NULL,
+  withheld BIGINT NOT NULL,
+  created_at TIMESTAMP(6) WITH TIME ZONE NOT NULL,
+  CONSTRAINT ${prefix}refund_item_pk PRIMARY KEY (id),
+  CONSTRAINT ${prefix}refund_item_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
+);
+CREATE INDEX IF NOT EXISTS ${prefix}refund_item_order_id ON ${prefix}refund_item (order_id, id);
 
 INSERT INTO ${prefix}schema_version (version, installed_at)
 SELECT -11, CURRENT_TIMESTAMP WHERE NOT EXISTS (SELECT 1 FROM ${prefix}schema_version WHERE version = -11);

@@ -37,7 +37,7 @@ public final class StoreAuditor {
   private static final int MAX_DRIFTS = 1_000;
 
   /** The number of table scans per pass. Order items and payments are read with their orders. */
-  private static final int SCANS_PER_PASS = 19;
+  private static final int SCANS_PER_PASS = 20;
 
   private final StoreQueries queries;
   private final long lastId;
@@ -50,6 +50,7 @@ public final class StoreAuditor {
   private final ReturnAuditRules returns;
   private final StoreCreditAuditRules credits;
   private final ReplacementAuditRules replacements;
+  private final RefundItemAuditRules refundItems;
   private final CouponProductAuditRules couponProducts;
   private final ExchangeAuditRules exchanges = new ExchangeAuditRules(comparisons);
   private int completedScans;
@@ -63,6 +64,7 @@ public final class StoreAuditor {
     credits = new StoreCreditAuditRules(comparisons, queries);
     returns = new ReturnAuditRules(comparisons, queries);
     replacements = new ReplacementAuditRules(comparisons, queries);
+    refundItems = new RefundItemAuditRules(comparisons, queries);
     couponProducts = new CouponProductAuditRules(comparisons, queries);
   }
 
@@ -102,6 +104,7 @@ public final class StoreAuditor {
     eachRow(Table.ISSUED_COUPONS, rules::issuedCoupon);
     eachRow(Table.CUSTOMER_LIMITS, rules::limit);
     eachRow(Table.REFUNDS, this::refund);
+    eachRow(Table.REFUND_ITEMS, refundItems::line);
     eachRow(Table.OUTSIDE_PAYMENTS, ledgers::payment);
     eachRow(Table.REPAYMENTS, ledgers::entry);
     eachRow(Table.OPEN_PAYMENTS, rules::openPayment);
@@ -150,6 +153,7 @@ public final class StoreAuditor {
     whole.forEach(shipments::order);
     whole.forEach(shortages::order);
     ledgers.orders(whole);
+    refundItems.orders(whole, exchanged);
     couponProducts.orders(whole);
     rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();
   }

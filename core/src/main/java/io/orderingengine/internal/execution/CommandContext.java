@@ -7,12 +7,14 @@ import io.orderingengine.internal.sales.SalesRecorder;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock the application's clock, truncated to microseconds like database timestamps
  * @param events whether commits include outbox events
  * @param sold adds the sales counts to each commit; null if best sellers are disabled
- * @param hasOrderChanges set once the store is known to have the table {@code order_change}
+ * @param knownTables the tables of {@link #DETAILS} that the store is known to have
  */
 public record CommandContext(
     OrderingStore store,
@@ -31,11 +33,17 @@ public record CommandContext(
     IdAllocator idAllocator,
     boolean events,
     @Nullable SalesRecorder sold,
-    AtomicBoolean hasOrderChanges)
+    Set<Table<?>> knownTables)
     implements IdGenerator {
+  /**
+   * The tables that only add detail to a history or a refund. An older store works without them.
+   */
+  private static final List<Table<? extends Row>> DETAILS =
+      List.of(Table.ORDER_CHANGES, Table.REFUND_ITEMS);
+
   /** Returns a copy that uses a store which has joined the application's transaction. */
   public CommandContext withStore(OrderingStore joined) {
-    return new CommandContext(joined, clock, idAllocator, events, sold, hasOrderChanges);
+    return new CommandContext(joined, clock, idAllocator, events, sold, knownTables);
   }
 
   Rows read(RowKeys keys) {
@@ -69,11 +77,13 @@ public record CommandContext(
 
   void commit(Changes changes) {
     Changes all = events ? changes : changes.withoutInserts(Table.EVENTS);
-    if (!hasOrderChanges.get() && !all.inserts(Table.ORDER_CHANGES).isEmpty()) {
-      if (OptionalTables.exists(Table.ORDER_CHANGES, store.queries())) {
-        hasOrderChanges.set(true);
-      } else {
-        all = all.withoutInserts(Table.ORDER_CHANGES); // the order's history has less detail
+    for (Table<? extends Row> table : DETAILS) {
+      if (!all.inserts(table).isEmpty() && !knownTables.contains(table)) {
+        if (OptionalTables.exists(table, store.queries())) {
+          knownTables.add(table);
+        } else {
+          all = all.withoutInserts(table);
+        }
       }
     }
     store.commit(sold == null ? all : sold.merge(all, store.queries(), this::next));

@@ -37,6 +37,7 @@ final class HistoryReplay {
   private final List<HistoryStep> remaining;
   private final Map<String, ReplayedPayment> payments;
   private final List<OrderHistoryEntry> entries = new ArrayList<>();
+  private final List<Long> sourceIds = new ArrayList<>();
 
   /**
    * The time at which the order was paid, or null if it was never paid. Cleared when the replay
@@ -51,8 +52,10 @@ final class HistoryReplay {
   private long fromProviders;
 
   /** Returns the history of an order, oldest first. */
-  static List<OrderHistoryEntry> of(HistoryRows source) {
-    return new HistoryReplay(source).run();
+  static ReplayedOrder of(HistoryRows source) {
+    var replay = new HistoryReplay(source);
+    replay.run();
+    return new ReplayedOrder(source, replay.entries, replay.sourceIds);
   }
 
   private HistoryReplay(HistoryRows source) {
@@ -69,7 +72,7 @@ final class HistoryReplay {
     HistoryReasons.add(source.reasons(), remaining);
   }
 
-  private List<OrderHistoryEntry> run() {
+  private void run() {
     while (!remaining.isEmpty() || paidAt != null) {
       HistoryStep next = remaining.stream().filter(this::isPossible).findFirst().orElse(null);
       if (paidAt != null
@@ -83,7 +86,6 @@ final class HistoryReplay {
       }
     }
     finish();
-    return entries;
   }
 
   private boolean isPossible(HistoryStep step) {
@@ -167,6 +169,7 @@ final class HistoryReplay {
     long providerChange = held - fromProviders;
     fromProviders = held;
     long amount = step.is(COUPON_CHANGED) ? price : step.amount;
+    sourceIds.add(step.id);
     entries.add(
         new OrderHistoryEntry(
             type,

@@ -12,7 +12,6 @@ import io.orderingengine.spi.StoreQueries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 
 /** Reads the histories of orders. */
 public final class OrderHistories {
@@ -20,15 +19,14 @@ public final class OrderHistories {
 
   /** Returns an order's history, oldest first. */
   public static List<OrderHistoryEntry> of(OrderRows order, StoreQueries queries) {
-    return List.copyOf(HistoryReplay.of(HistoryRows.read(order, queries)));
+    return List.copyOf(HistoryReplay.of(HistoryRows.read(order, queries)).history());
   }
 
   /** Returns the accounts of the orders that exist, in any order. */
   public static List<OrderAccount> accounts(RowIds ids, StoreQueries queries) {
-    List<OrderAccount> accounts = new ArrayList<>();
-    forEach(
-        ids, queries, (rows, history) -> accounts.add(new OrderRevenue(rows, history).account()));
-    return accounts;
+    return replay(ids, queries).stream()
+        .map(order -> new OrderRevenue(order.rows(), order.history()).account())
+        .toList();
   }
 
   /** Returns what has paid an order that exists. */
@@ -48,24 +46,25 @@ public final class OrderHistories {
   }
 
   /**
-   * Passes each order and its history to the consumer. The amounts in a history might be inexact
+   * Returns the orders that exist, with their histories. The amounts in a history might be inexact
    * for the time before the order was paid. An order that has changed during the read is read again
    * by itself, and so is one whose history needs the remaining rows.
    */
-  static void forEach(
-      RowIds ids, StoreQueries queries, BiConsumer<HistoryRows, List<OrderHistoryEntry>> each) {
+  static List<ReplayedOrder> replay(RowIds ids, StoreQueries queries) {
     List<HistoryRows> all = HistoryRows.readMoney(ids, queries);
     RowIds changed = OrderVersions.changed(all.stream().map(HistoryRows::rows).toList(), queries);
+    List<ReplayedOrder> orders = new ArrayList<>();
     for (HistoryRows rows : all) {
       long id = rows.rows().order().id();
-      List<OrderHistoryEntry> history = changed.indexOf(id) < 0 ? HistoryReplay.of(rows) : null;
-      if (history == null
-          || history.get(history.size() - 1).type() == OrderHistoryType.UNEXPLAINED) {
-        HistoryRows again = HistoryRows.read(Objects.requireNonNull(queries.order(id)), queries);
-        each.accept(again, HistoryReplay.of(again));
-      } else {
-        each.accept(rows, history);
+      ReplayedOrder order = changed.indexOf(id) < 0 ? HistoryReplay.of(rows) : null;
+      if (order == null
+          || order.history().get(order.history().size() - 1).type()
+              == OrderHistoryType.UNEXPLAINED) {
+        order =
+            HistoryReplay.of(HistoryRows.read(Objects.requireNonNull(queries.order(id)), queries));
       }
+      orders.add(order);
     }
+    return orders;
   }
 }

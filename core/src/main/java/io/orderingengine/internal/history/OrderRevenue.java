@@ -41,6 +41,7 @@ final class OrderRevenue {
   private final OrderFacts order;
   private final CollectedCredit collectedCredit;
   private Totals total = Totals.ZERO;
+  private Totals previous = Totals.ZERO;
   private Amounts held = Amounts.ZERO;
 
   /** The order's totals if it had never counted as a sale. They apply if it ends unpaid. */
@@ -79,23 +80,35 @@ final class OrderRevenue {
         rows.writeOffs().cover(order) ? due : Money.ZERO);
   }
 
+  /** Receives the order's totals after the history entry with this index. */
+  interface Listener {
+    void accept(int index, Instant time, Totals totals);
+  }
+
   /**
    * Reports each change with its time, except the sale that {@link StoreQueries#paidSums} counts.
+   */
+  void afterSale(BiConsumer<Instant, Totals> changes) {
+    replay(
+        (index, time, totals) -> {
+          boolean pays = history.get(index).type() == OrderHistoryType.PAID;
+          changes.accept(time, minus(totals, pays ? previous.plus(sale(price())) : previous));
+        });
+  }
+
+  /**
+   * Applies each entry, and reports the time at which it counts.
    *
    * <p>A change counts at the latest time by which the store can find the order, so that days
    * always add up to their period. That is the entry's own time, unless a skewed clock or an import
    * has moved the entry behind a step such as a shipment.
    */
-  void afterSale(BiConsumer<Instant, Totals> changes) {
+  void replay(Listener listener) {
     NavigableSet<Instant> times = rows.searchableTimes();
-    for (OrderHistoryEntry entry : history) {
-      Totals before = total;
-      apply(entry);
-      Totals change = minus(total, before);
-      if (entry.type() == OrderHistoryType.PAID) {
-        change = minus(change, sale(price()));
-      }
-      changes.accept(timeOf(entry, times), change);
+    for (int i = 0; i < history.size(); i++) {
+      previous = total;
+      apply(history.get(i));
+      listener.accept(i, timeOf(history.get(i), times), total);
     }
   }
 

@@ -1,9 +1,11 @@
 package io.orderingengine.internal.history;
 
 import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Charges;
 import io.orderingengine.report.DayTotals;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Totals;
+import io.orderingengine.spi.ChargeSums;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.RowIds;
@@ -11,18 +13,21 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Calculates the shop's totals for a period. The store sums the sales, which never change. {@link
- * OrderRevenue} derives everything else from the order histories, so that totals and histories
- * always agree. Single-use; not thread-safe.
+ * Calculates the shop's totals or charges for a period. The store sums the sales, which never
+ * change. {@link OrderRevenue} derives everything else from the order histories, so that totals and
+ * histories always agree. Single-use; not thread-safe.
  */
 public final class TotalsQuery {
 
@@ -56,6 +61,24 @@ public final class TotalsQuery {
         all, all.stream().map(DayTotals::totals).reduce(Totals.ZERO, Totals::plus));
   }
 
+  /** Returns the charges of every day, in sequence. */
+  public Map<LocalDate, Charges> charges(Reader reader) {
+    Map<Integer, Charges> days = new HashMap<>();
+    for (ChargeSums sums : reader.read(queries -> queries.chargeSums(period.bounds()))) {
+      days.put(
+          sums.interval(),
+          new Charges(Money.of(sums.charges()), Money.ZERO, Money.of(sums.deducted())));
+    }
+    for (RowIds batch : reader.read(this::changedOrders).chunks().toList()) {
+      for (OrderCharges order : reader.read(queries -> OrderCharges.read(batch, queries))) {
+        order.afterSale((time, change) -> days.merge(period.indexOf(time), change, Charges::plus));
+      }
+    }
+    Map<LocalDate, Charges> all = new TreeMap<>();
+    period.dates().forEach(date -> all.put(date, days.getOrDefault(all.size(), Charges.ZERO)));
+    return Collections.unmodifiableMap(all);
+  }
+
   /** Returns the orders that may add more to the period than the store's sums. */
   private RowIds changedOrders(StoreQueries queries) {
     Instant from = period.start();
@@ -83,13 +106,10 @@ public final class TotalsQuery {
 
   private Map<Integer, Totals> afterSales(RowIds ids, StoreQueries queries) {
     Map<Integer, Totals> days = new HashMap<>();
-    OrderHistories.forEach(
-        ids,
-        queries,
-        (order, history) ->
-            new OrderRevenue(order, history)
-                .afterSale(
-                    (time, change) -> days.merge(period.indexOf(time), change, Totals::plus)));
+    for (ReplayedOrder order : OrderHistories.replay(ids, queries)) {
+      new OrderRevenue(order.rows(), order.history())
+          .afterSale((time, change) -> days.merge(period.indexOf(time), change, Totals::plus));
+    }
     return days;
   }
 

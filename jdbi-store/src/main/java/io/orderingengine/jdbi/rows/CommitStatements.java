@@ -55,7 +55,8 @@ public final class CommitStatements {
           Table.STORE_CREDITS,
           Table.ITEM_EXCHANGES,
           Table.COUPON_CLAIMS,
-          Table.ORDER_REPLACEMENTS);
+          Table.ORDER_REPLACEMENTS,
+          Table.REFUND_ITEMS);
 
   /**
    * The tables with a unique key that concurrent commands compete for. Their rows never reference a

@@ -1,6 +1,7 @@
 package io.orderingengine.jdbi.rows;
 
 import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.ChargeSums;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.PaidSums;
@@ -50,6 +51,31 @@ record ReportQueries(SelectRunner runner) {
         (row, context) ->
             new PaidSums(
                 row.getInt(1), row.getLong(2), sum(row, 3), sum(row, 4), sum(row, 5), sum(row, 6)));
+  }
+
+  /**
+   * Returns the {@link ChargeSums} of each interval. The deductions come from the refunds, whose
+   * index is much smaller than the orders.
+   */
+  List<ChargeSums> chargeSums(List<Instant> bounds) {
+    List<Object> arguments = new ArrayList<>();
+    String interval = interval(bounds, 0, bounds.size() - 1, arguments);
+    arguments.addAll(List.of(bounds.get(0), bounds.get(bounds.size() - 1)));
+    String sql =
+        """
+        SELECT s.n, SUM(s.charges), SUM(s.deducted) FROM (SELECT %s AS n, \
+        (SELECT COALESCE(SUM(i.charge), 0) FROM %s AS i WHERE i.order_id = p.order_id) AS charges, \
+        (SELECT COALESCE(SUM(r.deducted_amount), 0) FROM %s AS r WHERE r.order_id = p.order_id) AS deducted \
+        FROM %s AS p WHERE p.paid_at >= ? AND p.paid_at < ?%s) AS s GROUP BY s.n\
+        """
+            .formatted(
+                interval,
+                runner.name(Table.ORDER_ITEMS),
+                runner.name(Table.REFUNDS),
+                runner.name(Table.PAYMENTS),
+                runner.syntax.noCacheCondition());
+    return runner.search(
+        sql, arguments, (row, context) -> new ChargeSums(row.getInt(1), sum(row, 2), sum(row, 3)));
   }
 
   private static long sum(ResultSet row, int column) throws SQLException {

@@ -8,6 +8,7 @@ import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.ChargeSums;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.CouponProductRow;
 import io.orderingengine.spi.CouponRow;
@@ -439,6 +440,11 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public List<PaidSums> paidSums(List<Instant> bounds) {
     return reports.paidSums(bounds);
+  }
+
+  @Override
+  public List<ChargeSums> chargeSums(List<Instant> bounds) {
+    return reports.chargeSums(bounds);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.orderingengine.internal.order.model.GrantedRefund;
 import io.orderingengine.internal.order.model.Metadata;
 import io.orderingengine.internal.order.model.OpenPayment;
 import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.order.model.ReturnedLine;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.order.model.Shipments;
 import io.orderingengine.internal.rows.DecisionContext;
@@ -315,10 +316,13 @@ public final class OrderWriter {
         .write(effect, order.facts().pricing().issuedCouponId(), refundId);
   }
 
-  /** Inserts the row of the refund that the change has granted. */
+  /** Inserts the rows of the refund that the change has granted. */
   public RefundRow writeRefund(long id, GrantedRefund refund) {
     RefundRow row = OrderRowEncoder.refund(id, orderId, refund, context.now());
     context.insert(Table.REFUNDS, row);
+    for (ReturnedLine line : order.effects().refundLines()) {
+      context.insert(Table.REFUND_ITEMS, RefundItemEncoding.row(context.nextId(), row, line));
+    }
     return row;
   }
 

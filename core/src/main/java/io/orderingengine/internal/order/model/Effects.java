@@ -59,7 +59,18 @@ public final class Effects {
   private final List<OnCoupon> onCoupon = new ArrayList<>();
   private final List<OnBalance> onBalance = new ArrayList<>();
 
+  private List<ReturnedLine> refundLines = List.of();
+
   Effects() {}
+
+  void itemize(List<ReturnedLine> lines) {
+    refundLines = lines;
+  }
+
+  /** Returns the lines of the refund that the change has granted. */
+  public List<ReturnedLine> refundLines() {
+    return refundLines;
+  }
 
   void add(OnStock effect) {
     onStock.add(effect);

@@ -7,6 +7,7 @@ import io.orderingengine.order.ReturnedItem.Origin;
 import io.orderingengine.order.TooManyReturned;
 import io.orderingengine.value.Rejection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,14 +129,27 @@ public final class ItemReturns {
     return line.with(line.units().takingBack(units, toStock, place));
   }
 
-  /** Returns what the shop keeps: for each returned item, at most the value of its own units. */
-  long withheld(Goods before, Goods after) {
+  /**
+   * Returns what the shop keeps, by line id: for each returned item, at most the value of its own
+   * units.
+   *
+   * @param most the limit of the sum
+   */
+  Map<Long, Long> withheld(Goods before, Goods after, long most) {
+    Map<Long, Long> kept = new HashMap<>();
     Goods counted = before;
-    long kept = 0;
+    long left = most;
     for (ReturnedItem item :
         items.stream().sorted(Comparator.comparing(each -> each.origin() == null)).toList()) {
       Goods next = counting(item, counted, after);
-      kept += Math.min(next.refundedValue() - counted.refundedValue(), item.kept().amount());
+      long wanted = item.kept().amount();
+      for (Line line : counted.linesOf(item.optionId().value())) {
+        long value = next.refundedValue(next.line(line.id())) - counted.refundedValue(line);
+        long amount = Math.min(value, Math.min(wanted, left));
+        kept.merge(line.id(), amount, Long::sum);
+        wanted -= amount;
+        left -= amount;
+      }
       counted = next;
     }
     return kept;

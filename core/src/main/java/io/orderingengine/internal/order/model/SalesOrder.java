@@ -362,7 +362,9 @@ public final class SalesOrder {
     }
     Goods goods = returns.takeBack(order.goods(), effects).completedIfAllShipped(now);
     long value = order.with(goods).money().refunded() - order.money().refunded();
-    long withheld = Math.min(returns.withheld(order.goods(), goods), value);
+    Map<Long, Long> kept = returns.withheld(order.goods(), goods, value);
+    long withheld = kept.values().stream().mapToLong(amount -> amount).sum();
+    effects.itemize(ValueSplit.between(order.goods(), goods, kept));
     return grantRefund(
         order.with(goods).with(order.refunds().withholding(withheld)),
         Deduction.ofRefund(goods.shippedAt()));

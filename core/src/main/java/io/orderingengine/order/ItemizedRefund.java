@@ -1,0 +1,50 @@
+package io.orderingengine.order;
+
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A refund, or the cancellation of a paid order, with what a credit note shows. Immutable.
+ *
+ * <pre>
+ * amount = the amounts of the lines + fee + unallocated
+ * </pre>
+ *
+ * @param id the {@linkplain Refund#id refund's id}, or the order's id for a cancellation
+ * @param orderId the order
+ * @param cancellation whether this is the order's cancellation
+ * @param createdAt when the shop granted the refund, which can be before the money is sent
+ * @param amount the amount granted, even if the customer {@linkplain Refund#alreadyReturned already
+ *     had} some of it
+ * @param deducted the part of the amount that lowered the amount due, because the order was not
+ *     paid yet
+ * @param lines the units that were refunded, in the sequence of the order's items. A refund of a
+ *     plain amount has none. Neither has a refund from before schema version 11, or in a custom
+ *     store without the table {@code refund_item}
+ * @param fee the order's fee in a cancellation, and otherwise zero
+ * @param unallocated the part that belongs to no item: all of a refund without lines, or an amount
+ *     that was withheld earlier and that a cancellation pays out. Negative if an earlier refund of
+ *     a plain amount has already paid a part of the lines or the fee
+ */
+public record ItemizedRefund(
+    long id,
+    OrderId orderId,
+    boolean cancellation,
+    Instant createdAt,
+    Money amount,
+    Money deducted,
+    List<RefundLine> lines,
+    Money fee,
+    Money unallocated) {
+
+  /** Creates a refund with an immutable copy of the lines. */
+  public ItemizedRefund {
+    lines = List.copyOf(lines);
+  }
+
+  /** Returns the sum of the lines' charges, such as the tax that is paid back. */
+  public Money charges() {
+    return lines.stream().map(RefundLine::charge).reduce(Money.ZERO, Money::plus);
+  }
+}

@@ -1,0 +1,231 @@
+package io.orderingengine.contract;
+
+import static java.time.ZoneOffset.UTC;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.RefundLine;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.report.Charges;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the lines of refunds, and the report of charges. */
+public abstract class RefundLinesContract extends StoreContract {
+  private static final LocalDate FIRST = LocalDate.ofInstant(START, UTC);
+
+  private UserId ada;
+  private ProductOptionId mug;
+  private ProductOptionId lid;
+
+  /** Costs 3,000 - 100 + 290 for the mugs, 500 + 50 for the lid, and a fee of 70: 3,810. */
+  private Checkout cart;
+
+  @BeforeEach
+  void stock() {
+    ada = user(100_000);
+    mug = option(1_000, 20);
+    lid = option(500, 20);
+    cart =
+        cart(ada, mug, 3)
+            .item(lid, 1)
+            .addDiscount(mug, Money.of(100))
+            .addCharge(mug, Money.of(290))
+            .addCharge(lid, Money.of(50))
+            .addFee(Money.of(70));
+  }
+
+  private OrderId paid() {
+    return engine.orders().checkout(cart).orElseThrow().id();
+  }
+
+  private OrderId invoice() {
+    OrderId order = engine.orders().place(cart).orElseThrow().id();
+    engine.orders().acceptUnpaid(order).orElseThrow();
+    engine.orders().ship(order).orElseThrow();
+    return order;
+  }
+
+  private void refund(OrderId order, ProductOptionId option, long units) {
+    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(option, units))).orElseThrow();
+  }
+
+  private void nextDay() {
+    clock.advance(Duration.ofDays(1));
+  }
+
+  /** Returns each line's units, price, discount share, charge and withheld amount. */
+  private static List<List<Long>> parts(ItemizedRefund refund) {
+    return refund.lines().stream()
+        .map(
+            line ->
+                List.of(
+                    line.quantity(),
+                    line.price().amount(),
+                    line.discountShare().amount(),
+                    line.charge().amount(),
+                    line.withheld().amount()))
+        .toList();
+  }
+
+  private static Charges charges(long collected, long refunded, long unallocated) {
+    return new Charges(Money.of(collected), Money.of(refunded), Money.of(unallocated));
+  }
+
+  private void assertDays(OrderId order, Charges... days) {
+    LocalDate last = FIRST.plusDays(days.length - 1L);
+    assertThat(engine.reports().charges(FIRST, last, UTC).values()).containsExactly(days);
+    for (int i = 0; i < days.length; i++) {
+      LocalDate day = FIRST.plusDays(i);
+      assertThat(engine.reports().charges(day, day, UTC)).containsEntry(day, days[i]);
+    }
+    assertThat(engine.reports().charges(List.of(order)))
+        .containsEntry(order, List.of(days).stream().reduce(Charges.ZERO, Charges::plus));
+  }
+
+  @Test
+  @Tag("storage")
+  void refundAndCancellationNameTheirItems() {
+    OrderId order = paid();
+    nextDay();
+    List<ReturnedItem> items =
+        List.of(ReturnedItem.toStock(lid, 1).keep(Money.of(30)), ReturnedItem.toStock(mug, 1));
+    Refund refund = engine.orders().refundItems(order, items).orElseThrow();
+    nextDay();
+    engine.orders().cancel(order).orElseThrow();
+    reopen();
+
+    List<ItemizedRefund> all = engine.orders().forUser(ada).refunds(order);
+
+    assertThat(all).extracting(ItemizedRefund::id).containsExactly(refund.id(), order.value());
+    assertThat(all).extracting(ItemizedRefund::cancellation).containsExactly(false, true);
+    assertThat(all)
+        .extracting(ItemizedRefund::createdAt)
+        .containsExactly(refund.createdAt(), clock.instant());
+    assertThat(all)
+        .extracting(ItemizedRefund::amount)
+        .containsExactly(Money.of(1_583), Money.of(2_227));
+    assertThat(all).extracting(ItemizedRefund::fee).containsExactly(Money.ZERO, Money.of(70));
+    assertThat(all)
+        .extracting(ItemizedRefund::unallocated)
+        .containsExactly(Money.ZERO, Money.of(30));
+    assertThat(all.get(0).lines()).extracting(RefundLine::optionId).containsExactly(mug, lid);
+    assertThat(parts(all.get(0)))
+        .containsExactly(List.of(1L, 1_000L, 33L, 96L, 0L), List.of(1L, 500L, 0L, 50L, 30L));
+    assertThat(parts(all.get(1))).containsExactly(List.of(2L, 2_000L, 67L, 194L, 0L));
+    assertDays(order, charges(340, 0, 0), charges(0, 146, 0), charges(0, 194, 30));
+  }
+
+  @Test
+  void otherUsersAndUnpaidCancellationsHaveNoRefunds() {
+    OrderId order = paid();
+    refund(order, lid, 1);
+    OrderId unpaid = engine.orders().place(cart).orElseThrow().id();
+    engine.orders().cancel(unpaid).orElseThrow();
+    OrderId unknown = OrderId.of(987_654_321);
+
+    assertThat(engine.orders().forUser(user(0)).refunds(order)).isEmpty();
+    assertThat(engine.orders().refunds(unpaid)).isEmpty();
+    assertThat(engine.orders().refunds(unknown)).isEmpty();
+    assertThat(engine.reports().charges(List.of(unpaid, unknown)).values())
+        .containsExactly(Charges.ZERO, Charges.ZERO);
+  }
+
+  @Test
+  void replacementGivesBackTheChargeOfTheUnitsThatItReplaced() {
+    OrderId order = paid();
+    ProductOptionId cup = option(9_000, 5);
+    ProductOptionId glass = option(1, 5);
+    engine.orders().exchange(order, ReturnedItem.toStock(mug, 2), cup, "first").orElseThrow();
+    engine.orders().exchange(order, ReturnedItem.toStock(cup, 1), glass, "second").orElseThrow();
+    for (ProductOptionId option : List.of(glass, mug, cup)) {
+      nextDay();
+      refund(order, option, 1);
+    }
+
+    assertThat(engine.orders().refunds(order))
+        .flatExtracting(RefundLinesContract::parts)
+        .containsExactly(
+            List.of(1L, 1_000L, 33L, 96L, 0L),
+            List.of(1L, 1_000L, 33L, 96L, 0L),
+            List.of(1L, 1_000L, 34L, 98L, 0L));
+  }
+
+  @Test
+  void plainRefundIsUnallocatedUntilTheItemsComeBack() {
+    OrderId order = paid();
+    nextDay();
+    engine.orders().refund(order, Money.of(3_000)).orElseThrow();
+    nextDay();
+    refund(order, mug, 3);
+
+    List<ItemizedRefund> all = engine.orders().refunds(order);
+
+    assertThat(all)
+        .extracting(ItemizedRefund::amount)
+        .containsExactly(Money.of(3_000), Money.of(810));
+    assertThat(all)
+        .extracting(ItemizedRefund::unallocated)
+        .containsExactly(Money.of(3_000), Money.of(-2_380));
+    assertDays(order, charges(340, 0, 0), charges(0, 0, 3_000), charges(0, 290, -2_380));
+  }
+
+  @Test
+  void chargebackIsUnallocatedUntilItIsWon() {
+    OrderId order = engine.orders().place(cart).orElseThrow().id();
+    receive(engine, order, "card", 3_810);
+    nextDay();
+    engine
+        .payments()
+        .record(order, PaymentEvent.reversed("card", "dp", Money.of(1_000)))
+        .orElseThrow();
+    nextDay();
+    engine
+        .payments()
+        .record(order, PaymentEvent.reinstated("card", "dp", Money.of(1_000)))
+        .orElseThrow();
+
+    assertThat(engine.orders().refunds(order)).isEmpty();
+    assertDays(order, charges(340, 0, 0), charges(0, 0, 1_000), charges(0, 0, -1_000));
+  }
+
+  @Test
+  @Tag("storage")
+  void invoiceCountsWhenPaidWithoutItsReturnsAndWithItsWaiverUnallocated() {
+    OrderId order = invoice();
+    refund(order, lid, 1);
+    nextDay();
+    engine.orders().waive(order, Money.of(60), "waiver").orElseThrow();
+    receive(engine, order, "bank", 1_000);
+    nextDay();
+    receive(engine, order, "bank", 3_200);
+
+    assertThat(engine.orders().refunds(order))
+        .extracting(ItemizedRefund::deducted)
+        .containsExactly(Money.of(550), Money.of(60));
+    assertDays(order, Charges.ZERO, Charges.ZERO, charges(290, 0, 60));
+  }
+
+  @Test
+  void writtenOffInvoiceCountsWithItsUnpaidRestUnallocated() {
+    OrderId order = invoice();
+    receive(engine, order, "bank", 1_000);
+    nextDay();
+    engine.payments().writeOff(order).orElseThrow();
+    nextDay();
+    receive(engine, order, "bank", 3_810);
+
+    assertDays(order, Charges.ZERO, charges(340, 0, 2_810), charges(0, 0, -2_810));
+  }
+}
