@@ -6,12 +6,14 @@ import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
+import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
@@ -99,6 +101,25 @@ final class RefundsPageTest {
     assertThat(sent()).isEmpty();
     refund(ReturnedItem.toStock(large, 1));
     assertThat(sent()).containsExactly(800L);
+  }
+
+  @Test
+  void creditNoteShowsTheTaxOfEachLine() {
+    replaceOrder(threeMugs().addCharge(mug.id(), Money.of(240)));
+    payAndShip();
+    refund(mugs(2).keep(Money.of(100)));
+    var note = new StringBuilder();
+
+    // tag::creditNote[]
+    for (ItemizedRefund refund : orders.forUser(ada.id()).refunds(order)) {
+      for (RefundLine line : refund.lines()) {
+        note.append(line.quantity() + " x " + line.name() + ": " + line.amount() + "\n");
+      }
+      note.append("Refunded " + refund.amount() + ", including tax of " + refund.charges());
+    }
+    // end::creditNote[]
+
+    assertThat(note).hasToString("2 x Mug: 2060\nRefunded 2060, including tax of 160");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.report.Charges;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.testing.OrderingEngineExtension;
@@ -26,6 +27,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -102,6 +104,25 @@ final class ReportsPageTest {
     // end::totals[]
     assertThat(List.of(revenue, cardSalesOfFirstDay))
         .containsExactly(Money.of(12_000), Money.of(15_000));
+  }
+
+  @Test
+  void chargesAreCollectedAndRefunded(TestShop shop) {
+    ProductOptionId pot = shop.product("Pot", 1_000, 5).id();
+    Checkout taxed = Checkout.by(ada.id()).item(pot, 3).addCharge(pot, Money.of(240));
+    Order sold = engine.orders().checkout(taxed).orElseThrow();
+    engine.orders().refundItems(sold.id(), List.of(ReturnedItem.toStock(pot, 1))).orElseThrow();
+    engine.orders().refund(sold.id(), Money.of(100)).orElseThrow();
+    ZoneId seoul = ZoneId.of("Asia/Seoul");
+    LocalDate first = LocalDate.ofInstant(order.createdAt(), seoul);
+
+    // tag::charges[]
+    Map<LocalDate, Charges> days = engine.reports().charges(first, first.plusDays(30), seoul);
+    Charges month = days.values().stream().reduce(Charges.ZERO, Charges::plus);
+    Money tax = month.net(); // collected minus refunded
+    // end::charges[]
+
+    assertThat(List.of(tax, month.unallocated())).containsExactly(Money.of(160), Money.of(100));
   }
 
   @Test

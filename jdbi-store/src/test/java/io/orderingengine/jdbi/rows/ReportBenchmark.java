@@ -14,6 +14,7 @@ import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.report.Charges;
 import io.orderingengine.report.Reports;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.Table;
@@ -36,10 +37,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class ReportBenchmark {
   /**
-   * The script that generates one order every 31 seconds for a year. Every other order is paid by
-   * card.
+   * The script that generates one order every 31 seconds for a year. Each has two items with
+   * charges, and every other order is paid by card.
    *
-   * <p>Three days after they are placed, 5% of the orders are partly refunded, 2% are cancelled and
+   * <p>Three days after they are placed, 5% of the orders return one item, 2% are cancelled and
    * 0.3% are charged back. Two thirds of the charged-back orders are then paid from the user's
    * balance.
    *
@@ -59,20 +60,23 @@ class ReportBenchmark {
       INSERT INTO ordering_product_details (id, product_id, option_value, price, stock, on_sale, shortage, counted_at, created_at, modified_at)
       SELECT id, 1, 'red', 1000, 0, TRUE, CASE WHEN MOD(n, 1667) = 0 THEN 2 END, placed, placed, placed FROM plan WHERE n < 100000;
       INSERT INTO ordering_order (id, user_id, coupon_id, order_date, status, is_expired, expires_at, total_amount, discount_amount, payment_amount,
-        other_refunds, outside_amount, settled_amount, version, created_at, modified_at)
+        outside_amount, settled_amount, version, created_at, modified_at)
       SELECT id, buyer, 0, placed, CASE state WHEN 'OVERDUE' THEN 'PLACED' WHEN 'CANCELLED' THEN state ELSE 'PAID' END, FALSE,
-        CASE WHEN card THEN placed END, 1000, 0, 1000, CASE state WHEN 'REFUNDED' THEN 300 END,
+        CASE WHEN card THEN placed END, 1000, 0, 1000,
         CASE WHEN state IN ('REVERSED', 'SETTLED') THEN 0 END, CASE state WHEN 'SETTLED' THEN 1000 END, 3, placed,
         CASE WHEN state IN ('PAID', 'OVERDUE') THEN placed ELSE later END FROM plan;
-      INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity, discount_share, refunded, created_at, modified_at)
-      SELECT id, id, 1 + MOD(n, 1000), 1000, 1, 0, 0, placed, placed FROM plan;
+      INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity, discount_share, charge, refunded, created_at, modified_at)
+      SELECT 2 * id + k, id, 1 + MOD(n + k, 1000), 600 - 350 * k, 1, 0, 100 - 50 * k, CASE state WHEN 'REFUNDED' THEN k ELSE 0 END, placed, placed
+      FROM plan, (SELECT 0 AS k UNION ALL SELECT 1) AS items ORDER BY id, k;
       INSERT INTO ordering_payment (id, order_id, status, amount, paid_at, reference, created_at, modified_at)
       SELECT id, id, CASE state WHEN 'OVERDUE' THEN 'PENDING' WHEN 'REFUNDED' THEN 'PARTLY_REFUNDED' WHEN 'CANCELLED' THEN 'REFUNDED' ELSE 'PAID' END,
         1000, CASE WHEN state <> 'OVERDUE' THEN placed END, CASE WHEN card AND state <> 'OVERDUE' THEN CONCAT('pi_', id) END, placed,
         CASE WHEN state IN ('REFUNDED', 'CANCELLED') THEN later ELSE placed END FROM plan;
       INSERT INTO ordering_outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at)
       SELECT id, id, CONCAT('pi_', id), 1000, FALSE, placed, placed FROM plan WHERE card AND state <> 'OVERDUE';
-      INSERT INTO ordering_refund (id, order_id, amount, units, created_at) SELECT 1000000 + id, id, 300, 0, later FROM plan WHERE state = 'REFUNDED';
+      INSERT INTO ordering_refund (id, order_id, amount, units, created_at) SELECT 1000000 + id, id, 300, 1, later FROM plan WHERE state = 'REFUNDED';
+      INSERT INTO ordering_refund_item (id, order_id, refund_id, order_item_id, quantity, price, discount_share, charge, withheld, created_at)
+      SELECT id, id, 1000000 + id, 2 * id + 1, 1, 250, 0, 50, 0, later FROM plan WHERE state = 'REFUNDED';
       INSERT INTO ordering_repayment (id, order_id, reason, cause, reference, amount, kind, movement, done_at, created_at, modified_at)
       SELECT 2000000 + id, id, CASE state WHEN 'REFUNDED' THEN 'REFUND' WHEN 'CANCELLED' THEN 'CANCELLATION' ELSE 'RETURNED_ELSEWHERE' END,
         CONCAT('', id), CONCAT('pi_', id), CASE state WHEN 'REFUNDED' THEN 300 ELSE 1000 END,
@@ -154,8 +158,17 @@ class ReportBenchmark {
   private static void measureTotals(Reports reports) {
     LocalDate july = FIRST.withMonth(7);
     TOTALS.time("totals of a day", () -> reports.totals(july, july, ZONE).total().orders());
-    TOTALS.time(
-        "totals of a month", () -> reports.totals(july, july.plusDays(30), ZONE).total().orders());
+    LocalDate end = july.plusDays(30);
+    for (int round = 0; round < 3; round++) {
+      TOTALS.time("totals of a month", () -> reports.totals(july, end, ZONE).total().orders());
+      TOTALS.time("charges of a month", () -> charges(reports, july, end));
+    }
+    assertThat(charges(reports, FIRST, FIRST.plusDays(365)))
+        .isEqualTo(
+            new Charges(
+                Money.of(999_500 * 150L),
+                Money.of(20_000 * 150L + 50_000 * 50L),
+                Money.of(1_000 * 1_000L)));
     new QueryTimer(0, 1)
         .time(
             "totals of the year",
@@ -165,5 +178,9 @@ class ReportBenchmark {
                   .isEqualTo(Money.of((999_500 - 20_000 - 1_000) * 1_000L - 50_000 * 300));
               return year.orders();
             });
+  }
+
+  private static Charges charges(Reports reports, LocalDate first, LocalDate last) {
+    return reports.charges(first, last, ZONE).values().stream().reduce(Charges.ZERO, Charges::plus);
   }
 }
