@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
@@ -16,9 +18,14 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.print.PrintOptions;
 
 /** Tests the layout of the console's order page, and saves its pictures in {@code target}. */
 @Tag("everything")
@@ -46,7 +54,10 @@ final class OrderPageInBrowserTest {
   void start() {
     visit =
         new ConsoleVisit(
-            "/ordering-engine/actions", List.of("--spring.datasource.url=jdbc:h2:mem:receipts"));
+            "/ordering-engine/actions",
+            List.of(
+                "--spring.datasource.url=jdbc:h2:mem:receipts",
+                "--ordering-engine.console-address-keys=address,street,city"));
     engine = visit.engine();
     NewUser jose = NewUser.named("José García").openingBalance(Money.of(50_000));
     customer = engine.users().register(jose).orElseThrow().id();
@@ -114,11 +125,15 @@ final class OrderPageInBrowserTest {
   }
 
   private void open(OrderId id) {
+    open("find?of=order&q=" + id, ".receipt");
+  }
+
+  private void open(String page, String awaited) {
     visit.until(
         "the page loads within the console's time limit",
         () -> {
-          visit.open("/ordering-engine/find?of=order&q=" + id);
-          return visit.evaluate("document.querySelector('.receipt') !== null");
+          visit.open("/ordering-engine/" + page);
+          return visit.evaluate("document.querySelector('" + awaited + "') !== null");
         });
   }
 
@@ -190,5 +205,59 @@ final class OrderPageInBrowserTest {
     assertThat(engine.orders().metadata(id))
         .isEqualTo(Map.of("address", "21 Mill Road\nLeeds", "gift \"note\"", untouched));
     assertThat(visit.text()).contains("21 Mill Road\nLeeds", "<b>Happy</b>");
+  }
+
+  @Test
+  void orderListStartsOnThePhonesFirstScreen() throws IOException {
+    paid(cart -> cart);
+    place(cart -> cart);
+    visit.emulateScreen(375, "light");
+    for (String language : List.of("ko", "en")) {
+      visit.emulateLanguage(language);
+      for (String state : List.of("", "AWAITING_PAYMENT", "AWAITING_SHIPMENT")) {
+        open("orders?state=" + state, "tbody tr");
+        visit.screenshot("orders-%s-%s-375".formatted(state, language));
+        assertThat(visit.find("tbody tr").getRect().getY()).as(state).isLessThanOrEqualTo(350);
+      }
+    }
+    visit.click(".filters summary");
+    assertThat(visit.find("[name=state]").isDisplayed()).isTrue();
+  }
+
+  @Test
+  void eachPackingSlipStartsASheet() throws IOException {
+    NewProduct tea = NewProduct.named("Tea");
+    for (int i = 1; i <= 40; i++) {
+      tea = tea.option(NewProductOption.of("blend " + i, Money.of(500), 9).externalId("TEA-" + i));
+    }
+    Product teas = engine.catalog().add(tea).orElseThrow();
+    ProductOptionId first = teas.options().get(0).id();
+    Checkout cart = Checkout.by(customer).item(first, 2);
+    Checkout large =
+        cart.metadata("address", "김민지").metadata("street", "세종대로 110").metadata("city", "서울특별시 중구");
+    for (ProductOption option : teas.options().subList(1, 40)) {
+      large = large.item(option.id(), 1);
+    }
+    Checkout arabic =
+        cart.metadata("address", "ليلى حداد")
+            .metadata("street", "12 شارع النيل")
+            .metadata("city", "القاهرة");
+    for (Checkout each :
+        List.of(
+            arabic, large, cart.item(mug, 1).metadata("address", "José García\n12 Mill Road"))) {
+      engine.orders().acceptUnpaid(engine.orders().place(each).orElseThrow().id()).orElseThrow();
+    }
+    visit.emulateLanguage("en");
+    open("packing-slips?option=" + first, ".slip");
+
+    byte[] pdf = Base64.getDecoder().decode(visit.browser.print(new PrintOptions()).getContent());
+    Files.write(Path.of("target", "slips.pdf"), pdf);
+
+    assertThat(
+            Pattern.compile("/Type /Page\\b")
+                .matcher(new String(pdf, StandardCharsets.ISO_8859_1))
+                .results())
+        .as("two short slips, and one of two sheets")
+        .hasSize(4);
   }
 }

@@ -92,7 +92,6 @@ final class ActionDispatcher implements FormPage {
                 .formatted(code, new TreeSet<>(actions.keySet())));
       }
     }
-    actions.keySet().removeAll(hidden);
   }
 
   private void add(String code, Message title, Function<PageContext, PreparedAction> prepare) {
@@ -102,9 +101,11 @@ final class ActionDispatcher implements FormPage {
 
   private FormPage action(PageContext context) {
     String code = FormCodes.action(context.parameter("do"));
-    return context.require(
-        Optional.ofNullable(
-            actions.get(code.equals("sale") && CatalogActions.isOn(context) ? "on-sale" : code)));
+    if (code.equals("sale") || code.equals("on-sale")) {
+      code = CatalogActions.isOn(context) ? "on-sale" : "sale";
+    }
+    context.requireNotHidden(code);
+    return context.require(Optional.ofNullable(actions.get(code)));
   }
 
   @Override

@@ -70,7 +70,9 @@ record ActionForm(Message title, PageContext context) {
   private String digestOfInputs() {
     Map<String, String> inputs =
         context.parameters(context.parameters().keySet().toArray(String[]::new));
-    inputs.keySet().removeAll(CONTROL_FIELDS);
+    inputs
+        .keySet()
+        .removeIf(name -> CONTROL_FIELDS.contains(name) || PrefilledFields.isDigest(name));
     inputs.put("do", postedCode());
     return SubmissionCache.digest("", inputs).toString();
   }

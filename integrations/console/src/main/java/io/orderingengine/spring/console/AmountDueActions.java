@@ -47,7 +47,7 @@ record AmountDueActions(OrderForm form) {
         tag(
             "div",
             form.html().hint(Message.COLLECT_HINT, context.format(balance)),
-            form.html().field(AMOUNT, Message.AMOUNT, context.money().plain(most)),
+            form.html().prefilled(AMOUNT, Message.AMOUNT, context.money().plain(most)),
             form.html().note());
     PreparedAction action =
         new PreparedAction(form.target(), inputs, this::takeFromBalance).withEngineReplay();
@@ -80,7 +80,7 @@ record AmountDueActions(OrderForm form) {
             Html.note("review", context.translate(Message.WAIVE_HINT, context.format(most))),
             form.html().hint(Message.WAIVE_OR_WRITE_OFF),
             limit == null ? null : form.html().hint(Message.WAIVE_LIMIT, context.format(limit)),
-            form.html().field(AMOUNT, Message.AMOUNT, context.money().plain(most)),
+            form.html().prefilled(AMOUNT, Message.AMOUNT, context.money().plain(most)),
             form.html().requiredNote());
     return new PreparedAction(form.target(), inputs, () -> waive(most))
         .offeredIf(whole, context)

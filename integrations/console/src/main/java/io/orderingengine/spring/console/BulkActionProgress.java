@@ -135,6 +135,10 @@ final class BulkActionProgress {
         requeue(order, null);
         return;
       }
+      if (isRestrictedWaiver(order)) {
+        skip(order);
+        return;
+      }
       Outcome<ActionResult> outcome =
           command.run(orders, order, key + ":" + order.id(), tracksRefunds);
       boolean wasDone =
@@ -144,6 +148,17 @@ final class BulkActionProgress {
     } catch (RuntimeException e) {
       requeue(order, e);
     }
+  }
+
+  /** The confirmation page lists no debts, but a script can name any order. */
+  private boolean isRestrictedWaiver(DisplayedOrder order) {
+    return command == BulkCommand.REFUND
+        && context.rules().restrictsWaivers()
+        && engine.orders().find(order.id()).filter(RefundActions::wouldWaive).isPresent();
+  }
+
+  private synchronized void skip(DisplayedOrder order) {
+    skipped.add(order);
   }
 
   private synchronized boolean hasFailed() {

@@ -97,7 +97,7 @@ record CatalogActions(OrderingEngine engine) {
             target(context, option, option.price().amount()),
             tag(
                 "div",
-                html.field("price", Message.NEW_PRICE, context.money().plain(option.price()))),
+                html.prefilled("price", Message.NEW_PRICE, context.money().plain(option.price()))),
             () ->
                 context.amount("price").equals(option.price())
                     ? UNCHANGED
@@ -124,13 +124,13 @@ record CatalogActions(OrderingEngine engine) {
     return context.parameters().containsKey("stock")
         ? new PreparedAction(
             subject,
-            html.field("stock", Message.AVAILABLE, "" + option.stock()),
+            html.prefilled("stock", Message.AVAILABLE, "" + option.stock()),
             () -> setAvailable(context, option))
         : new PreparedAction(
             subject,
             tag(
                 "div",
-                html.field("onHand", Message.NEW_STOCK, "" + level.onHand()),
+                html.prefilled("onHand", Message.NEW_STOCK, "" + level.onHand()),
                 html.hint(Message.STOCK_HINT)),
             () -> setOnHand(context, level));
   }

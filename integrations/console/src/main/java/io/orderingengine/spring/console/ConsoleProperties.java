@@ -3,6 +3,7 @@ package io.orderingengine.spring.console;
 import io.orderingengine.value.Money;
 import java.time.ZoneId;
 import java.util.Currency;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -27,6 +28,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     such as exchange.
  * @param consoleWaiveLimit The most that operators may waive of one order, in the currency's
  *     smallest unit. Zero turns the action off. If not set, there is no limit.
+ * @param consoleAddressKeys The metadata keys that a packing slip prints as the address, in the
+ *     sequence of its lines. If not set, a slip prints all metadata.
  */
 @ConfigurationProperties("ordering-engine")
 record ConsoleProperties(
@@ -38,7 +41,8 @@ record ConsoleProperties(
     @Nullable ZoneId consoleTimeZone,
     @DefaultValue("0") long consoleCreditLimit,
     @DefaultValue Set<String> consoleHiddenActions,
-    @Nullable Long consoleWaiveLimit) {
+    @Nullable Long consoleWaiveLimit,
+    @DefaultValue List<String> consoleAddressKeys) {
   private static final int LAST_HOUR = 23;
 
   /**
@@ -72,7 +76,8 @@ record ConsoleProperties(
     return new ActionRules(
         Money.of(consoleCreditLimit),
         consoleWaiveLimit == null ? null : Money.of(consoleWaiveLimit),
-        consoleHiddenActions);
+        consoleHiddenActions,
+        consoleAddressKeys);
   }
 
   ZoneId zone() {

@@ -88,6 +88,7 @@ final class ConsoleRoutes {
 
     pages.put("/find", new SearchPage(engine, reads, clock));
     pages.put("/orders", new OrdersPage(engine, reads, clock));
+    pages.put("/" + PackingSlipsPage.PATH, new PackingSlipsPage(engine, reads, clock));
     pages.put("/events", new EventsPage(engine, reads, actionLog));
     pages.put("/repayments", new RefundsPage(engine, reads, attempts, actionLog));
     pages.put("/audit", new AuditPage(engine, reads, nightly));

@@ -165,13 +165,13 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
         Message.COUPONS,
         html.table(
             List.of(Message.COUPON, Message.STATUS, Message.EXPIRES, Message.CREATED),
-            coupons.items().stream().map(CustomerDetails::couponRow).toList()),
+            coupons.items().stream().map(this::couponRow).toList()),
         html.nextPageLink(more, coupons));
   }
 
-  private static List<@Nullable Object> couponRow(IssuedCoupon coupon) {
+  private List<@Nullable Object> couponRow(IssuedCoupon coupon) {
     return Arrays.asList(
-        LocalizedHtml.link(EntityType.COUPON, coupon.couponId().value()),
+        EntityDetails.link(engine, coupon.couponId()),
         coupon.status(),
         coupon.expiresAt(),
         coupon.createdAt());

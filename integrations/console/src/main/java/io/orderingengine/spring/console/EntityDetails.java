@@ -9,6 +9,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.order.Order;
 import io.orderingengine.user.User;
@@ -18,6 +19,7 @@ import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +56,18 @@ final class EntityDetails {
         .orElse(option.value());
   }
 
+  /** Returns the coupon's name, or else its code, or else its id. */
   static String name(Coupon coupon) {
-    return coupon.name() == null ? "" + coupon.id() : coupon.name();
+    return Objects.requireNonNullElse(
+        coupon.name(), Objects.requireNonNullElse(coupon.externalId(), "" + coupon.id()));
+  }
+
+  static Html link(OrderingEngine engine, CouponId id) {
+    return engine
+        .coupons()
+        .find(id)
+        .map(LocalizedHtml::link)
+        .orElseGet(() -> LocalizedHtml.link(EntityType.COUPON, id.value()));
   }
 
   Html of(Order order) {
@@ -78,7 +90,7 @@ final class EntityDetails {
             List.of(
                 Message.OPTION,
                 Message.ID,
-                Message.EXTERNAL_ID,
+                Message.SKU_LABEL,
                 Message.PRICE,
                 Message.AVAILABLE,
                 Message.PER_CUSTOMER,
@@ -169,7 +181,7 @@ final class EntityDetails {
         Message.ISSUED_COUPON,
         html.definitionList(
             Message.ID, "" + coupon.id(),
-            Message.COUPON, LocalizedHtml.link(EntityType.COUPON, coupon.couponId().value()),
+            Message.COUPON, link(engine, coupon.couponId()),
             Message.CUSTOMER, LocalizedHtml.link(EntityType.CUSTOMER, coupon.userId().value()),
             Message.STATUS, coupon.status(),
             Message.USED, coupon.usedAt(),

@@ -114,6 +114,7 @@ record EventsPage(OrderingEngine engine, PageReadLimiter reads, ActionLog action
   @Override
   public PageResponse submit(PageContext context) {
     boolean isAll = !context.parameter("all").isEmpty();
+    context.requireNotHidden(isAll ? "retry-events" : "retry-event");
     var actions = new EventActions(engine);
     PreparedAction retry = isAll ? actions.retryAll(context) : actions.retry(context);
     actionLog.add(

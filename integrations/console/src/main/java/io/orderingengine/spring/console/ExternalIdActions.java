@@ -13,7 +13,6 @@ import io.orderingengine.spring.console.PreparedAction.ActionTarget;
 import io.orderingengine.value.Outcome;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -74,13 +73,15 @@ record ExternalIdActions(OrderingEngine engine) {
             : context.translate(Message.FROM_TO, shown(context, old), shown(context, next));
     // The displayed state must not be empty, and must not contain its separator "@".
     String seen = "id:" + URLEncoder.encode(old, StandardCharsets.UTF_8);
-    Html facts = html.definitionList(Message.NAME, name, Message.EXTERNAL_ID, externalId);
-    Html input = tag("input", Map.of("name", FIELD, "value", next, "size", 30));
+    boolean isSku = type == EntityType.OPTION;
+    Html facts =
+        html.definitionList(
+            Message.NAME, name, isSku ? Message.SKU_LABEL : Message.EXTERNAL_ID, externalId);
     return new PreparedAction(
             new ActionTarget(type.url(context.id("id")), name, seen, facts, Html.NOTHING),
             tag(
                 "div",
-                tag("label", context.translate(Message.NEW_EXTERNAL_ID), input),
+                html.prefilled(FIELD, isSku ? Message.NEW_SKU : Message.NEW_EXTERNAL_ID, old, 30),
                 html.hint(Message.EXTERNAL_ID_HINT)),
             () -> review.isEmpty() ? CatalogActions.UNCHANGED : run(context, change, next, review))
         .withReview(Review.required(review));

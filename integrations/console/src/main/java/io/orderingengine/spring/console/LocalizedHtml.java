@@ -169,6 +169,20 @@ record LocalizedHtml(PageContext context) {
         input("input", name, Map.of("value", value, "size", 16)));
   }
 
+  /** Renders a labelled text field that starts with an entity's current value. */
+  Html prefilled(String name, Message label, String current) {
+    return prefilled(name, label, current, 16);
+  }
+
+  Html prefilled(String name, Message label, String current, int size) {
+    String value = context.parameters().containsKey(name) ? context.parameter(name) : current;
+    return tag(
+        "label",
+        context.translate(label),
+        input("input", name, Map.of("value", value, "size", size)),
+        PrefilledFields.companions(context, name, current));
+  }
+
   /** Renders a labelled field for a date. */
   Html dateField(String name, Message label, String value) {
     return tag(
@@ -185,7 +199,8 @@ record LocalizedHtml(PageContext context) {
         "label",
         Map.of("class", "wide"),
         label,
-        input("textarea", name, Map.of("rows", rows), "\n" + value));
+        input("textarea", name, Map.of("rows", rows, "dir", "auto"), "\n" + value),
+        PrefilledFields.companions(context, name, defaultValue));
   }
 
   /** Renders a control, followed by the reason if its submitted value was refused. */
@@ -210,7 +225,8 @@ record LocalizedHtml(PageContext context) {
         input(
             "input",
             name,
-            Map.of("type", "number", "value", value, "min", 0, "max", max, "aria-label", label)));
+            Map.of("type", "number", "value", value, "min", 0, "max", max, "aria-label", label)),
+        defaultValue == 0 ? null : PrefilledFields.companions(context, name, "" + defaultValue));
   }
 
   /** Renders the input for the operator's note, which {@link PageContext#note} reads. */
@@ -330,6 +346,15 @@ record LocalizedHtml(PageContext context) {
       Html.hidden(hidden)
     };
     return tag("form", Stream.concat(Stream.of(parts), Stream.of(content)).toArray());
+  }
+
+  /** Renders the filter form of a list. */
+  Html filter(String page, @Nullable Object... fields) {
+    return tag(
+        "form",
+        Map.of("action", page, "class", "filter"),
+        Arrays.asList(fields),
+        tag("button", context.translate(Message.FILTER)));
   }
 
   /** Renders an action's submit button, followed by other controls, such as the back link. */

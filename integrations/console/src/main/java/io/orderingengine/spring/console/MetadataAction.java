@@ -1,12 +1,15 @@
 package io.orderingengine.spring.console;
 
 import static io.orderingengine.spring.console.Html.tag;
+import static io.orderingengine.spring.console.PrefilledFields.normalized;
 
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
 import io.orderingengine.value.Outcome;
-import io.orderingengine.value.SearchText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -18,13 +21,30 @@ record MetadataAction(OrderForm form) {
   private static final int MAX_KEY = 40;
   private static final int MAX_VALUE = 500;
 
-  /** Returns the metadata, which is empty if the application's decorator does not forward it. */
+  /** Returns the metadata, with the address first and in its configured sequence. */
   private Map<String, String> read() {
+    Map<String, String> stored = read(form.engine().orders(), form.order().id());
+    Map<String, String> sorted = address(stored, form.context());
+    sorted.putAll(stored);
+    return sorted;
+  }
+
+  /** Returns the metadata, which is empty if the application's decorator does not forward it. */
+  static Map<String, String> read(Orders orders, OrderId id) {
     try {
-      return form.engine().orders().metadata(form.order().id());
+      return orders.metadata(id);
     } catch (UnsupportedOperationException olderApplication) {
       return Map.of();
     }
+  }
+
+  /** Returns the entries with the configured address keys, in their sequence. */
+  static Map<String, String> address(Map<String, String> metadata, PageContext context) {
+    Map<String, String> address = new LinkedHashMap<>();
+    context.rules().addressKeys().stream()
+        .filter(metadata::containsKey)
+        .forEach(key -> address.put(key, metadata.get(key)));
+    return address;
   }
 
   private Preview<Order> preview() {
@@ -53,12 +73,17 @@ record MetadataAction(OrderForm form) {
     return list(read());
   }
 
-  private static Html list(Map<String, String> metadata) {
+  static Html list(Map<String, String> metadata) {
     return tag(
         "dl",
         Map.of("class", "metadata"),
         metadata.entrySet().stream()
-            .map(entry -> tag("div", tag("dt", entry.getKey()), tag("dd", entry.getValue())))
+            .map(
+                entry ->
+                    tag(
+                        "div",
+                        tag("dt", entry.getKey()),
+                        tag("dd", Map.of("dir", "auto"), entry.getValue())))
             .toList());
   }
 
@@ -126,10 +151,5 @@ record MetadataAction(OrderForm form) {
 
   private InvalidInputException tooLong(String field, int max) {
     return new InvalidInputException(field, form.context().translate(Message.TEXT_TOO_LONG, max));
-  }
-
-  /** Browsers send every line break as CR LF. */
-  private static String normalized(String text) {
-    return SearchText.trim(text.replaceAll("\r\n?", "\n"));
   }
 }

@@ -34,6 +34,11 @@ record OptionUnits(List<OrderItem> items, Origin origin) {
     return remaining(order).filter(units -> units.origin == Origin.NEVER_SHIPPED);
   }
 
+  /** Describes the units that are left to ship, one option per element. */
+  static List<String> linesToShip(Order order) {
+    return toShip(order).map(units -> units.count() + " × " + units.name()).toList();
+  }
+
   /** Returns the item whose id names the row's fields. */
   OrderItem first() {
     return items.get(0);

@@ -28,6 +28,7 @@ record OrderActions(OrderingEngine engine) {
 
   PreparedAction returnUnpaid(PageContext context) {
     var form = OrderForm.read(engine, context);
+    refuseInPlaceOf("cancel", form.preview()::cancel, context);
     return cancellation(
         form,
         form.preview().returnUnpaid(),
@@ -37,11 +38,21 @@ record OrderActions(OrderingEngine engine) {
 
   PreparedAction returnAllUnpaid(PageContext context) {
     var form = OrderForm.read(engine, context);
+    refuseInPlaceOf("cancel", form.preview()::cancel, context);
+    refuseInPlaceOf("take-back", form.preview()::returnUnpaid, context);
     return cancellation(
         form,
         form.preview().returnAllUnpaid(),
         Html.note("review", context.translate(Message.RETURN_ALL_HINT)),
         () -> view(form, form.orders()).returnAllUnpaid(form.order().id()));
+  }
+
+  /** Refuses the request if a narrower action would cancel the order too, and is hidden. */
+  private static void refuseInPlaceOf(
+      String code, Supplier<Preview<Order>> narrower, PageContext context) {
+    if (context.rules().isHidden(code) && narrower.get().isOffered()) {
+      context.requireNotHidden(code);
+    }
   }
 
   private static Orders view(OrderForm form, Orders orders) {

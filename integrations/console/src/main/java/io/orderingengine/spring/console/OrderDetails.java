@@ -57,6 +57,7 @@ record OrderDetails(
             " ",
             status(html.context(), books),
             subtitle(),
+            successor(),
             openPaymentWarning(),
             new OrderActionLinks(form, books).render()),
         new OrderItemsSection(form, items).render(),
@@ -80,6 +81,19 @@ record OrderDetails(
         AmountDueActions.isDebt(order()) ? balance() : null,
         Message.EXPIRES,
         expires ? order().expiresAt() : null);
+  }
+
+  private List<Html> successor() {
+    return steps.stream()
+        .flatMap(step -> step.replacedBy().stream())
+        .map(
+            id ->
+                LocalizedHtml.link(
+                    EntityType.ORDER,
+                    id.value(),
+                    html.context().translate(Message.STEP_REPLACED_BY, id)))
+        .map(link -> Html.note("review", link))
+        .toList();
   }
 
   private @Nullable Money balance() {

@@ -45,7 +45,8 @@ record OrderExport(OrderingEngine engine, Clock clock) {
           Message.RECOVERED,
           Message.NET_SALES,
           OrderHistoryType.WRITTEN_OFF,
-          Message.WAIVED);
+          Message.WAIVED,
+          Message.LEFT_TO_SHIP);
 
   CsvFile file(PageContext context) {
     ZoneId zone = context.zone();
@@ -98,6 +99,7 @@ record OrderExport(OrderingEngine engine, Clock clock) {
         account.recovered(),
         account.net(),
         account.writtenOff(),
-        waived);
+        waived,
+        ShipmentActions.canShip(order) ? String.join(", ", OptionUnits.linesToShip(order)) : null);
   }
 }

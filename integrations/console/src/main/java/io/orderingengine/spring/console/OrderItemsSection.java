@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an order's items with what has happened to their units, and then its shipments. */
@@ -36,10 +35,7 @@ record OrderItemsSection(OrderForm form, DisplayedItems items) {
         || order.items().stream().allMatch(item -> item.toShip() == item.quantity())) {
       return null;
     }
-    String units =
-        OptionUnits.toShip(order)
-            .map(each -> each.count() + " × " + each.name())
-            .collect(Collectors.joining("; "));
+    String units = String.join("; ", OptionUnits.linesToShip(order));
     return Html.note("review", translate(Message.TO_PACK, units));
   }
 

@@ -1,6 +1,5 @@
 package io.orderingengine.spring.console;
 
-import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductId;
@@ -288,9 +287,8 @@ final class OrderListFilter {
   Html form(LocalizedHtml html) {
     Map<String, Enum<?>> states = new LinkedHashMap<>(Map.of("", Message.ALL));
     STATES.forEach(state -> states.put(state.name(), state));
-    return tag(
-        "form",
-        Map.of("action", "orders", "class", "filter"),
+    return html.filter(
+        "orders",
         Html.hidden(context.parameters("option", "product", "coupon")),
         html.dropDown("state", Message.STATUS, states, state()),
         status(html),
@@ -298,7 +296,6 @@ final class OrderListFilter {
         html.dateField("first", Message.FIRST_DAY, context.parameter("first")),
         html.dateField("last", Message.LAST_DATE, context.parameter("last")),
         html.field("least", Message.MIN_TOTAL, ""),
-        html.field("most", Message.MAX_TOTAL, ""),
-        tag("button", context.translate(Message.FILTER)));
+        html.field("most", Message.MAX_TOTAL, ""));
   }
 }

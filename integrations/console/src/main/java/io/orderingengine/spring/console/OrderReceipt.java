@@ -7,6 +7,8 @@ import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
@@ -31,7 +33,7 @@ record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry
         "section",
         Map.of("class", "receipt"),
         tag("h2", form.context().translate(Message.PAYMENT)),
-        tag("dl", price()),
+        tag("dl", price(), reductions()),
         tag("dl", payments(pending)),
         tag("dl", due()),
         pending.stream().map(this::failure).toList());
@@ -40,23 +42,45 @@ record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry
   private List<@Nullable Html> price() {
     Order order = form.order();
     Money charges = order.items().stream().map(OrderItem::charge).reduce(Money.ZERO, Money::plus);
-    Money waived =
-        account.deducted().isPositive() ? WaivedAmounts.of(form.engine(), order) : Money.ZERO;
+
     return Arrays.asList(
         line("", Message.GOODS, null, order.totalAmount().minus(charges).minus(order.feeAmount())),
         minus(Message.DISCOUNT, coupon(), order.discountAmount()),
         plus(Message.CHARGES, null, charges),
         plus(Message.FEES, null, order.feeAmount()),
-        line("sum", Message.ORDER_TOTAL, null, order.paymentAmount()),
-        minus(Message.WAIVED, null, waived),
-        minus(Message.DUE_REDUCED, null, account.deducted().minus(waived)));
+        line("sum", Message.ORDER_TOTAL, null, order.paymentAmount()));
+  }
+
+  /**
+   * Lists what has lowered the price. A refund in the provider's dashboard has no entry in the
+   * price, so it is the part that is neither held nor due.
+   */
+  private List<Html> reductions() {
+    Order order = form.order();
+    Money waived =
+        account.deducted().isPositive() ? WaivedAmounts.of(form.engine(), order) : Money.ZERO;
+    Money rest = order.paymentAmount().minus(order.refundedAmount());
+    Money cancelled = order.status() == OrderStatus.CANCELLED ? rest : Money.ZERO;
+    Money total = OrderPreview.held(order).plus(order.toPay());
+    List<Html> lines = new ArrayList<>();
+    Stream.of(
+            minus(Message.WAIVED, null, waived),
+            minus(Message.DUE_REDUCED, null, account.deducted().minus(waived)),
+            minus(Message.RETURNS, null, order.refundedAmount().minus(account.deducted())),
+            minus(OrderState.CANCELLED, null, cancelled),
+            minus(Message.REFUNDED_OUTSIDE, null, rest.minus(cancelled).minus(total)))
+        .filter(Objects::nonNull)
+        .forEach(lines::add);
+    if (!lines.isEmpty()) {
+      lines.add(line("sum", Message.TOTAL_AFTER_RETURNS, null, total));
+    }
+    return lines;
   }
 
   private @Nullable Html coupon() {
     return Optional.ofNullable(form.order().issuedCouponId())
         .flatMap(form.engine().coupons()::findIssued)
-        .flatMap(issued -> form.engine().coupons().find(issued.couponId()))
-        .map(LocalizedHtml::link)
+        .map(issued -> EntityDetails.link(form.engine(), issued.couponId()))
         .orElse(null);
   }
 

@@ -49,17 +49,9 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
     return html.section(
         Message.ORDERS,
+        filters(filter, parameters, html),
         filterEntity(engine, html),
-        filter.form(html),
-        tag(
-            "p",
-            Map.of("class", "links"),
-            filter.months(html),
-            Stream.of(BulkCommand.CANCEL, BulkCommand.REFUND)
-                .filter(command -> filter.isNarrow())
-                .map(command -> html.actionLink(command.code, command.title, parameters))
-                .toList(),
-            html.export("orders.csv", parameters)),
+        filter.isNarrow() ? bulkActions(parameters, html) : null,
         filter.isToShip()
             ? new ShippingList(engine, html).of(found.orders(), all(context, found))
             : html.table(
@@ -81,6 +73,31 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
             : html.link(
                 LocalizedHtml.url("orders", parameters, "from", found.next().token()),
                 Message.MORE));
+  }
+
+  /** Renders the filter and the export, which console.js folds away on a phone. */
+  private static Html filters(
+      OrderListFilter filter, Map<String, String> parameters, LocalizedHtml html) {
+    String count = parameters.isEmpty() ? "" : " (" + parameters.size() + ")";
+    return tag(
+        "details",
+        Map.of("class", "filters", "open", ""),
+        tag("summary", Map.of("class", "act"), html.context().translate(Message.FILTERS), count),
+        filter.form(html),
+        tag(
+            "p",
+            Map.of("class", "links"),
+            filter.months(html),
+            html.export("orders.csv", parameters)));
+  }
+
+  private static Html bulkActions(Map<String, String> parameters, LocalizedHtml html) {
+    return tag(
+        "p",
+        Map.of("class", "links count"),
+        Stream.of(BulkCommand.CANCEL, BulkCommand.REFUND)
+            .map(command -> html.actionLink(command.code, command.title, parameters))
+            .toList());
   }
 
   /**

@@ -5,6 +5,7 @@ import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.NotWaivable;
 import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.payment.NotCollectable;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
@@ -74,7 +75,14 @@ record PageContext(
 
   /** Returns whether the user may take the action with this code. */
   boolean mayTake(String action) {
-    return mayAct() && !rules.hidden().contains(action);
+    return mayAct() && !rules.isHidden(action);
+  }
+
+  /** Refuses a request that would do the work of a hidden action. */
+  void requireNotHidden(String action) {
+    if (rules.isHidden(action)) {
+      throw new InvalidInputException(translate(Message.ACTION_HIDDEN, action));
+    }
   }
 
   String format(Money amount) {
@@ -196,6 +204,10 @@ record PageContext(
   PageContext without(String name) {
     Map<String, String> others = new HashMap<>(parameters);
     others.remove(name);
+    return withParameters(others);
+  }
+
+  PageContext withParameters(Map<String, String> others) {
     return new PageContext(language, others, csrfField, money, operator, rules, zone, problem);
   }
 
@@ -235,6 +247,9 @@ record PageContext(
     }
     if (rejection instanceof NotWaivable debt && debt.waivable().isPositive()) {
       return translate(Message.ABOVE_DUE, format(debt.waivable()));
+    }
+    if (rejection instanceof PaymentOfAnotherOrder other) {
+      return translate(Message.REFERENCE_TAKEN, other.paymentId(), other.orderId());
     }
     if (rejection instanceof ExternalIdTaken taken) {
       return translate(Message.EXTERNAL_ID_HOLDER, taken.externalId(), "" + taken.takenBy());

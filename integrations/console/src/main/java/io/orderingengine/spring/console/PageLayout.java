@@ -68,7 +68,7 @@ record PageLayout(
         tag(
             "body",
             isPosted ? Map.of("data-posted", true) : null,
-            header(),
+            path.equals(base + "/" + PackingSlipsPage.PATH) ? null : header(),
             refreshSeconds == 0 ? null : outdated("stopped", Message.STOPPED, null),
             refreshSeconds == 0
                 ? null

@@ -28,7 +28,7 @@ record PaymentActions(OrderingEngine engine) {
   PreparedAction recordPayment(PageContext context) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
-    String reference = context.parameter("reference");
+    String reference = reference(form, order.version());
     Map<String, Money> earlier = received(order);
     Money alreadyRecorded = earlier.getOrDefault(reference, Money.ZERO);
     boolean isTracked = engine.payments().tracksRefunds();
@@ -36,24 +36,35 @@ record PaymentActions(OrderingEngine engine) {
         context.money().parse(context.parameter("amount")).filter(Money::isPositive);
     String difference =
         typed
-            .filter(
-                amount ->
-                    isTracked && !reference.isEmpty() && amount.compareTo(alreadyRecorded) > 0)
+            .filter(amount -> isTracked && amount.compareTo(alreadyRecorded) > 0)
             .map(amount -> review(form, reference, alreadyRecorded, amount))
             .orElse("");
     ActionResult repeat = ActionResult.of(ActionResultType.PAYMENT_KNOWN, alreadyRecorded.amount());
     return new PreparedAction(
             form.target(),
             paymentInputs(form, earlier, isTracked),
-            () -> record(form, isTracked, repeat))
+            () -> record(form, reference, isTracked, repeat))
         .withReview(difference.isEmpty() ? plainReview(form) : Review.required(difference))
         .withReplay(
             () ->
                 typed
-                    .filter(alreadyRecorded::equals)
+                    .filter(amount -> amount.equals(earlier.get(reference(form, form.version()))))
                     .map(
                         amount ->
                             ActionResult.of(ActionResultType.PAYMENT_REPEATED, amount.amount())));
+  }
+
+  /**
+   * Returns the entered reference, or else generates one. A repeated request gets the same
+   * reference, which is derived from the displayed version, or from the key of a script that sends
+   * no version.
+   */
+  private static String reference(OrderForm form, long version) {
+    PageContext context = form.context();
+    String entered = context.parameter("reference");
+    boolean hasOnlyKey = context.parameter(ActionForm.SEEN).isEmpty() && !context.key().isEmpty();
+    Object suffix = hasOnlyKey ? SubmissionCache.digest(context.key(), Map.of()) : version;
+    return entered.isEmpty() ? "manual-" + form.order().id() + "-" + suffix : entered;
   }
 
   /** Returns what a form shows that the operator has edited back to the amount due. */
@@ -94,7 +105,9 @@ record PaymentActions(OrderingEngine engine) {
         "div",
         notes,
         isTracked ? null : Html.note("review", context.translate(Message.EXACT_PAYMENT_ONLY)),
-        form.html().field("reference", Message.REFERENCE, ""),
+        form.html().field("reference", Message.OPTIONAL_REFERENCE, ""),
+        // The amount is what has arrived, so an outdated form keeps it even if it is untouched.
+
         form.html()
             .field("amount", Message.AMOUNT, due.isPositive() ? context.money().plain(due) : ""),
         form.html().note());
@@ -148,14 +161,11 @@ record PaymentActions(OrderingEngine engine) {
   }
 
   private static Outcome<ActionResult> record(
-      OrderForm form, boolean isTracked, ActionResult repeat) {
+      OrderForm form, String reference, boolean isTracked, ActionResult repeat) {
     PageContext context = form.context();
     Order order = form.order();
     Money amount = context.positiveAmount("amount");
-    String reference = context.parameter("reference");
-    if (reference.isEmpty()) {
-      throw new InvalidInputException("reference", context.translate(Message.REFERENCE_MISSING));
-    }
+
     if (!isTracked && (order.status() != OrderStatus.PLACED || !amount.equals(order.toPay()))) {
       throw new InvalidInputException(context.translate(Message.EXACT_PAYMENT_ONLY));
     }

@@ -3,23 +3,58 @@ package io.orderingengine.spring.console;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductPage;
+import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.catalog.ProductSort;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the products by name. */
+/** Lists the products by name, with a search by name, brand or SKU. */
 record ProductsPage(OrderingEngine engine, PageReadLimiter reads) implements ConsolePage {
+  private static final int PAGE_SIZE = 50;
+  private static final int MAX_PAGES = 1_000_000;
   private static final List<Message> COLUMNS =
       List.of(Message.PRODUCT, Message.STATUS, Message.PRICE, Message.OPTIONS, Message.STOCK);
 
   @Override
   public Html content(PageContext context) {
-    var list = new NameSortedList<Product>("products", engine.catalog()::page, EntityDetails::name);
-    return reads.read(
-        () -> list.html(context, Message.PRODUCTS, COLUMNS, product -> row(product, context)),
-        PageReadLimiter.SCAN_TIMEOUT,
-        context);
+    return reads.read(() -> list(context), PageReadLimiter.SCAN_TIMEOUT, context);
+  }
+
+  /** Returns the query for a search text. A text beyond the query's limits matches nothing. */
+  static ProductQuery containing(String text) {
+    try {
+      return ProductQuery.all().containing(String.join(" ", NameSearch.of(text).words()));
+    } catch (InvalidArgumentException tooLong) {
+      return ProductQuery.all().among(List.of());
+    }
+  }
+
+  private Html list(PageContext context) {
+    var html = new LocalizedHtml(context);
+    String stock = context.parameter("stock");
+    ProductQuery query = containing(context.parameter("name")).sortedBy(ProductSort.NAME);
+    query = stock.equals("low") ? query.forSale().stockAtMost(LowStockSection.LOW) : query;
+    int number = (int) Math.min(MAX_PAGES, Math.max(0, context.number("start")) / PAGE_SIZE + 1);
+    ProductPage page = engine.catalog().search(query.page(number, PAGE_SIZE));
+    String next =
+        LocalizedHtml.url(
+            "products", context.parameters("name", "stock"), "start", "" + number * PAGE_SIZE);
+    Map<String, Message> stocks =
+        new TreeMap<>(Map.of("", Message.ALL, "low", Message.RUNS_OUT_NEXT));
+    return html.section(
+        Message.PRODUCTS,
+        html.filter(
+            "products",
+            html.field("name", Message.PRODUCT_SEARCH, ""),
+            html.dropDown("stock", Message.STOCK, stocks, stock)),
+        html.table(COLUMNS, page.products().stream().map(each -> row(each, context)).toList()),
+        number < page.pageCount() ? html.link(next, Message.MORE) : null);
   }
 
   private static List<@Nullable Object> row(Product product, PageContext context) {

@@ -29,6 +29,11 @@ record RefundActions(OrderingEngine engine) {
         && order.refundableAmount().compareTo(order.toPay()) > 0;
   }
 
+  /** Returns whether a refund of an amount forgives a debt, as a waiver does. */
+  static boolean wouldWaive(Order order) {
+    return order.toPay().isPositive() && !offersRefund(order);
+  }
+
   PreparedAction refund(PageContext context) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
@@ -37,7 +42,8 @@ record RefundActions(OrderingEngine engine) {
             "div",
             form.items(),
             form.html()
-                .field("amount", Message.AMOUNT, context.money().plain(order.refundableAmount())),
+                .prefilled(
+                    "amount", Message.AMOUNT, context.money().plain(order.refundableAmount())),
             warning(form),
             form.html().hint(Message.REFUND_HINT));
     return confirmation(
@@ -48,6 +54,9 @@ record RefundActions(OrderingEngine engine) {
   /** Reads the amount. A script can refund an invoice, which waives that amount. */
   private static Money amount(OrderForm form) {
     Money amount = form.context().positiveAmount("amount");
+    if (wouldWaive(form.order())) {
+      form.context().requireNotHidden("waive");
+    }
     if (form.order().status() == OrderStatus.PLACED) {
       new AmountDueActions(form)
           .requireWithinLimit(Collections.min(List.of(amount, form.order().toPay())));

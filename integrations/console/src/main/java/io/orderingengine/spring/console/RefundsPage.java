@@ -132,6 +132,7 @@ record RefundsPage(
    */
   @Override
   public PageResponse submit(PageContext context) {
+    context.requireNotHidden("returned");
     long id = context.number("repayment");
     if (id > 0) {
       Outcome<Order> outcome =

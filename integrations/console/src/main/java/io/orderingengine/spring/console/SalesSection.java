@@ -7,18 +7,14 @@ import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * Shows the best sellers, and the options that will run out of stock next.
- *
- * <p>The engine counts sales per product, not per option. An option cannot sell faster than its
- * product, so the product's sales rate gives a lower bound on how long the option's stock lasts.
- */
+/** Shows the best sellers, and the options that are sold out or will be soon. */
 record SalesSection(
     OrderingEngine engine, PageContext context, RecentOrderAnalyzer.OrderTrends latest) {
   private static final Duration DAY = Duration.ofDays(1);
@@ -26,23 +22,6 @@ record SalesSection(
   private static final int MAX_PRODUCTS = 100;
   private static final int MAX_ROWS = 10;
   private static final int MAX_SOLD_OUT = 3;
-
-  /**
-   * An estimate of when an option will run out of stock.
-   *
-   * @param unitsOfProduct the units of the whole product (all options) sold in the last 24 hours
-   * @param lasts how long the stock lasts in the worst case. The estimate assumes that all of the
-   *     product's sales go to this option. It uses the highest of the sales rates during the last
-   *     day, the last hour and the last few minutes.
-   */
-  private record StockOutEstimate(
-      Product product, ProductOption option, long unitsOfProduct, Duration lasts) {
-    static StockOutEstimate of(BestSeller seller, ProductOption option, double latestUnitsPerHour) {
-      double unitsPerHour = Math.max((double) seller.units() / DAY.toHours(), latestUnitsPerHour);
-      var lasts = Duration.ofSeconds((long) (option.stock() / unitsPerHour * HOUR.toSeconds()));
-      return new StockOutEstimate(seller.product(), option, seller.units(), lasts);
-    }
-  }
 
   /** Reads the best sellers, and renders the section. */
   Html html() {
@@ -54,10 +33,13 @@ record SalesSection(
           engine.catalog().bestSellers(HOUR, MAX_PRODUCTS).stream()
               .collect(Collectors.toMap(each -> each.product().id(), BestSeller::units));
     } catch (IllegalStateException notCounted) {
-      return Html.note("hint", context.translate(Message.TURN_ON_SALES));
+      return tag(
+          "div",
+          new LowStockSection(engine, context, Map.of()).html(List.of()),
+          Html.note("hint", context.translate(Message.TURN_ON_SALES)));
     }
-    return tag(
-        "div", Map.of("class", "columns"), bestSellers(lastDay), lowStock(lastDay, lastHour));
+    var lowStock = new LowStockSection(engine, context, durations(lastDay, lastHour));
+    return tag("div", Map.of("class", "columns"), bestSellers(lastDay), lowStock.html(lastDay));
   }
 
   private Html bestSellers(List<BestSeller> lastDay) {
@@ -96,41 +78,25 @@ record SalesSection(
         more > 0 ? "+" + more : null);
   }
 
-  private Html lowStock(List<BestSeller> lastDay, Map<ProductId, Long> lastHour) {
-    var html = new LocalizedHtml(context);
-    List<StockOutEstimate> estimate =
-        lastDay.stream()
-            .flatMap(
-                seller ->
-                    seller.product().options().stream()
-                        .filter(option -> option.forSale() && option.stock() > 0)
-                        .map(
-                            option ->
-                                StockOutEstimate.of(
-                                    seller,
-                                    option,
-                                    Math.max(
-                                        lastHour.getOrDefault(seller.product().id(), 0L),
-                                        latest.unitsPerHour(option.id())))))
-            .sorted(Comparator.comparing(StockOutEstimate::lasts))
-            .limit(MAX_ROWS)
-            .toList();
-    return html.section(
-        Message.RUNS_OUT_NEXT,
-        html.table(
-            List.of(Message.OPTION, Message.STOCK, Message.SOLD_OF_PRODUCT, Message.LASTS_AT_LEAST),
-            estimate.stream().map(this::row).toList()),
-        estimate.isEmpty() ? null : Html.note("hint", context.translate(Message.LASTS_HINT)));
-  }
-
-  private List<Object> row(StockOutEstimate estimate) {
-    String product = EntityDetails.name(estimate.product);
-    String value = estimate.option.value();
-    return List.of(
-        link(estimate.option, value.isEmpty() ? product : product + ", " + value),
-        estimate.option.stock(),
-        estimate.unitsOfProduct,
-        context.describe(estimate.lasts));
+  /**
+   * Returns how long each option's stock lasts at least. The engine counts sales per product, so
+   * the estimate assumes that all of them go to this option. It uses the highest of the sales rates
+   * of the last day, the last hour and the last few minutes.
+   */
+  private Map<ProductOptionId, Duration> durations(
+      List<BestSeller> lastDay, Map<ProductId, Long> lastHour) {
+    Map<ProductOptionId, Duration> durations = new HashMap<>();
+    for (BestSeller seller : lastDay) {
+      double ofProduct =
+          Math.max(
+              (double) seller.units() / DAY.toHours(),
+              lastHour.getOrDefault(seller.product().id(), 0L));
+      for (ProductOption option : seller.product().options()) {
+        double hours = option.stock() / Math.max(ofProduct, latest.unitsPerHour(option.id()));
+        durations.put(option.id(), Duration.ofSeconds((long) (hours * HOUR.toSeconds())));
+      }
+    }
+    return durations;
   }
 
   private static Html link(ProductOption option, String name) {

@@ -43,7 +43,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   private static final int DEFAULT_LIMIT = 20;
   private static final int EXTENDED_LIMIT = 500;
 
-  /** The maximum number of products or coupons that a search by name scans. */
+  /** The maximum number of coupons that a search by name scans. */
   static final int MAX_SCANNED = 50_000;
 
   /** Matches an order number with a hash sign, such as #123. */
@@ -93,8 +93,9 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   private Html byName(String query, PageContext context, EntityDetails details) {
     int limit = context.parameter("all").isEmpty() ? DEFAULT_LIMIT : EXTENDED_LIMIT;
     List<User> users = NameSearch.of(query).customers(engine.users(), limit);
-    List<Product> products = named(query, engine.catalog()::page, EntityDetails::name);
-    List<Coupon> coupons = named(query, engine.coupons()::page, EntityDetails::name);
+    List<Product> products =
+        engine.catalog().search(ProductsPage.containing(query).page(1, DEFAULT_LIMIT)).products();
+    List<Coupon> coupons = couponsNamed(query);
     int all = users.size() + products.size() + coupons.size();
     if (all < 2) {
       return Stream.of(
@@ -121,13 +122,12 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
             title, tag("span", Map.of("class", "links"), found.stream().map(link).toList()));
   }
 
-  /** Returns the newest entities whose name contains all the words of the search text. */
-  private static <T> List<T> named(
-      String query, Function<PageRequest, Page<T>> list, Function<T, String> name) {
+  /** Returns the newest coupons whose name contains all the words of the search text. */
+  private List<Coupon> couponsNamed(String query) {
     var search = NameSearch.of(query);
-    return Page.stream(PageRequest.newestFirst(PageRequest.MAX_SIZE), list)
+    return Page.stream(PageRequest.newestFirst(PageRequest.MAX_SIZE), engine.coupons()::page)
         .limit(MAX_SCANNED)
-        .filter(each -> search.matches(name.apply(each)))
+        .filter(each -> search.matches(EntityDetails.name(each)))
         .limit(DEFAULT_LIMIT)
         .toList();
   }

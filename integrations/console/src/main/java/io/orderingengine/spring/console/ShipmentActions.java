@@ -64,6 +64,9 @@ record ShipmentActions(OrderingEngine engine) {
   private PreparedAction prepare(PageContext context, boolean hasLeft) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
+    if (canShip(order)) {
+      context.requireNotHidden("ship");
+    }
     LocalizedHtml html = form.html();
     Html inputs =
         tag(
@@ -146,7 +149,7 @@ record ShipmentActions(OrderingEngine engine) {
     String change = typed.isEmpty() ? "" : noted(shipment.reference()) + " → " + noted(typed);
     Html field =
         form.html()
-            .field(
+            .prefilled(
                 TRACKING,
                 Message.TRACKING_NUMBER,
                 Objects.requireNonNullElse(shipment.reference(), ""));

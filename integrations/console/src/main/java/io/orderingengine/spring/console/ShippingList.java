@@ -51,10 +51,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
   /** Lists the units that are left to ship, one option per line. */
   static Html items(Order order) {
     return tag(
-        "div",
-        OptionUnits.toShip(order)
-            .map(units -> tag("div", units.count() + " × " + units.name()))
-            .toList());
+        "div", OptionUnits.linesToShip(order).stream().map(line -> tag("div", line)).toList());
   }
 
   /**
@@ -70,7 +67,11 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
         "form",
         Map.of("action", "act"),
         Html.hidden(Map.of("do", BulkCommand.SHIP.code)),
-        tag("p", tag("b", all.next() == null ? count : count + "+")),
+        tag(
+            "p",
+            Map.of("class", "links count"),
+            tag("b", all.next() == null ? count : count + "+"),
+            orders.isEmpty() ? null : slips()),
         html.table(
             List.of(
                 Message.ORDER,
@@ -80,6 +81,13 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
                 Message.CHANGE),
             orders.stream().map(this::row).toList()),
         context.mayTake(BulkCommand.SHIP.code) && !orders.isEmpty() ? buttons(orders) : null);
+  }
+
+  private Html slips() {
+    String url =
+        LocalizedHtml.url(PackingSlipsPage.PATH, html.context().parameters(OrderListFilter.FIELDS));
+    return tag(
+        "a", Map.of("class", "act", "href", url), html.context().translate(Message.PACKING_SLIPS));
   }
 
   private List<@Nullable Object> row(Order order) {

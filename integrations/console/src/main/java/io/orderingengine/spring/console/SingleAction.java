@@ -102,11 +102,22 @@ record SingleAction(
   private PageResponse invalid(PageContext context, RuntimeException invalid) {
     PageContext marked =
         invalid instanceof InvalidInputException input ? context.with(input) : context;
-    var form = new ActionForm(title, marked);
+
     return PageResponse.page(
         HttpStatus.BAD_REQUEST,
         Html.alert("problem", context.translate(Message.NOT_CHANGED, context.describe(invalid))),
-        form.render(read(marked)));
+        renderAgain(marked, read(marked)));
+  }
+
+  /**
+   * Renders a submitted form. If it is outdated, its untouched fields take their current values.
+   */
+  private Html renderAgain(PageContext context, PreparedAction action) {
+    var form = new ActionForm(title, context);
+    PageContext edited = PrefilledFields.withoutUntouched(context);
+    return form.isStale(action) && !edited.equals(context)
+        ? new ActionForm(title, edited).render(read(edited))
+        : form.render(action);
   }
 
   /**
@@ -149,7 +160,7 @@ record SingleAction(
                 PageResponse.page(
                     HttpStatus.CONFLICT,
                     Html.alert("problem", context.translate(Message.STALE)),
-                    form.render(action)));
+                    renderAgain(context, action)));
   }
 
   private static Optional<ActionResult> replay(ActionForm form, PreparedAction action) {

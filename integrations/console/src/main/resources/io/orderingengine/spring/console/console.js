@@ -110,6 +110,7 @@ function restoreFormAddress() {
 
 if (document.body.dataset.posted) restoreFormAddress();
 else pinForm();
+if (matchMedia('(max-width: 40rem)').matches) main.querySelector('.filters')?.removeAttribute('open');
 localize();
 if (Number(main.dataset.refresh)) {
   setTimeout(keepFresh, 1000 * main.dataset.refresh);

@@ -3,10 +3,16 @@ package io.orderingengine.spring.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.Coupons;
+import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +42,8 @@ final class CatalogListsTest {
 
     assertThat(shop.text("products"))
         .contains(
-            "|Éclair|Off sale|$3.00|1|5|mug|Sold out|$12.00|1|0|Zed Shirt|For sale|$9.00 – $25.00|2|7|");
+            "|Éclair|Off sale|$3.00|1|5|",
+            "|mug|Sold out|$12.00|1|0|Zed Shirt|For sale|$9.00 – $25.00|2|7|");
   }
 
   @Test
@@ -72,5 +79,78 @@ final class CatalogListsTest {
             "|Only|No longer issued|$1.00|0",
             "|Spring|Scheduled|$5.00|9",
             "|Welcome|Active|20 %|No limit|");
+  }
+
+  @Test
+  void productsAreFoundByWordsInAnySequenceAndBySku() throws Exception {
+    add(
+        NewProduct.of("Acme", "Linen shirt")
+            .option(NewProductOption.of("M", Money.of(1), 1).externalId("LS-M-7")));
+    add(NewProduct.named("Plate", Money.of(1), 1));
+
+    assertThat(productsNamed("shirt acme")).contains("Linen").doesNotContain("Plate");
+    assertThat(productsNamed("ls-m")).contains("Linen").doesNotContain("Plate");
+    assertThat(shop.text("find?q=ls-m")).contains("Linen");
+    assertThat(productsNamed("x".repeat(65))).contains("None.").doesNotContain("Error");
+    assertThat(shop.text("find?q=" + "x".repeat(65))).contains("Nothing found");
+  }
+
+  @Test
+  void lowStockLeadsWithSoldOutAndLowOptions() throws Exception {
+    Product shirt =
+        add(
+            NewProduct.named("Shirt")
+                .option("L", Money.of(1), 1)
+                .option("M", Money.of(1), 1)
+                .option("S", Money.of(1), 0));
+    shop.engine.catalog().setForSale(shirt.option("S").id(), false).orElseThrow();
+    Product candle = add(NewProduct.named("Candle", Money.of(1), 300));
+    Checkout cart = Checkout.by(shop.customer("Ada", 9));
+    shop.engine.orders().checkout(cart.item(shirt.option("M").id(), 1)).orElseThrow();
+    shop.advanceTime(Duration.ofDays(2));
+    shop.engine.orders().checkout(cart.item(candle.onlyOption().id(), 1)).orElseThrow();
+
+    String page = shop.text("");
+
+    assertThat(page.substring(page.indexOf("Low stock")))
+        .containsSubsequence("|Shirt, M|0|", "|Shirt, L|1|")
+        .doesNotContain("Candle", "Shirt, S");
+  }
+
+  @Test
+  void longLowStockLinksToAllItsProducts() throws Exception {
+    for (int i = 10; i < 21; i++) {
+      add(NewProduct.named("Cup " + i, Money.of(1), 0));
+    }
+    add(NewProduct.named("Candle", Money.of(1), 300));
+
+    assertThat(shop.text(ConsoleFixture.linkOf(shop.page(""), "More")))
+        .contains("Cup 10", "Cup 20")
+        .doesNotContain("Candle");
+  }
+
+  @Test
+  void issuedCouponsAreShownByNameOrCode() throws Exception {
+    UserId ada = shop.customer("Ada", 0);
+    Coupons coupons = shop.engine.coupons();
+    IssuedCoupon issued =
+        coupons.issue(create(NewCoupon.percent(5, 9).named("Spring")).id(), ada).orElseThrow();
+    coupons.issue(create(NewCoupon.percent(5, 9).externalId("WELCOME")).id(), ada).orElseThrow();
+
+    assertThat(shop.text(EntityType.CUSTOMER.url(ada.value())))
+        .contains("|Spring|Unused|", "|WELCOME|Unused|");
+    assertThat(shop.text(EntityType.ISSUED_COUPON.url(issued.id().value())))
+        .contains("|Coupon|Spring|");
+  }
+
+  @Test
+  void externalIdOfAnOptionIsCalledSku() throws Exception {
+    ProductOptionId mug = shop.mug(1);
+    shop.engine.catalog().changeOptionExternalId(mug, "MUG").orElseThrow();
+
+    assertThat(shop.text(EntityType.OPTION.url(mug.value()))).contains("|Option|ID|SKU|");
+    assertThat(shop.text("act?do=option-external-id&id=" + mug))
+        .contains("|SKU|MUG|", "New SKU")
+        .doesNotContainIgnoringCase("external ID");
   }
 }

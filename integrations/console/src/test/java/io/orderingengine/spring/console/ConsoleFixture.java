@@ -162,7 +162,7 @@ final class ConsoleFixture {
   }
 
   static ConsoleFixture withCreditLimit(OrderingStore store, long limit) {
-    return withRules(store, new ActionRules(Money.of(limit), null, Set.of()));
+    return withRules(store, new ActionRules(Money.of(limit), null, Set.of(), List.of()));
   }
 
   static ConsoleFixture withRules(OrderingStore store, ActionRules rules) {

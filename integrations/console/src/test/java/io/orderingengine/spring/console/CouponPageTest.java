@@ -90,7 +90,8 @@ final class CouponPageTest {
   void stopIssuingCanBeHidden() throws Exception {
     CouponId spring = coupons.create(SPRING).orElseThrow().id();
     ConsoleFixture limited =
-        ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, null, Set.of("stop-issuing")));
+        ConsoleFixture.withRules(
+            store, new ActionRules(Money.ZERO, null, Set.of("stop-issuing"), List.of()));
     String form = shop.page("act?do=stop-issuing&id=" + spring);
 
     assertThat(limited.page(address(spring)))

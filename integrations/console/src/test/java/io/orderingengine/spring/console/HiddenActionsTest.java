@@ -2,18 +2,24 @@ package io.orderingengine.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.Orders;
 import io.orderingengine.value.Money;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the setting {@code console-hidden-actions}. */
 final class HiddenActionsTest {
   private static ConsoleFixture hiding(InMemoryStore store, String... codes) {
-    return ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, null, Set.of(codes)));
+    return ConsoleFixture.withRules(
+        store, new ActionRules(Money.ZERO, null, Set.of(codes), List.of()));
   }
 
   @Test
@@ -38,5 +44,78 @@ final class HiddenActionsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> hiding(InMemoryStore.create(), "exchanges"))
         .withMessageContainingAll("'exchanges'", "cancel-orders", "write-off");
+  }
+
+  private static int script(ConsoleFixture shop, String page, String fields) throws Exception {
+    return shop.send(post("/ordering-engine/" + page + "?" + fields)).getStatus();
+  }
+
+  private static Order invoice(ConsoleFixture shop) {
+    Orders orders = shop.engine.orders();
+    Order order =
+        orders.place(Checkout.by(shop.customer("Ada", 0)).item(shop.mug(50), 1)).orElseThrow();
+    return orders.acceptUnpaid(order.id()).orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "waive, do=refund&amount=50",
+    "waive, do=refund-v2&amount=5",
+    "waive, do=refund-orders",
+    "refund, do=refund-orders",
+    "cancel, do=cancel-orders",
+    "cancel, do=take-back",
+    "cancel, do=take-back-all",
+    "ship, do=ship-orders&confirmed=true",
+    "ship, do=already-left"
+  })
+  void otherActionDoesNotDoTheWorkOfAHiddenOne(String hidden, String fields) throws Exception {
+    ConsoleFixture shop = hiding(InMemoryStore.create(), hidden);
+    Order order = invoice(shop);
+
+    script(
+        shop, "act", "%s&id=%s&orders=%2$s.%s.50".formatted(fields, order.id(), order.version()));
+
+    assertThat(shop.find(order)).isEqualTo(order);
+  }
+
+  @Test
+  void bulkRefundDoesNotExceedTheWaiveLimit() throws Exception {
+    ConsoleFixture shop =
+        ConsoleFixture.withRules(
+            InMemoryStore.create(), new ActionRules(Money.ZERO, Money.of(5), Set.of(), List.of()));
+    Order order = invoice(shop);
+
+    script(shop, "act", "do=refund-orders&orders=%s.%s.50".formatted(order.id(), order.version()));
+
+    assertThat(shop.find(order)).isEqualTo(order);
+  }
+
+  @Test
+  void returnOfAllParcelsDoesNotReplaceTheHiddenReturnOfOne() throws Exception {
+    ConsoleFixture shop = hiding(InMemoryStore.create(), "take-back");
+    Order order = shop.engine.orders().ship(invoice(shop).id()).orElseThrow();
+
+    assertThat(script(shop, "act", "do=take-back-all&id=" + order.id())).isEqualTo(400);
+    assertThat(shop.find(order)).isEqualTo(order);
+  }
+
+  @Test
+  void putOnSaleDoesNotTakeOffSale() throws Exception {
+    ConsoleFixture shop = hiding(InMemoryStore.create(), "sale");
+
+    assertThat(script(shop, "act", "do=on-sale&on=false&id=" + shop.mug(50))).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "returned, repayments, repayment=1",
+    "retry-events, events, all=true",
+    "retry-event, events, subject=1&event=1",
+    "retry-event, act, do=retry-events"
+  })
+  void olderAndBulkFormsOfAHiddenActionAreRefused(String hidden, String page, String fields)
+      throws Exception {
+    assertThat(script(hiding(InMemoryStore.create(), hidden), page, fields)).isEqualTo(400);
   }
 }

@@ -141,7 +141,9 @@ final class MoneyFormsTest {
   @ParameterizedTest
   @ValueSource(strings = {"waive", "waive-v2"})
   void hidingAnActionRefusesEachOfItsCodes(String code) throws Exception {
-    console = ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, null, Set.of("waive")));
+    console =
+        ConsoleFixture.withRules(
+            store, new ActionRules(Money.ZERO, null, Set.of("waive"), List.of()));
     Order order = engine.orders().place(cart).orElseThrow();
 
     assertThat(script("do", code, "id", "" + order.id())).isEqualTo(400);
@@ -150,7 +152,9 @@ final class MoneyFormsTest {
 
   @Test
   void limitCoversAllWaiversOfAnOrder() throws Exception {
-    console = ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, Money.of(500), Set.of()));
+    console =
+        ConsoleFixture.withRules(
+            store, new ActionRules(Money.ZERO, Money.of(500), Set.of(), List.of()));
     Order order = engine.orders().place(cart).orElseThrow();
     engine.orders().acceptUnpaid(order.id()).orElseThrow();
     var first = form(open("waive", order), "amount", "300", "note", "first");

@@ -4,6 +4,8 @@ import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.NewCoupon;
@@ -51,7 +53,11 @@ final class OlderApplicationsTest {
           "confirmRefundNotMade",
           "waived",
           "stopIssuing",
-          "products");
+          "products",
+          "findOptions",
+          "search",
+          "charges",
+          "refunds");
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
@@ -62,7 +68,7 @@ final class OlderApplicationsTest {
     return proxy(
         type,
         (proxy, method, arguments) -> {
-          if (NEWER_METHODS.contains(method.getName())) {
+          if (method.isDefault() && NEWER_METHODS.contains(method.getName())) {
             return InvocationHandler.invokeDefault(proxy, method, arguments);
           }
           try {
@@ -71,6 +77,7 @@ final class OlderApplicationsTest {
                     || result instanceof Payments
                     || result instanceof Reports
                     || result instanceof Coupons
+                    || result instanceof Catalog
                 ? decorated(method.getReturnType(), result)
                 : result;
           } catch (InvocationTargetException failure) {
@@ -144,6 +151,18 @@ final class OlderApplicationsTest {
     assertThat(shop.submitForm(shop.page("act?do=stop-issuing&id=" + coupon)))
         .contains("Nothing was changed", "does not support");
     assertThat(shop.performAction(linkOf(page, "Stop coupon"))).contains("The coupon is stopped.");
+  }
+
+  @Test
+  void slipsLowStockAndProductSearchWorkThroughOlderDecorators() throws Exception {
+    ConsoleFixture shop = withDecorators();
+    ProductOptionId small = shop.shirt(50).get(0);
+    shop.engine.catalog().changeOptionExternalId(small, "SH-S").orElseThrow();
+    shop.payByCard(Checkout.by(shop.customer("Ada", 0)).item(small, 10), "card");
+
+    assertThat(shop.text("packing-slips")).contains("|SH-S|Shirt, S|10|", "No address");
+    assertThat(shop.text("")).contains("|Shirt, S|0|");
+    assertThat(shop.text("products?name=sh-s")).contains("|Shirt|");
   }
 
   private static void runReleasedActions(ConsoleFixture shop) throws Exception {

@@ -60,7 +60,9 @@ class OrderHistoryTest {
 
     assertThat(ConsoleFixture.linkOf(shop.page("find?q=" + next), replaces.formatted(old)))
         .isEqualTo(EntityType.ORDER.url(old.value()));
-    assertThat(ConsoleFixture.linkOf(shop.page("find?q=" + old), replacedBy.formatted(next)))
+    String page = shop.page("find?q=" + old);
+    assertThat(page.substring(0, page.indexOf("</section>"))).contains(replacedBy.formatted(next));
+    assertThat(ConsoleFixture.linkOf(page, replacedBy.formatted(next)))
         .isEqualTo(EntityType.ORDER.url(next.value()));
   }
 

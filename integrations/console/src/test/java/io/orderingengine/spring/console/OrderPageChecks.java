@@ -8,6 +8,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.value.PageRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +34,14 @@ final class OrderPageChecks {
           "Refund pending",
           "Chargebacks");
   private static final List<String> REDUCTIONS =
-      List.of("Discount", "Waived", "Returned before payment");
+      List.of(
+          "Discount",
+          "Waived",
+          "Returned before payment",
+          "Returns and refunds",
+          "Cancelled",
+          "Refunded outside the shop");
+  private static final Set<String> SUBTOTALS = Set.of("Total", "Total after returns", "Net paid");
 
   private final SampledOrderFixture sample;
   private final Order order;
@@ -58,6 +66,7 @@ final class OrderPageChecks {
   void run() {
     readReceipt();
     receiptAddsUp();
+    receiptAddsUpFromTopToBottom();
     receiptNamesTheDestinations();
     timelineAgreesWithReceipt();
     assertThat(find("class=\"act main\"", page).count()).as(name).isLessThanOrEqualTo(1);
@@ -71,7 +80,7 @@ final class OrderPageChecks {
         assertThat(amount).as("%s: %s", label, name).isNegative();
       } else if (PAYMENTS.contains(label)) {
         assertThat(amount).as("%s: %s", label, name).isPositive();
-      } else if (!label.equals("Net paid")) {
+      } else if (!label.equals("Net paid") && !label.equals("Total after returns")) {
         assertThat(amount).as("%s: %s", label, name).isNotNegative();
       }
       receipt.merge(label, amount, Long::sum);
@@ -85,6 +94,24 @@ final class OrderPageChecks {
     same("payments minus refunds", lines(PAYMENTS) + lines(RETURNS), held);
     same("net paid", receipt.getOrDefault("Net paid", lines(PAYMENTS)), held);
     same("due", line("Amount due") + line("Written off"), order.toPay().amount());
+  }
+
+  /** Reads only the displayed numbers: each subtotal adds up, and price less payments is due. */
+  private void receiptAddsUpFromTopToBottom() {
+    List<Long> sums = new ArrayList<>();
+    for (MatchResult block : find("<dl>(.*?)</dl>", section("receipt")).limit(2).toList()) {
+      long sum = 0;
+      long shown = 0;
+      for (MatchResult line : find("<dt>([^<]+).*?</dt><dd>([^<]+)", block.group(1)).toList()) {
+        shown = number(line.group(2));
+        sum += SUBTOTALS.contains(line.group(1)) ? 0 : shown;
+        same(line.group(1), shown, SUBTOTALS.contains(line.group(1)) ? sum : shown);
+      }
+      same("the last line of a block", shown, sum);
+      sums.add(sum);
+    }
+    same(
+        "price less payments", sums.get(0) - sums.get(1), line("Written off") + line("Amount due"));
   }
 
   private void receiptNamesTheDestinations() {

@@ -98,4 +98,23 @@ final class OrderPageConsistencyTest {
         .contains("|Order " + id + "| |Cancelled|", "|Total|90|");
     assertThat(shop.amounts(id, "Total")).containsOnly("90");
   }
+
+  @Test
+  void receiptAddsUpAfterARefundAndAChargeback() throws Exception {
+    OrderId id = shop.payByCard(cart, "card").id();
+    orders.refund(id, Money.of(10)).orElseThrow();
+    shop.engine
+        .payments()
+        .recordManualRefund(shop.engine.payments().pendingRefunds(id).get(0).id())
+        .orElseThrow();
+    shop.engine
+        .payments()
+        .record(id, PaymentEvent.reversed("card", "dispute", Money.of(100)))
+        .orElseThrow();
+
+    assertThat(textOf(shop.orderPage(id)))
+        .contains(
+            "|Total|100|Returns and refunds|-10|Total after returns|90|",
+            "|Net paid|-10|Amount due|100|");
+  }
 }

@@ -228,8 +228,11 @@ final class OverviewPageTest {
     assertThat(page).containsSubsequence("Best sellers", ">Acme Shirt</a>", link("L", "L"));
     assertThat(page.substring(page.indexOf("Low stock")))
         .containsSubsequence(
-            link("S", "Acme Shirt, S"), ">60 min<", link("M", "Acme Shirt, M"), ">99 min<")
-        .doesNotContain("Shirt, L");
+            link("L", "Acme Shirt, L"),
+            link("S", "Acme Shirt, S"),
+            ">60 min<",
+            link("M", "Acme Shirt, M"),
+            ">99 min<");
   }
 
   private String link(String size, String text) {

@@ -8,6 +8,7 @@ import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
@@ -17,6 +18,8 @@ import io.orderingengine.value.Money;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PaymentActionsTest {
   private ConsoleFixture shop = ConsoleFixture.inDollars(InMemoryStore.create());
@@ -51,7 +54,7 @@ final class PaymentActionsTest {
   void exactPaymentIsRecordedWithoutReviewStep() throws Exception {
     Order order = placed();
     String form = form(order, "Record payment");
-    assertThat(textOf(shop.submitForm(form))).contains("Enter the payment reference");
+
     assertThat(textOf(shop.submitForm(form, "reference", "ch_9")))
         .contains(
             "|Paid by card or transfer|ch_9|$38.00|",
@@ -253,5 +256,41 @@ final class PaymentActionsTest {
     Order order = withDashboardRefund();
     assertThat(shop.performAction("act?do=refund-orders&option=" + order.items().get(0).optionId()))
         .contains("|$38.00|", "|Already returned, not sent again|$3.00|");
+  }
+
+  @Test
+  void paymentsWithoutAReferenceAreEachRecordedOnce() throws Exception {
+    Order first = placed();
+    Order second = placed();
+    shop.submitForm(form(first, "Record payment"));
+    String review = shop.submitForm(form(second, "Record payment"), "amount", "19");
+    shop.submitForm(review);
+    assertThat(shop.submitForm(review, "key", "another tab")).contains("is already recorded");
+    assertThat(shop.find(second).toPay()).isEqualTo(Money.of(1_900));
+
+    shop.submitForm(form(second, "Record payment"));
+
+    assertThat(List.of(shop.find(first), shop.find(second)))
+        .extracting(Order::status)
+        .containsOnly(OrderStatus.PAID);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void referenceOfAnotherOrderIsExplained(boolean tracksRefunds) throws Exception {
+    var till =
+        new ConsoleFixture(
+            InMemoryStore.create(),
+            builder -> builder.repayments(tracksRefunds),
+            new MoneyFormat(null));
+    Checkout cart = Checkout.by(till.customer("Ada", 0)).item(till.mug(50), 1);
+    OrderId first = till.engine.orders().place(cart).orElseThrow().id();
+    OrderId second = till.engine.orders().place(cart).orElseThrow().id();
+    till.performAction("act?do=confirm&id=" + first, "reference", "cash");
+
+    assertThat(till.performAction("act?do=confirm&id=" + second, "reference", "cash"))
+        .contains("“cash” already identifies a payment of order " + first, "leave the field empty");
+    assertThat(till.performAction("act?do=confirm&id=" + second))
+        .contains("Recorded a payment of 50");
   }
 }

@@ -1,0 +1,115 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.OrderListFilter.OrderSearchResult;
+import io.orderingengine.value.PageRequest;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Renders the orders to ship for printing, oldest first, with one packing slip per sheet. */
+record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
+    implements ConsolePage {
+  static final String PATH = "packing-slips";
+
+  private static final int MAX_SLIPS = 100;
+  private static final int OPTIONS_PER_QUERY = 1_000;
+  private static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(5);
+
+  @Override
+  public Html content(PageContext context) {
+    Map<String, String> parameters = new HashMap<>(context.parameters());
+    parameters.put("state", OrderState.AWAITING_SHIPMENT.name());
+    return reads.read(
+        () -> slips(context.withParameters(parameters)), PageReadLimiter.SCAN_TIMEOUT, context);
+  }
+
+  private Html slips(PageContext context) {
+    OrderSearchResult found =
+        new OrderListFilter(engine, context, clock)
+            .find(
+                EnumSet.of(OrderState.AWAITING_SHIPMENT),
+                ShipmentActions::canShip,
+                MAX_SLIPS,
+                SEARCH_TIME_LIMIT);
+    Map<OrderId, Map<String, String>> metadata = metadata(found.orders());
+    Map<ProductOptionId, ProductOption> options = options(found.orders());
+    return tag(
+        "div",
+        instructions(found, new LocalizedHtml(context)),
+        found.orders().stream()
+            .map(
+                order ->
+                    new PackingSlip(
+                            order, metadata.getOrDefault(order.id(), Map.of()), options, context)
+                        .render())
+            .toList());
+  }
+
+  /** Renders the part that is only on the screen. */
+  private static Html instructions(OrderSearchResult found, LocalizedHtml html) {
+    PageContext context = html.context();
+    Map<String, String> filter = context.parameters(OrderListFilter.FIELDS);
+    PageRequest next = found.next();
+    return tag(
+        "section",
+        Map.of("class", "unprinted"),
+        tag("h2", context.translate(Message.SLIP_COUNT, found.orders().size())),
+        html.hint(Message.SLIPS_HINT),
+        context.rules().addressKeys().isEmpty() ? html.hint(Message.ADDRESS_KEYS_HINT) : null,
+        next == null
+            ? null
+            : Html.note(
+                "review",
+                List.of(
+                    context.translate(Message.MORE_SLIPS),
+                    " ",
+                    html.link(
+                        LocalizedHtml.url(PATH, filter, "from", next.token()),
+                        Message.NEXT_SLIPS))),
+        html.link(LocalizedHtml.url("orders", filter), Message.BACK));
+  }
+
+  private Map<OrderId, Map<String, String>> metadata(List<Order> orders) {
+    List<OrderId> ids = orders.stream().map(Order::id).toList();
+    try {
+      return engine.orders().metadata(ids);
+    } catch (UnsupportedOperationException olderDecorator) {
+      return ids.stream()
+          .collect(Collectors.toMap(id -> id, id -> MetadataAction.read(engine.orders(), id)));
+    }
+  }
+
+  private Map<ProductOptionId, ProductOption> options(List<Order> orders) {
+    List<ProductOptionId> ids =
+        orders.stream()
+            .flatMap(OptionUnits::toShip)
+            .map(units -> units.first().optionId())
+            .distinct()
+            .toList();
+    Map<ProductOptionId, ProductOption> options = new HashMap<>();
+    try {
+      for (int i = 0; i < ids.size(); i += OPTIONS_PER_QUERY) {
+        options.putAll(
+            engine
+                .catalog()
+                .findOptions(ids.subList(i, Math.min(ids.size(), i + OPTIONS_PER_QUERY))));
+      }
+    } catch (UnsupportedOperationException olderDecorator) {
+      ids.forEach(
+          id -> engine.catalog().findOption(id).ifPresent(option -> options.put(id, option)));
+    }
+    return options;
+  }
+}

@@ -1,0 +1,118 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
+import static io.orderingengine.spring.console.ConsoleFixture.textOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class PackingSlipsTest {
+  private static final List<String> KEYS =
+      List.of("name", "street", "floor", "zip", "city", "country");
+
+  private final OutageSimulatingStore store = new OutageSimulatingStore();
+  private final ConsoleFixture shop =
+      ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, null, Set.of(), KEYS));
+  private final Orders orders = shop.engine.orders();
+  private final ProductOptionId mug = shop.mug(50);
+  private final Checkout cart =
+      Checkout.by(shop.customer("Ada", 100_000))
+          .item(mug, 4)
+          .metadata("city", "Leeds")
+          .metadata("country", "UK")
+          .metadata("name", "<b>Ada</b>")
+          .metadata("risk", "high")
+          .metadata("street", "12 Mill Road")
+          .metadata("zip", "LS1");
+
+  private OrderId partlyShipped() {
+    OrderId id = orders.checkout(cart).orElseThrow().id();
+    orders.ship(id, NewShipment.of(mug, 3), "parcel").orElseThrow();
+    return id;
+  }
+
+  @Test
+  void slipsHaveAddressSkusUnitsLeftAndAmountToCollect() throws Exception {
+    shop.engine.catalog().changeOptionExternalId(mug, "MUG-1").orElseThrow();
+    OrderId partly = partlyShipped();
+    OrderId invoice = orders.place(cart.fromBalance(Money.of(30))).orElseThrow().id();
+    orders.acceptUnpaid(invoice).orElseThrow();
+    OrderId unpaid = orders.place(cart).orElseThrow().id();
+
+    String page = shop.page(linkOf(shop.page(ShippingList.URL), "Packing slips"));
+
+    assertThat(page)
+        .doesNotContain("<nav", "<button", "<b>Ada")
+        .contains("dir=\"auto\">12 Mill Road");
+    assertThat(textOf(page))
+        .containsSubsequence(
+            "|Order " + partly + "|",
+            "|MUG-1|Mug|1|",
+            "|Order " + invoice + "|",
+            "|Amount to collect: 170|",
+            "|MUG-1|Mug|4|")
+        .contains("|<b>Ada</b>|12 Mill Road|LS1|Leeds|UK|")
+        .containsOnlyOnce("Amount to collect")
+        .doesNotContain("Order " + unpaid + "|", "high", "more orders");
+  }
+
+  @Test
+  void withoutAddressKeysASlipHasAllMetadata() throws Exception {
+    partlyShipped();
+
+    assertThat(new ConsoleFixture(store).text("packing-slips"))
+        .contains("|city|Leeds|", "console-address-keys");
+  }
+
+  @Test
+  void orderPageListsTheAddressFirst() throws Exception {
+    String page = shop.orderPage(partlyShipped());
+
+    assertThat(textOf(page)).containsSubsequence("|name|", "|street|", "|city|", "|risk|");
+    assertThat(page).contains("dir=\"auto\">12 Mill Road");
+  }
+
+  @Test
+  void fullPageTakesThreeQueriesAndOffersTheRest() throws Exception {
+    List<OrderId> ids =
+        Stream.generate(() -> orders.checkout(cart).orElseThrow().id()).limit(101).toList();
+
+    store.failQueriesAfter(3);
+    String first = shop.page("packing-slips");
+    store.failQueriesAfter(3);
+    String rest = shop.text(linkOf(first, "Next slips"));
+
+    assertThat(textOf(first))
+        .contains("Packing slips: 100", "There are more orders", "|Order " + ids.get(99) + "|");
+    assertThat(rest)
+        .contains("Packing slips: 1|", "|Order " + ids.get(100) + "|")
+        .doesNotContain("Next slips");
+  }
+
+  @Test
+  void slipsRequireTheRoleToView() throws Exception {
+    shop.user = "kim";
+    shop.role = "ADMIN";
+    assertThat(shop.text("packing-slips")).contains("Packing slips: 0");
+    shop.role = "CUSTOMER";
+    assertThat(shop.send(get("/ordering-engine/packing-slips")).getStatus()).isEqualTo(403);
+  }
+
+  @Test
+  void exportHasTheUnitsLeft() throws Exception {
+    partlyShipped();
+
+    assertThat(shop.exported("Items")).isEqualTo("4 × Mug");
+    assertThat(shop.page("orders.csv")).contains(",\"1 × Mug\"");
+  }
+}
