@@ -5,6 +5,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.report.Charges;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -52,7 +53,7 @@ record OrderExport(OrderingEngine engine, Clock clock) {
     ZoneId zone = context.zone();
     return new CsvFile(
         "orders-" + LocalDate.ofInstant(clock.instant(), zone) + ".csv",
-        COLUMNS.stream()
+        Stream.<Enum<?>>concat(COLUMNS.stream(), ChargeColumns.TITLES.stream())
             .map(
                 column ->
                     context.label(column) + (column == Message.CREATED ? " (" + zone + ")" : ""))
@@ -62,15 +63,16 @@ record OrderExport(OrderingEngine engine, Clock clock) {
 
   private Stream<List<@Nullable Object>> rows(List<Order> batch, ZoneId zone) {
     Map<OrderId, Money> waived = WaivedAmounts.of(engine, batch);
+    Map<OrderId, Charges> charges = ChargeColumns.read(engine, batch);
     Map<UserId, String> names = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
         .map(
-            each ->
-                row(
-                    each,
-                    names.computeIfAbsent(each.order().userId(), this::name),
-                    waived.get(each.order().id()),
-                    zone));
+            each -> {
+              Order order = each.order();
+              String customer = names.computeIfAbsent(order.userId(), this::name);
+              return ChargeColumns.append(
+                  row(each, customer, waived.get(order.id()), zone), charges.get(order.id()));
+            });
   }
 
   private String name(UserId customer) {

@@ -1,6 +1,5 @@
 package io.orderingengine.spring.console;
 
-
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;

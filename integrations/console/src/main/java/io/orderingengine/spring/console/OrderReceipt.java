@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders an order's sum: its price, what paid it, where refunds went, and what is due. The
- * payments and refunds add up to the money that the order holds.
+ * Renders an order's sum: its price, what paid it, where refunds went, and what is due. The total
+ * after returns, less the net payments, is the amount due.
  */
 record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry> history) {
   Html section() {

@@ -197,7 +197,7 @@ final class OrderTimeline {
         });
   }
 
-  /** A refund does not store its items, so they are named only if a single item has come back. */
+  /** A history entry has no items, so they are named only if a single item has come back. */
   private String returned(OrderHistoryEntry refund) {
     List<OrderItem> returned =
         items.order().items().stream()

@@ -7,7 +7,9 @@ import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.ArrayList;
@@ -175,7 +177,22 @@ record PaymentActions(OrderingEngine engine) {
             ? form.payments().record(order.id(), payment)
             : DeprecatedPayments.confirm(form.orders(), order, payment);
     ActionResult recorded = ActionResult.of(ActionResultType.PAYMENT_RECORDED, amount.amount());
-    return outcome.map(
-        after -> (after.version() == order.version() ? repeat : recorded).withDetail(reference));
+    return withHolder(form, reference, outcome)
+        .map(
+            after ->
+                (after.version() == order.version() ? repeat : recorded).withDetail(reference));
+  }
+
+  /**
+   * Names the order that has the reference, which a shop without refund tracking does not report.
+   */
+  private static Outcome<Order> withHolder(
+      OrderForm form, String reference, Outcome<Order> outcome) {
+    return outcome
+        .rejection()
+        .filter(KeyReused.class::isInstance)
+        .flatMap(reused -> form.engine().orders().findByPaymentReference(reference))
+        .map(holder -> Outcome.<Order>rejected(new PaymentOfAnotherOrder(reference, holder.id())))
+        .orElse(outcome);
   }
 }

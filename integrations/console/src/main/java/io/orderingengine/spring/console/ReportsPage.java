@@ -3,6 +3,7 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.report.Charges;
 import io.orderingengine.report.DayTotals;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Totals;
@@ -91,7 +92,10 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
             totals.days().size() == 1 ? null : DailySalesChart.of(totals.days(), context),
             split(totals.total(), html),
             html.hint(Message.REPORT_HINT, context.zone())),
-        html.section(Message.BY_DAY, byDay(totals, waived, allWaived, html)));
+        html.section(
+            Message.BY_DAY,
+            byDay(totals, waived, ChargeColumns.read(engine, period, context.zone()), html),
+            html.hint(Message.CHARGES_HINT)));
   }
 
   /**
@@ -114,26 +118,32 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   private static Html byDay(
       PeriodTotals totals,
       Map<LocalDate, Money> waived,
-      @Nullable Money allWaived,
+      Map<LocalDate, Charges> charges,
       LocalizedHtml html) {
     List<List<@Nullable Object>> rows = new ArrayList<>();
-    totals.days().forEach(day -> rows.add(row(day.date(), day.totals(), waived.get(day.date()))));
-    rows.add(row(tag("b", html.context().translate(Message.ALL)), totals.total(), allWaived));
+    for (DayTotals day : totals.days()) {
+      rows.add(row(day.date(), day.totals(), waived.get(day.date()), charges.get(day.date())));
+    }
+    rows.add(
+        row(
+            tag("b", html.context().translate(Message.ALL)),
+            totals.total(),
+            waived.values().stream().reduce(Money::plus).orElse(null),
+            charges.values().stream().reduce(Charges::plus).orElse(null)));
     Collections.reverse(rows);
-    return wide(
-        html.table(
-            join(
-                Message.DATE,
-                Stream.concat(
-                    FIGURES.stream().map(figure -> figure.title), Stream.of(Message.WAIVED))),
-            rows));
+    List<Message> columns =
+        new ArrayList<>(join(Message.DATE, FIGURES.stream().map(figure -> figure.title)));
+    columns.add(Message.WAIVED);
+    columns.addAll(ChargeColumns.TITLES);
+    return wide(html.table(columns, rows));
   }
 
-  private static List<@Nullable Object> row(Object title, Totals totals, @Nullable Money waived) {
+  private static List<@Nullable Object> row(
+      Object title, Totals totals, @Nullable Money waived, @Nullable Charges charges) {
     List<@Nullable Object> cells =
         new ArrayList<>(join(title, FIGURES.stream().map(figure -> figure.of(totals))));
     cells.add(waived);
-    return cells;
+    return ChargeColumns.append(cells, charges);
   }
 
   /**
@@ -162,14 +172,18 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
       }
     }
     columns.add(context.translate(Message.WAIVED));
+    ChargeColumns.TITLES.forEach(title -> columns.add(context.translate(title)));
+    Map<LocalDate, Charges> charges = ChargeColumns.read(engine, period, zone);
     Map<LocalDate, Money> waived = WaivedAmounts.of(engine, period, zone);
     return new CsvFile(
         "totals-" + period.first() + "-" + period.last() + ".csv",
         columns,
-        totals(period, zone).days().stream().map(day -> exported(day, waived.get(day.date()))));
+        totals(period, zone).days().stream()
+            .map(day -> exported(day, waived.get(day.date()), charges.get(day.date()))));
   }
 
-  private static List<@Nullable Object> exported(DayTotals day, @Nullable Money waived) {
+  private static List<@Nullable Object> exported(
+      DayTotals day, @Nullable Money waived, @Nullable Charges charges) {
     List<@Nullable Object> cells = new ArrayList<>();
     cells.add(day.date());
     for (TotalsColumn figure : FIGURES) {
@@ -177,6 +191,6 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
       cells.addAll(figure.parts(day.totals()));
     }
     cells.add(waived);
-    return cells;
+    return ChargeColumns.append(cells, charges);
   }
 }

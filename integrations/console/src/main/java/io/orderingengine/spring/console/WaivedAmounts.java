@@ -38,7 +38,7 @@ final class WaivedAmounts {
     return orEmpty(() -> engine.reports().waived(period.first(), period.last(), zone));
   }
 
-  private static <K> Map<K, Money> orEmpty(Supplier<Map<K, Money>> query) {
+  static <K, V> Map<K, V> orEmpty(Supplier<Map<K, V>> query) {
     try {
       return query.get();
     } catch (UnsupportedOperationException notForwarded) {

@@ -3,12 +3,15 @@ package io.orderingengine.spring.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,7 +46,7 @@ final class ConsoleReportsPageTest {
             "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks|$5.00|Recovered|$0.00|Net sales|$63.00|",
             "|Balance|Providers|Sales|$38.00|$40.00|",
             "|Chargebacks|$0.00|$5.00|Recovered|$0.00|$0.00|Net sales|$28.00|$35.00|",
-            "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|$0.00|2026-03-03|0|",
+            "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|$0.00|$0.00|$0.00|$15.00|2026-03-03|0|",
             "|2026-03-02|1|$38.00|",
             "Asia/Seoul");
     assertThat(page)
@@ -66,10 +69,11 @@ final class ConsoleReportsPageTest {
                 + "Date (Asia/Seoul),Paid orders,Sales,Sales (Balance),Sales (Providers),Discounts,Fees,"
                 + "Refunds,Refunds (Balance),Refunds (Providers),Chargebacks,"
                 + "Recovered,Recovered (Balance),Recovered (Providers),"
-                + "Net sales,Net sales (Balance),Net sales (Providers),Waived",
-            "2026-03-01,1,40.00,0.00,40.00,0.00,2.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,40.00,0.00,40.00,0.00",
-            "2026-03-02,1,38.00,38.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,38.00,38.00,0.00,0.00",
-            "2026-03-03,0,0.00,0.00,0.00,0.00,0.00,10.00,10.00,0.00,5.00,0.00,0.00,0.00,-15.00,-10.00,-5.00,0.00");
+                + "Net sales,Net sales (Balance),Net sales (Providers),Waived,"
+                + "Charges collected,Charges refunded,Not allocated to items",
+            "2026-03-01,1,40.00,0.00,40.00,0.00,2.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,40.00,0.00,40.00,0.00,0.00,0.00,0.00",
+            "2026-03-02,1,38.00,38.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,38.00,38.00,0.00,0.00,0.00,0.00,0.00",
+            "2026-03-03,0,0.00,0.00,0.00,0.00,0.00,10.00,10.00,0.00,5.00,0.00,0.00,0.00,-15.00,-10.00,-5.00,0.00,0.00,0.00,15.00");
   }
 
   @ParameterizedTest
@@ -91,5 +95,21 @@ final class ConsoleReportsPageTest {
   @Test
   void periodOf366DaysIsAccepted() throws Exception {
     assertThat(shop.page("reports.csv?first=2025-03-03").lines()).hasSize(1 + 366);
+  }
+
+  @Test
+  void chargesAreTheLastColumns() throws Exception {
+    ProductOptionId cup = shop.mug(1_000);
+    Order order =
+        shop.payByCard(Checkout.by(shop.customer("Bo", 0)).item(cup, 2, Money.of(400)), "ch_2");
+    shop.engine
+        .orders()
+        .refundItems(order.id(), List.of(ReturnedItem.toStock(cup, 1)))
+        .orElseThrow();
+
+    assertThat(shop.text("reports" + PERIOD))
+        .contains("|$4.00|$2.00|$15.00|2026-03-03|", "|$4.00|$2.00|$15.00|2026-03-02|");
+    assertThat(shop.page("reports.csv" + PERIOD)).endsWith(",4.00,2.00,15.00\r\n");
+    assertThat(shop.page("orders.csv")).contains(",\"1 × Mug\",4.00,2.00,0.00\r\n");
   }
 }

@@ -12,6 +12,7 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
+import io.orderingengine.report.Charges;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderRow;
@@ -104,7 +105,7 @@ final class ExportTotalsTest {
     void addOrder() {
       Checkout cart =
           Checkout.by(console.customer("Ada", 10_000))
-              .item(mug, 2)
+              .item(mug, 2, Money.of(101L * random.nextInt(2)))
               .addFee(Money.of(300L * random.nextInt(2)))
               .fromBalance(Money.of(400L * random.nextInt(2)));
       OrderId id =
@@ -216,7 +217,15 @@ final class ExportTotalsTest {
       List<String> lines =
           console.page("orders.csv").replace(", ", " ").replace("\"", "").lines().toList();
       List<String> header = List.of(lines.get(0).split(",", -1));
-      return Stream.of("Sales", "Refunded", "Chargebacks", "Recovered", "Net sales")
+      return Stream.of(
+              "Sales",
+              "Refunded",
+              "Chargebacks",
+              "Recovered",
+              "Net sales",
+              "Charges collected",
+              "Charges refunded",
+              "Not allocated to items")
           .map(header::indexOf)
           .map(
               column ->
@@ -231,12 +240,23 @@ final class ExportTotalsTest {
     List<Money> reported() {
       Totals totals =
           console.engine.reports().totals(FIRST_DAY, FIRST_DAY.plusDays(1), ZoneOffset.UTC).total();
+      Charges charges =
+          console
+              .engine
+              .reports()
+              .charges(FIRST_DAY, FIRST_DAY.plusDays(1), ZoneOffset.UTC)
+              .values()
+              .stream()
+              .reduce(Charges.ZERO, Charges::plus);
       return List.of(
           totals.sales().total(),
           totals.refunds().total(),
           totals.chargebacks(),
           totals.recovered().total(),
-          totals.net().total());
+          totals.net().total(),
+          charges.collected(),
+          charges.refunded(),
+          charges.unallocated());
     }
   }
 }

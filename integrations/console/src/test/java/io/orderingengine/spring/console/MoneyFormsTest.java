@@ -115,8 +115,11 @@ final class MoneyFormsTest {
     for (String file : List.of("orders.csv", "reports.csv?first=2026-03-01")) {
       assertThat(console.page(file).lines())
           .satisfiesExactly(
-              head -> assertThat(head).endsWith(",\"Waived\""),
-              row -> assertThat(row).endsWith(",20.00"));
+              head -> assertThat(head).contains(",\"Waived\","),
+              row ->
+                  assertThat(row)
+                      .endsWith(
+                          ",20.00" + (file.startsWith("orders") ? "," : "") + ",0.00,0.00,0.00"));
     }
   }
 

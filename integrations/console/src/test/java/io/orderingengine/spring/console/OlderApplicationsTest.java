@@ -219,6 +219,9 @@ final class OlderApplicationsTest {
     assertThat(shop.exported("Chargebacks")).isEqualTo("20");
     assertThat(shop.exported("Recovered")).as("the refund that was not sent").isEqualTo("5");
     assertThat(shop.exported("Net sales")).isEqualTo("30");
+    assertThat(shop.exported("Charges collected")).as("unknown, and not zero").isEmpty();
+    assertThat(shop.page("reports.csv")).endsWith(",,,\r\n");
+    assertThat(shop.text("reports")).contains("|Net sales|30|");
   }
 
   @Test

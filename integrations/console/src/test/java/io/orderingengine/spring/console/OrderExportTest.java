@@ -60,7 +60,7 @@ final class OrderExportTest {
     assertThat(file.getContentAsString())
         .contains("\"주문\",\"외부 번호\",\"생성 일시 (Asia/Seoul)\",")
         .endsWith(
-            "\r\n%s,,\"2026-03-01 21:00:00\",\"발송 대기\",%s,\"김민지, \"\"MJ\"\"\",\"1 × Mug\",0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00\r\n"
+            "\r\n%s,,\"2026-03-01 21:00:00\",\"발송 대기\",%s,\"김민지, \"\"MJ\"\"\",\"1 × Mug\",0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,\"1 × Mug\",0.00,0.00,0.00\r\n"
                 .formatted(order.id(), order.userId()));
   }
 
@@ -135,7 +135,7 @@ final class OrderExportTest {
                   + tomcat.getConnector().getLocalPort()
                   + "/ordering-engine/orders.csv");
       var received = new ByteArrayOutputStream();
-      store.failQueriesAfter(4); // the first batch, its waivers, its accounts and its customer
+      store.failQueriesAfter(5); // the first batch, its waivers, charges, accounts and customer
       try (InputStream body = address.toURL().openStream()) {
         assertThatThrownBy(() -> body.transferTo(received)).isInstanceOf(IOException.class);
       }

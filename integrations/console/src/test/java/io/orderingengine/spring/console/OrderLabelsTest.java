@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that an order's page names each change, and describes the money that the order holds. */
 class OrderLabelsTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
-  private static final String PAID = "|Total|300|Paid by card or transfer|card|300|";
+  private static final String PAID = "|Paid by card or transfer|card|300|";
 
   private final OrderingStore store = InMemoryStore.create();
   private final ConsoleFixture shop = new ConsoleFixture(store);
@@ -174,7 +174,17 @@ class OrderLabelsTest {
     record(PaymentEvent.refunded("card", "re", Money.of(amount)));
 
     assertThat(text())
-        .contains(PAID + "Refunded by provider|-" + amount + "|Net paid|" + net + "|Amount due|0|");
+        .contains(
+            "|Refunded outside the shop|-"
+                + amount
+                + "|Total after returns|"
+                + net
+                + PAID
+                + "Refunded by provider|-"
+                + amount
+                + "|Net paid|"
+                + net
+                + "|Amount due|0|");
   }
 
   @Test

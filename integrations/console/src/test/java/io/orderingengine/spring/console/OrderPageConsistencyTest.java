@@ -61,7 +61,7 @@ final class OrderPageConsistencyTest {
     orders.refundItems(id, everything).orElseThrow();
 
     assertThat(textOf(shop.orderPage(id)))
-        .contains("|Total|100|Waived|-2|Paid by card or transfer|")
+        .contains("|Total|100|Waived|-2|Returns and refunds|-98|Total after returns|0|")
         .containsOnlyOnce("|Waived 2.|")
         .doesNotContain("Granted a refund");
   }

@@ -5,6 +5,8 @@ import static io.orderingengine.spring.console.ConsoleFixture.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
@@ -24,7 +26,15 @@ final class PackingSlipsTest {
   private final ConsoleFixture shop =
       ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, null, Set.of(), KEYS));
   private final Orders orders = shop.engine.orders();
-  private final ProductOptionId mug = shop.mug(50);
+  private final ProductOptionId mug =
+      shop.engine
+          .catalog()
+          .add(
+              NewProduct.named("Mug")
+                  .option(NewProductOption.only(Money.of(50), 1_000).externalId("MUG-1")))
+          .orElseThrow()
+          .onlyOption()
+          .id();
   private final Checkout cart =
       Checkout.by(shop.customer("Ada", 100_000))
           .item(mug, 4)
@@ -43,7 +53,7 @@ final class PackingSlipsTest {
 
   @Test
   void slipsHaveAddressSkusUnitsLeftAndAmountToCollect() throws Exception {
-    shop.engine.catalog().changeOptionExternalId(mug, "MUG-1").orElseThrow();
+
     OrderId partly = partlyShipped();
     OrderId invoice = orders.place(cart.fromBalance(Money.of(30))).orElseThrow().id();
     orders.acceptUnpaid(invoice).orElseThrow();
@@ -57,8 +67,7 @@ final class PackingSlipsTest {
     assertThat(textOf(page))
         .containsSubsequence(
             "|Order " + partly + "|",
-            "|MUG-1|Mug|1|",
-            "|Order " + invoice + "|",
+            "|MUG-1|Mug|1|Order " + invoice + "|",
             "|Amount to collect: 170|",
             "|MUG-1|Mug|4|")
         .contains("|<b>Ada</b>|12 Mill Road|LS1|Leeds|UK|")

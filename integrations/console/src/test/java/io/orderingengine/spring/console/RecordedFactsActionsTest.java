@@ -101,7 +101,7 @@ final class RecordedFactsActionsTest {
     assertThat(shop.text("unpaid-invoices")).doesNotContain("Ada");
     assertThat(shop.text("orders?state=SHIPPED_UNPAID")).contains("|Written off|");
     assertThat(shop.page("orders.csv"))
-        .endsWith(",10.00,0.00,10.00,0.00,0.00,0.00,0.00,10.00,0.00\r\n")
+        .endsWith(",10.00,0.00,10.00,0.00,0.00,0.00,0.00,10.00,0.00,,0.00,0.00,0.00\r\n")
         .contains(",\"Net sales\",\"Written off\"");
 
     record(order, PaymentEvent.received("late", Money.of(1_000)));
@@ -134,7 +134,8 @@ final class RecordedFactsActionsTest {
         .contains("is now cancelled", "$0.50 was credited", "$9.50 of the refund reduced");
     assertThat(textOf(page(order)))
         .contains(
-            "|Total|$10.00|Returned before payment|-$9.50|Paid from balance|$0.50|",
+            "|Total|$10.00|Returned before payment|-$9.50|Returns and refunds|-$0.50|",
+            "|Total after returns|$0.00|Paid from balance|$0.50|",
             "|Granted a refund of $0.50. $0.50 went back to the balance.|");
   }
 
@@ -185,7 +186,8 @@ final class RecordedFactsActionsTest {
     record(order, PaymentEvent.received("wire", Money.of(980)));
     perform(order, "Write off");
 
-    assertThat(shop.page("orders.csv")).endsWith(",0.20,9.80,0.00,0.00,9.80,0.20,0.00\r\n");
+    assertThat(shop.page("orders.csv"))
+        .endsWith(",0.20,9.80,0.00,0.00,9.80,0.20,0.00,,0.00,0.00,0.20\r\n");
   }
 
   @Test
@@ -244,7 +246,8 @@ final class RecordedFactsActionsTest {
     assertThat(coupons.findIssued(coupon).orElseThrow().status())
         .isEqualTo(IssuedCouponStatus.ISSUED);
     assertThat(shop.engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(1_000);
-    assertThat(shop.page("orders.csv")).endsWith(",12.00" + ",0.00".repeat(8) + "\r\n");
+    assertThat(shop.page("orders.csv"))
+        .endsWith(",12.00" + ",0.00".repeat(8) + ",,0.00,0.00,0.00\r\n");
   }
 
   @ParameterizedTest
