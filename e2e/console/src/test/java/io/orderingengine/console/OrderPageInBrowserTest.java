@@ -39,7 +39,10 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.print.PrintOptions;
 
-/** Tests the layout of the console's order page, and saves its pictures in {@code target}. */
+/**
+ * Tests the layout of the order page, the order list and the packing slips, and saves its pictures
+ * in {@code target}.
+ */
 @Tag("everything")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class OrderPageInBrowserTest {
@@ -222,6 +225,12 @@ final class OrderPageInBrowserTest {
     }
     visit.click(".filters summary");
     assertThat(visit.find("[name=state]").isDisplayed()).isTrue();
+
+    visit.emulateScreen(1_280, "light");
+    open("orders", "tbody tr");
+    assertThat(visit.find(".filter").getRect().getHeight())
+        .as("open, in two rows at most")
+        .isBetween(40, 150);
   }
 
   @Test

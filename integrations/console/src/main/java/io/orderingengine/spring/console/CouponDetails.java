@@ -80,7 +80,7 @@ record CouponDetails(OrderingEngine engine, LocalizedHtml html, Clock clock) {
         Message.DISCOUNT, terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
         Message.MAX_DISCOUNT, terms.atMost(),
         Message.APPLIES_TO, products == null ? null : scope(products),
-        Message.MINIMUM_ORDER, terms.minimumOrder(),
+        Message.MINIMUM_ORDER, OrderDetails.nullIfZero(terms.minimumOrder()),
         Message.LEFT, remainingQuantity(coupon),
         Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
         Message.EXPIRES, endDate(coupon),

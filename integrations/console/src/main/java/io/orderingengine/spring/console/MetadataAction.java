@@ -43,7 +43,7 @@ record MetadataAction(OrderForm form) {
     Map<String, String> address = new LinkedHashMap<>();
     context.rules().addressKeys().stream()
         .filter(metadata::containsKey)
-        .forEach(key -> address.put(key, metadata.get(key)));
+        .forEach(key -> address.put(key, metadata.getOrDefault(key, "")));
     return address;
   }
 

@@ -90,7 +90,7 @@ record SalesSection(
       double ofProduct =
           Math.max(
               (double) seller.units() / DAY.toHours(),
-              lastHour.getOrDefault(seller.product().id(), 0L));
+              lastHour.getOrDefault(seller.product().id(), 0L).doubleValue());
       for (ProductOption option : seller.product().options()) {
         double hours = option.stock() / Math.max(ofProduct, latest.unitsPerHour(option.id()));
         durations.put(option.id(), Duration.ofSeconds((long) (hours * HOUR.toSeconds())));
