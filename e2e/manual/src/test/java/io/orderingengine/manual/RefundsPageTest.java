@@ -119,7 +119,8 @@ final class RefundsPageTest {
     }
     // end::creditNote[]
 
-    assertThat(note).hasToString("2 x Mug: 2060\nRefunded 2060, including tax of 160");
+    assertThat(note)
+        .hasToString("2 x Acme Mug, standard: 2060\nRefunded 2060, including tax of 160");
   }
 
   @Test
