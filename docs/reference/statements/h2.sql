@@ -92,6 +92,8 @@ INSERT INTO ordering_refund (id, order_id, amount, created_at, units) VALUES (?,
 
 INSERT INTO ordering_stock_adjustment (id, product_detail_id, units, created_at, order_id) VALUES (?, ?, ?, ?, ?);
 
+INSERT INTO ordering_refund_item (id, order_id, refund_id, order_item_id, quantity, price, discount_share, charge, withheld, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?);
+
 INSERT INTO ordering_command_key (scope, command, idempotency_key, content, result_id, created_at) VALUES (?, ?, ?, ?, ?, ?);
 
 UPDATE ordering_balance AS t SET balance = t.balance + ?2, modified_at = GREATEST(t.modified_at, ?3) WHERE t.id = ?1 AND TRUE AND t.balance + ?2 >= 0;

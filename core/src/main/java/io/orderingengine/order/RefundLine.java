@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The replacement of an {@link Exchange} has the amounts of the units that it replaced. If an
  * exchanged item had both a discount and a charge, rounding can move a minor unit between the two;
- * all its refunds together still add up to each of them.
+ * a share of about zero can then be -1. All its refunds together still add up to each of them.
  *
  * @param itemId the {@linkplain OrderItem#id order item}
  * @param optionId the item's option

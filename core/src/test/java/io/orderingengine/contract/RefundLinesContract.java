@@ -163,6 +163,32 @@ public abstract class RefundLinesContract extends StoreContract {
   }
 
   @Test
+  void chainOfExchangesIsFollowedEvenIfItsTimesAreReversed() {
+    OrderId order = paid();
+    ProductOptionId cup = option(9_000, 5);
+    ProductOptionId glass = option(1, 5);
+    clock.set(START.plusSeconds(2));
+    engine.orders().exchange(order, ReturnedItem.toStock(lid, 1), cup, "first").orElseThrow();
+    clock.set(START.plusSeconds(1));
+    engine.orders().exchange(order, ReturnedItem.toStock(cup, 1), glass, "second").orElseThrow();
+    refund(order, glass, 1);
+
+    assertThat(parts(engine.orders().refunds(order).get(0)))
+        .containsExactly(List.of(1L, 500L, 0L, 50L, 0L));
+  }
+
+  @Test
+  void returnOfAnUnpaidInvoiceIsNoRefundEvenIfThePaymentIsDatedEarlier() {
+    OrderId order = invoice();
+    clock.set(START.plusSeconds(2));
+    refund(order, lid, 1);
+    clock.set(START.plusSeconds(1));
+    receive(engine, order, "bank", 3_260);
+
+    assertDays(order, charges(290, 0, 0));
+  }
+
+  @Test
   void plainRefundIsUnallocatedUntilTheItemsComeBack() {
     OrderId order = paid();
     nextDay();
@@ -179,6 +205,17 @@ public abstract class RefundLinesContract extends StoreContract {
         .extracting(ItemizedRefund::unallocated)
         .containsExactly(Money.of(3_000), Money.of(-2_380));
     assertDays(order, charges(340, 0, 0), charges(0, 0, 3_000), charges(0, 290, -2_380));
+  }
+
+  @Test
+  @Tag("storage")
+  void cancellationOfAFullyRefundedOrderCountsOnItsOwnDay() {
+    OrderId order = paid();
+    engine.orders().refund(order, Money.of(3_810)).orElseThrow();
+    nextDay();
+    engine.orders().cancel(order).orElseThrow();
+
+    assertDays(order, charges(340, 0, 3_810), charges(0, 340, -3_810));
   }
 
   @Test

@@ -85,14 +85,23 @@ public final class OrderCharges {
   }
 
   private void apply(OrderHistoryType type, long sourceId) {
-    isPaid |= type == OrderHistoryType.PAID;
-    if (type == OrderHistoryType.REFUNDED) {
-      Objects.requireNonNullElse(uncounted.remove(sourceId), List.<ReturnedLine>of())
-          .forEach(this::takeBack);
+    if (type == OrderHistoryType.PAID) {
+      // A deduction precedes the payment, even if a skewed clock has dated it later.
+      order.rows().refunds().stream()
+          .filter(row -> row.deductedAmount() != null)
+          .forEach(row -> takeBackLinesOf(row.id()));
+      isPaid = true;
+    } else if (type == OrderHistoryType.REFUNDED) {
+      takeBackLinesOf(sourceId);
     } else if (type == OrderHistoryType.CANCELLED) {
       ValueSplit.remaining(facts.goods()).forEach(this::takeBack);
       keptPrice -= Objects.requireNonNullElse(order.rows().rows().order().feeAmount(), 0L);
     }
+  }
+
+  private void takeBackLinesOf(long refundId) {
+    Objects.requireNonNullElse(uncounted.remove(refundId), List.<ReturnedLine>of())
+        .forEach(this::takeBack);
   }
 
   private void takeBack(ReturnedLine line) {

@@ -72,6 +72,34 @@ public abstract class BooksContract {
   }
 
   @Test
+  void refundLinesAndChargesMatchExpectedBooks() {
+    long from = Long.getLong("books.from", 1);
+    for (long seed = from; seed < from + Long.getLong("books.seeds", seeds() / 2); seed++) {
+      tradeWithCharges(seed);
+    }
+  }
+
+  private void tradeWithCharges(long seed) {
+    var clock = new ContractClock(TradeBooks.DAY.atStartOfDay().toInstant(ZoneOffset.UTC));
+    Clock behind = Clock.offset(clock, ChargesTrade.SKEW.negated());
+    try (StoreFixture fixture = newFixture()) {
+      OrderingStore store = fixture.open();
+      try (OrderingEngine one = OrderingEngine.builder().store(store).clock(clock).build();
+          OrderingEngine late = OrderingEngine.builder().store(store).clock(behind).build()) {
+        var trade = new ChargesTrade(seed, List.of(one, late), clock);
+        try {
+          trade.run();
+        } catch (AssertionError | RuntimeException failure) {
+          throw new AssertionError(
+              "-Dbooks.from=%s: %s\n%s"
+                  .formatted(seed, failure.getMessage(), String.join("\n", trade.calls)),
+              failure);
+        }
+      }
+    }
+  }
+
+  @Test
   void newDoubleRefundAfterWriteOffIsListed() {
     try (StoreFixture fixture = newFixture();
         OrderingEngine engine = OrderingEngine.builder().store(fixture.open()).build()) {

@@ -13,6 +13,7 @@ import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Charges;
 import io.orderingengine.report.DayTotals;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Totals;
@@ -175,6 +176,20 @@ public final class BooksVerifier {
     assertDaysAddUp(engine, first, last, activity.zone);
     assertAccountsAddUp(engine, total);
     checkWaivers(first, last);
+    checkCharges(first, last);
+  }
+
+  private void checkCharges(LocalDate first, LocalDate last) {
+    Charges ofOrders = Charges.ZERO;
+    for (ExpectedOrder book : books.orders) {
+      Order order = engine.orders().find(OrderId.of(book.id)).orElseThrow();
+      ofOrders = ofOrders.plus(ChargesInvariants.assertHold(engine, order));
+    }
+    assertThat(
+            engine.reports().charges(first, last, activity.zone).values().stream()
+                .reduce(Charges::plus))
+        .as("charges of all days")
+        .contains(ofOrders);
   }
 
   /** Checks the waivers, unless schema version 6 has not stored the units of some refunds. */

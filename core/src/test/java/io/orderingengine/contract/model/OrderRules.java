@@ -128,9 +128,6 @@ final class OrderRules {
     }
     order.isSaleTakenBack = order.shippedItems > 0;
     undo(order, order.is("PAID") ? "REFUNDED" : "CANCELLED");
-    if (order.shippedAt != null) {
-      order.modified = model.modified(order.modified);
-    }
     model.write("ORDER_CANCELLED", order);
     return ResultFormat.line("order", order.id);
   }
@@ -171,6 +168,9 @@ final class OrderRules {
   }
 
   private void undo(Order order, String payment) {
+    if (order.is("PAID")) {
+      order.modified = model.modified(order.modified);
+    }
     long owed = payments.surplus(order);
     refunds.creditBalance(order, refunds.unrefundedBalancePart(order));
     order.settled -= payments.releasableOnCancel(order);

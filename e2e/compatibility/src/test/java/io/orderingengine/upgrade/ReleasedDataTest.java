@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.books.ChargesInvariants;
 import io.orderingengine.contract.books.OrderHistoryInvariants;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.jdbi.JdbiStore;
@@ -143,6 +144,7 @@ class ReleasedDataTest {
       for (Order order :
           engine.orders().page(OrderQuery.all(), PageRequest.oldestFirst(ORDERS)).items()) {
         OrderHistoryInvariants.assertPlausible(order, engine.orders().history(order.id()));
+        var unused = ChargesInvariants.assertHold(engine, order);
       }
       var day = LocalDate.ofInstant(SampleShopData.OPENED, ZoneOffset.UTC);
       var sales = new Amounts(Money.of(3_767 + 2_000 + 80), Money.of(2_200 + 950));

@@ -356,6 +356,11 @@ class AuditCorruptionTest {
   }
 
   @Test
+  void brokenLinksOfRefundLinesAreReported() {
+    assertLinksAreChecked(Table.REFUND_ITEMS, "order_id", "refund_id", "order_item_id");
+  }
+
+  @Test
   void replacementOfOrByAMissingOrderIsReported() {
     assertLinksAreChecked(Table.ORDER_REPLACEMENTS, "replaced_order_id", "order_id");
   }

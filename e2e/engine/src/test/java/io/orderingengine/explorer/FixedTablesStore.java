@@ -57,7 +57,7 @@ final class FixedTablesStore extends ForwardingStore {
           case 8 -> Table.WRITE_OFFS;
           case 9 -> Table.COUPON_CLAIMS;
           case 10 -> Table.ORDER_METADATA;
-          default -> Table.COUPON_PRODUCTS;
+          default -> Table.REFUND_ITEMS;
         };
     if (named instanceof Table<?> table
         && table != Table.COMMAND_KEYS

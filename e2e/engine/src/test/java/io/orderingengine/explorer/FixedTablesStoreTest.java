@@ -17,10 +17,15 @@ import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.report.Charges;
 import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -165,6 +170,27 @@ class FixedTablesStoreTest {
     CouponId ordinary = coupons.create(terms.exceptProducts(List.of())).orElseThrow().id();
     assertThat(coupons.products(ordinary)).contains(CouponProducts.ALL);
     assertThat(coupons.stopIssuing(ordinary).orElseThrow().hasStoppedIssuing()).isTrue();
+    assertThat(shop.engine.audit().drifts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, false", "10, false", "10, true"})
+  void olderStoreRefundsWithoutLines(int version, boolean forwardsPresence) {
+    var store = new FixedTablesStore(version);
+    store.forwardsPresence = forwardsPresence;
+    var shop = new SmallShop(Cart.CARD_ONLY, store);
+    Stream.of(PAY_BY_CARD, SHIP_REST, RETURN_ONE).forEach(shop::perform);
+    Money amount = shop.order().refundedAmount();
+    LocalDate today = LocalDate.ofInstant(shop.clock.instant(), ZoneOffset.UTC);
+
+    assertThat(amount.amount()).isPositive();
+    assertThat(shop.orders.refunds(shop.id))
+        .singleElement()
+        .extracting(ItemizedRefund::lines, ItemizedRefund::unallocated)
+        .containsExactly(List.of(), amount);
+    assertThat(shop.engine.reports().charges(today, today, ZoneOffset.UTC).get(today))
+        .extracting(Charges::refunded, Charges::unallocated)
+        .containsExactly(Money.ZERO, amount);
     assertThat(shop.engine.audit().drifts()).isEmpty();
   }
 

@@ -35,6 +35,8 @@ final class PairStart {
       List.of(
           Explorer::inspect,
           SmallShop::state,
+          shop -> attempt(shop.orders.refunds(shop.id)),
+          shop -> attempt(shop.engine.reports().charges(List.of(shop.id))),
           shop -> attempt(shop.orders.cancel(shop.id, shop.newId())),
           shop -> attempt(shop.orders.ship(shop.id, NewShipment.of(shop.mug, 2), shop.newId())),
           shop -> attempt(shop.orders.place(oneMug(shop))),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotApplicable;
@@ -19,11 +20,15 @@ import io.orderingengine.order.NotRefundable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.report.Charges;
+import io.orderingengine.report.Reports;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
 import java.lang.reflect.RecordComponent;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,6 +66,29 @@ final class EngineJacksonModulesTest {
           .allMatch(json -> json.contains("\"paymentAmount\":80"));
     }
   }
+
+  @Test
+  void refundsAndChargesAreReadBack() throws Exception {
+    try (TestShop shop = TestShop.open()) {
+      ProductOptionId mug = shop.product("Mug", 40, 5).id();
+      Checkout cart = Checkout.by(shop.user("Ada", 90).id()).item(mug, 2, Money.of(8));
+      Order order = shop.engine().orders().checkout(cart).orElseThrow();
+      shop.engine().orders().cancel(order.id()).orElseThrow();
+      LocalDate day = LocalDate.ofInstant(order.createdAt(), ZoneOffset.UTC);
+      Reports reports = shop.engine().reports();
+
+      assertThat(roundTrip(shop.engine().orders().refunds(order.id()).get(0)))
+          .allMatch(json -> json.contains("\"charge\":8"));
+      var both =
+          new ChargesReport(
+              reports.charges(day, day, ZoneOffset.UTC), reports.charges(List.of(order.id())));
+      assertThat(roundTrip(both))
+          .allMatch(json -> json.contains("\"%s\":{\"collected\":8".formatted(day)))
+          .allMatch(json -> json.contains("\"%s\":{\"collected\":8".formatted(order.id())));
+    }
+  }
+
+  record ChargesReport(Map<LocalDate, Charges> days, Map<OrderId, Charges> orders) {}
 
   @Test
   void productPagesAreReadBack() throws Exception {

@@ -15,6 +15,7 @@ import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.ForwardingStore;
@@ -25,6 +26,9 @@ import io.orderingengine.value.PageRequest;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -78,9 +82,35 @@ class UnreadableTablesTest {
       TestSql.execute(
           database,
           "DROP TABLE ordering_write_off_end, ordering_store_credit, ordering_item_exchange, ordering_coupon_claim",
-          "DROP TABLE ordering_order_metadata, ordering_order_replacement, ordering_coupon_product");
+          "DROP TABLE ordering_order_metadata, ordering_order_replacement, ordering_coupon_product",
+          "DROP TABLE ordering_refund_item");
 
       assertThat(older.audit().drifts()).isEmpty();
+    }
+  }
+
+  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MYSQL})
+  void olderStoreRefundsWithoutLinesInTheApplicationsTransaction(DatabaseKind kind)
+      throws SQLException {
+    DataSource database = kind.newDatabase();
+    Schema.in(database).migrate();
+    try (var shop = new MugShopFixture(JdbiStore.of(database).build());
+        Connection transaction = database.getConnection();
+        var older =
+            OrderingEngine.builder()
+                .store(new OlderStore(JdbiStore.of(database).joining(() -> transaction).build()))
+                .build()) {
+      OrderId order = shop.buy().orElseThrow().id();
+      TestSql.execute(database, "DROP TABLE ordering_refund_item");
+      transaction.setAutoCommit(false);
+
+      older.orders().refundItems(order, List.of(ReturnedItem.toStock(shop.mug, 1))).orElseThrow();
+      List<ItemizedRefund> refunds = older.orders().refunds(order);
+      transaction.commit();
+
+      assertThat(refunds).extracting(ItemizedRefund::unallocated).containsExactly(Money.of(1));
+      assertThat(shop.engine.orders().find(order).orElseThrow().refundedAmount())
+          .isEqualTo(Money.of(1));
     }
   }
 
@@ -94,6 +124,12 @@ class UnreadableTablesTest {
     @Override
     public long reserveIds(int count) {
       return 1_000_000;
+    }
+
+    @Override
+    public OrderingStore joined() {
+      OrderingStore joined = super.joined();
+      return joined == null ? null : new OlderStore(joined);
     }
 
     @Override

@@ -281,12 +281,10 @@ public final class OrderWriter {
   private PaymentRow writePayment() {
     PaymentRow row = stored.payment();
     OrderFacts after = order.facts();
-    // The totals find the day on which a refused invoice's sale is taken back by this row's time.
-    boolean takesBackSale =
-        order.factsBefore().status() == OrderStatus.PAID
-            && after.status() == OrderStatus.CANCELLED
-            && after.goods().hasShippedUnits();
-    if (!takesBackSale && OrderRowEncoder.payment(row, after, row.modifiedAt()).equals(row)) {
+    // The reports find the day of a cancellation by this row's time, even if no money moves.
+    boolean cancelsSale =
+        order.factsBefore().status() == OrderStatus.PAID && after.status() == OrderStatus.CANCELLED;
+    if (!cancelsSale && OrderRowEncoder.payment(row, after, row.modifiedAt()).equals(row)) {
       return row;
     }
     PaymentRow next = OrderRowEncoder.payment(row, after, later(row.modifiedAt()));

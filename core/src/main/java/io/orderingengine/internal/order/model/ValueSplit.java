@@ -103,14 +103,16 @@ public final class ValueSplit {
         line.id(), more.units, price, discount, more.value - price + discount, withheld);
   }
 
-  /** Follows the exchanges backwards; each returns a line that existed before it. */
+  /** Follows the exchanges backwards. Their times may come from clocks that differ. */
   private Line orderedLineOf(Line line) {
+    List<Exchange> exchanges = goods.exchanges();
     Line ordered = line;
-    for (int i = goods.exchanges().size() - 1; i >= 0; i--) {
-      Exchange exchange = goods.exchanges().get(i);
-      if (exchange.replacementItemId() == ordered.id()) {
-        ordered = goods.line(exchange.returnedItemId());
+    for (int hops = 0; hops < exchanges.size(); hops++) { // corrupt rows can form a cycle
+      int index = Goods.indexOfExchange(exchanges, ordered.id());
+      if (index < 0) {
+        break;
       }
+      ordered = goods.line(exchanges.get(index).returnedItemId());
     }
     return ordered;
   }

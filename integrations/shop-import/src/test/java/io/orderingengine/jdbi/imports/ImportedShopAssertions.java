@@ -3,11 +3,13 @@ package io.orderingengine.jdbi.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.books.ChargesInvariants;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Charges;
 import io.orderingengine.report.Totals;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -16,6 +18,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Asserts that an imported shop's order histories and totals are consistent with its orders. */
 final class ImportedShopAssertions {
@@ -25,12 +28,14 @@ final class ImportedShopAssertions {
     Set<Integer> years = new TreeSet<>();
     Amounts held = Amounts.ZERO;
     long paid = 0;
+    Charges charges = Charges.ZERO;
     for (Order order :
         Page.stream(
                 PageRequest.oldestFirst(100), page -> engine.orders().page(OrderQuery.all(), page))
             .toList()) {
       List<OrderHistoryEntry> history = engine.orders().history(order.id());
       assertExplains(order, history);
+      charges = charges.plus(ChargesInvariants.assertHold(engine, order));
       history.forEach(entry -> years.add(entry.time().atZone(ZoneOffset.UTC).getYear()));
       if (order.payment().paidAt() != null) {
         held = held.plus(held(order));
@@ -41,6 +46,20 @@ final class ImportedShopAssertions {
         years.stream().map(year -> totals(engine, year)).reduce(Totals.ZERO, Totals::plus);
     assertThat(totals.orders()).as("paid orders").isEqualTo(paid);
     assertThat(totals.net()).as("net of %s", totals).isEqualTo(held);
+    assertThat(
+            years.stream()
+                .flatMap(year -> charges(engine, year))
+                .reduce(Charges.ZERO, Charges::plus))
+        .as("charges of all days")
+        .isEqualTo(charges);
+  }
+
+  private static Stream<Charges> charges(OrderingEngine engine, int year) {
+    return engine
+        .reports()
+        .charges(LocalDate.of(year, 1, 1), LocalDate.of(year, 12, 31), ZoneOffset.UTC)
+        .values()
+        .stream();
   }
 
   private static void assertExplains(Order order, List<OrderHistoryEntry> history) {
