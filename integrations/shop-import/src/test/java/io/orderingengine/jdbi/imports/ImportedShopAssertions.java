@@ -3,7 +3,6 @@ package io.orderingengine.jdbi.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.books.ChargesInvariants;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
@@ -35,7 +34,10 @@ final class ImportedShopAssertions {
             .toList()) {
       List<OrderHistoryEntry> history = engine.orders().history(order.id());
       assertExplains(order, history);
-      charges = charges.plus(ChargesInvariants.assertHold(engine, order));
+      charges = charges.plus(engine.reports().charges(List.of(order.id())).get(order.id()));
+      assertThat(engine.orders().refunds(order.id()))
+          .as("refunds of %s", order.id())
+          .noneMatch(refund -> refund.amount().isNegative());
       history.forEach(entry -> years.add(entry.time().atZone(ZoneOffset.UTC).getYear()));
       if (order.payment().paidAt() != null) {
         held = held.plus(held(order));
