@@ -4,7 +4,7 @@ package io.orderingengine.spi;
  * Sums over the orders whose {@code payment.paid_at} is in one interval.
  *
  * @param interval the index of the interval
- * @param charges the sum of {@code charge} over the orders' items
+ * @param charges the sum of the charges of the orders' items
  * @param deducted the sum of the orders' {@code deducted_amount}
  */
 public record ChargeSums(int interval, long charges, long deducted) {}
