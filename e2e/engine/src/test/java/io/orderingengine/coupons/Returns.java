@@ -69,7 +69,7 @@ final class Returns {
 
   private Units takeSome() {
     Units all = left.remove(shop.below(left.size()));
-    long taken = 1 + shop.below((int) all.quantity);
+    long taken = 1L + shop.below((int) all.quantity);
     if (taken < all.quantity) {
       left.add(new Units(all.item, all.option, all.quantity - taken));
     }
