@@ -100,7 +100,7 @@ final class WayOut {
     Rejection rejection =
         shop.orders.place(plate.claimCoupon(shop.campaign)).rejection().orElse(null);
     shop.require(
-        usable.isEmpty() || shop.hasStoppedIssuing
+        (usable.isEmpty() || shop.hasStoppedIssuing)
             ? rejection != null
             : rejection instanceof CouponNotApplicable,
         "a coupon for mugs buys no plate");
