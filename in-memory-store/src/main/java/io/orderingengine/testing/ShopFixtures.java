@@ -8,6 +8,8 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
@@ -64,6 +66,23 @@ public sealed class ShopFixtures permits TestShop {
   public final IssuedCoupon coupon(User user, NewCoupon coupon) {
     Coupon created = engine.coupons().create(coupon).orElseThrow();
     return engine.coupons().issue(created.id(), user.id()).orElseThrow();
+  }
+
+  /**
+   * Pays an order's amount due by card, as a provider's webhook would, and returns the paid order.
+   * The payment id is {@code card-<order id>}, so call this method once per order.
+   *
+   * @throws IllegalStateException if the order does not exist, or does not await payment
+   */
+  public final Order payByCard(OrderId id) {
+    Order order =
+        engine
+            .orders()
+            .find(id)
+            .filter(found -> found.toPay().isPositive())
+            .orElseThrow(() -> new IllegalStateException("No order " + id + " awaits payment."));
+    PaymentEvent payment = PaymentEvent.received("card-" + id, order.toPay());
+    return engine.payments().record(id, payment).orElseThrow();
   }
 
   /** Returns the user's current balance. */

@@ -12,6 +12,8 @@ import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.user.User;
@@ -35,6 +37,24 @@ final class TestShopTest {
       assertThat(order.paymentAmount()).isEqualTo(Money.of(7_500));
       assertThat(shop.balance(ada)).isEqualTo(2_500);
       assertThat(shop.stock(mug)).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void cardPaysWhatTheBalanceLeaves() {
+    try (TestShop shop = TestShop.open()) {
+      User ada = shop.user("Ada", 5_000);
+      Checkout cart =
+          Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 1).addFee(Money.of(300));
+      OrderId id =
+          shop.engine().orders().place(cart.fromBalance(Money.of(1_000))).orElseThrow().id();
+      Order paid = shop.payByCard(id);
+      assertThat(paid.state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+      assertThat(paid.heldFromProviders()).isEqualTo(Money.of(3_300));
+      assertThat(shop.balance(ada)).isEqualTo(4_000);
+      assertThatIllegalStateException()
+          .isThrownBy(() -> shop.payByCard(id))
+          .withMessageContaining("awaits payment");
     }
   }
 
