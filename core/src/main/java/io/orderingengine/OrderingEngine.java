@@ -29,8 +29,8 @@ import java.util.function.DoubleConsumer;
  *
  * <ul>
  *   <li>{@link InvalidArgumentException}: an argument is invalid, regardless of the stored data.
- *   <li>{@link StoreException}: the store failed, and nothing was written. Subclasses identify the
- *       common causes.
+ *   <li>{@link StoreException}: the store failed, and nothing was written, unless the call takes
+ *       several commits. Subclasses identify the common causes.
  *   <li>{@link OutcomeUnknownException}: the command may or may not have taken effect.
  *   <li>{@link IllegalStateException}: the engine is closed.
  * </ul>

@@ -150,8 +150,8 @@ public final class OrderingEngineBuilder {
    * that sends provider refunds itself.
    *
    * <p>If the handler throws an exception, the engine stores the error with the refund, and retries
-   * later if {@linkplain RefundHandler that is safe}. The delay doubles after each attempt. After
-   * at most ten attempts, the refund {@linkplain
+   * later if {@linkplain RefundHandler that is safe}. By default, it is not safe after a timeout.
+   * The delay doubles after each attempt. After at most ten attempts, the refund {@linkplain
    * io.orderingengine.payment.PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
    */
   public OrderingEngineBuilder refundHandler(RefundHandler handler) {

@@ -3,9 +3,10 @@ package io.orderingengine.exception;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if a transaction conflicted with other transactions. Nothing was written. The engine
- * retries conflicts automatically, so a caller sees this exception only after 100 attempts or the
- * command timeout. The earlier failures are attached as suppressed exceptions.
+ * Thrown if a transaction conflicted with other transactions. Nothing was written, unless the call
+ * {@linkplain StoreException takes several commits}. The engine retries conflicts automatically, so
+ * a caller sees this exception only after 100 attempts or the command timeout. The earlier failures
+ * are attached as suppressed exceptions.
  */
 public class StoreConflictException extends StoreException {
   private static final long serialVersionUID = 1;

@@ -6,6 +6,10 @@ import org.jspecify.annotations.Nullable;
  * Thrown if the store failed and the command wrote nothing. The call is safe to retry, except after
  * a {@link HostTransactionLostException}, which requires the application to retry its whole
  * transaction. The subclasses identify failures that an application may want to handle separately.
+ *
+ * <p>A call that takes several commits keeps the finished ones, so repeat the call. This applies to
+ * {@code users().erase}, {@code coupons().stop} and {@code coupons().changeEnd}, and to calls that
+ * work through a backlog, such as maintenance.
  */
 public class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown if a call timed out, usually because another transaction has locked a row that the call
- * needs. Nothing was written.
+ * needs. Nothing was written, unless the call {@linkplain StoreException takes several commits}.
  */
 public final class StoreTimeoutException extends StoreException {
   private static final long serialVersionUID = 1;

@@ -4,8 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown if the store is unavailable: the database is down, the connection was refused or closed,
- * the connection pool is exhausted, or too many calls are queued. Nothing was written. The engine
- * has already retried the call for some time.
+ * the connection pool is exhausted, or too many calls are queued. Nothing was written, unless the
+ * call {@linkplain StoreException takes several commits}. The engine has already retried the call
+ * for some time.
  */
 public final class StoreUnavailableException extends StoreException {
   private static final long serialVersionUID = 1;

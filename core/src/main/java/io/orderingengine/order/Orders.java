@@ -42,6 +42,51 @@ import org.jspecify.annotations.Nullable;
  * Creates and manages the orders of all users. For calls on behalf of a customer, use {@link
  * #forUser}, which hides other users' orders. Each command is atomic. Thread-safe.
  *
+ * <table class="striped">
+ *   <caption>Common tasks</caption>
+ *   <tr><th scope="col">Task</th><th scope="col">Calls</th></tr>
+ *   <tr><td>Show what a cart costs</td>
+ *     <td>{@link #quote},
+ *       {@link #quotePlace}</td></tr>
+ *   <tr><td>Order, and pay from the balance</td>
+ *     <td>{@link #checkout(Checkout, String) checkout}</td></tr>
+ *   <tr><td>Order, and pay later or by card</td>
+ *     <td>{@link #place(Checkout, String) place}</td></tr>
+ *   <tr><td>Change an unpaid order</td>
+ *     <td>{@link #applyCoupon},
+ *       {@link #claimCoupon},
+ *       {@link #changeDeadline}</td></tr>
+ *   <tr><td>Read or correct an address</td>
+ *     <td>{@link #metadata(OrderId) metadata},
+ *       {@link #changeMetadata}</td></tr>
+ *   <tr><td>Ship</td>
+ *     <td>{@link #ship(OrderId, NewShipment, String) ship},
+ *       {@link #acceptUnpaid}</td></tr>
+ *   <tr><td>Cancel</td>
+ *     <td>{@link #cancel(OrderId, String) cancel},
+ *       {@link #returnUnpaid}</td></tr>
+ *   <tr><td>Take goods back, or refund</td>
+ *     <td>{@link #refundItems(OrderId, List, String) refundItems},
+ *       {@link #refund(OrderId, Money, String) refund},
+ *       {@link #exchange}</td></tr>
+ *   <tr><td>Find orders</td>
+ *     <td>{@link #find},
+ *       {@link #page(OrderQuery, PageRequest) page},
+ *       {@link #forUser}</td></tr>
+ *   <tr><td>See what has happened</td>
+ *     <td>{@link #history},
+ *       {@link #shipments},
+ *       {@link #refunds},
+ *       {@link #account}</td></tr>
+ *   <tr><td>Get a view with other options</td>
+ *     <td>{@link #withReason},
+ *       {@link #ifVersion},
+ *       {@link #asStoreCredit},
+ *       {@link #dryRun}</td></tr>
+ * </table>
+ *
+ * <p>To record a card payment, use {@link io.orderingengine.payment.Payments}.
+ *
  * <p>A method that takes an idempotency key may also be rejected with {@link KeyReused}. The key is
  * checked before all other rejections except {@link OrderNotFound}.
  */

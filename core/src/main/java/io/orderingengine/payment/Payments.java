@@ -123,7 +123,8 @@ public interface Payments {
    * Sends pending refunds through the handler, on the calling thread. Call this method every
    * minute, from any number of processes; each order has at most one attempt in flight. If the
    * handler throws an exception, the engine stores the error with the refund, and a later call
-   * retries. The delay doubles after each attempt. After ten attempts, the refund {@linkplain
+   * retries if {@linkplain RefundHandler that is safe}. By default, it is not safe after a timeout.
+   * The delay doubles after each attempt. After at most ten attempts, the refund {@linkplain
    * PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
    *
    * @param max the maximum number of attempts, 1 to 1,000

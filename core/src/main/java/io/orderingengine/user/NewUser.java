@@ -44,6 +44,9 @@ public final class NewUser {
   /**
    * Sets the application's own id for this user: 1 to 255 characters, unique among users.
    * Registering the same external id again returns the existing user.
+   *
+   * <p>Do not use an email address. The external id cannot change, so the address's next owner
+   * would get this user's account.
    */
   public NewUser externalId(String externalId) {
     Require.text("externalId", externalId, Require.TEXT);

@@ -135,6 +135,32 @@ final class AmountsDuePageTest {
     assertThat(payments.pendingRefunds(order)).map(PendingRefund::amount).containsExactly(PRICE);
   }
 
+  private void creditTheGoodsAndKeepTheFee() {
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1).addFee(Money.of(300));
+    order = orders.place(cart).orElseThrow().id();
+    receive(order, "pi_1", 1_300);
+    orders.ship(order).orElseThrow();
+    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+  }
+
+  @Test
+  void creditOfAnOrderWithAKeptFeeIsPaidOut() {
+    creditTheGoodsAndKeepTheFee();
+    engine.balances().withdraw(ada.id(), PRICE, "bank transfer").orElseThrow();
+    assertEnd(1_000, 300);
+  }
+
+  @Test
+  void dashboardRefundLeavesTheKeptFeeInTheBalanceUntilItIsWithdrawn() {
+    creditTheGoodsAndKeepTheFee();
+    payments.record(order, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
+    payments.collect(order, "credit-to-card").orElseThrow();
+    assertThat(shop.balance(ada)).isEqualTo(300);
+
+    engine.balances().withdraw(ada.id(), Money.of(300), "rest of the credit").orElseThrow();
+    assertEnd(1_300, 0);
+  }
+
   @Test
   void failingRefundBecomesCredit() {
     ship(1, true);

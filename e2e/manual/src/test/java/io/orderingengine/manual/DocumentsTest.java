@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -45,17 +49,27 @@ final class DocumentsTest {
     }
   }
 
-  static Stream<Path> pages() {
-    return Stream.concat(
-            Stream.of(
-                    "README.md",
-                    "ARCHITECTURE.md",
-                    "CONTRIBUTING.md",
-                    "SECURITY.md",
-                    "benchmarks/README.md")
-                .map(ROOT::resolve),
-            files("docs", ".md"))
-        .map(ROOT::relativize);
+  /** Returns every Markdown file of the repository, apart from build output. */
+  static List<Path> pages() throws IOException {
+    List<Path> pages = new ArrayList<>();
+    Files.walkFileTree(
+        ROOT,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+            boolean isSkipped = folder.endsWith("target") || folder.endsWith(".git");
+            return isSkipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (file.toString().endsWith(".md")) {
+              pages.add(ROOT.relativize(file));
+            }
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    return pages;
   }
 
   private static Stream<String> found(Pattern pattern, Path file) {
@@ -76,7 +90,7 @@ final class DocumentsTest {
   }
 
   @Test
-  void everySnippetIsTested() {
+  void everySnippetIsTested() throws IOException {
     List<List<String>> tested =
         Stream.of(
                 "e2e/applications/src",
@@ -92,7 +106,7 @@ final class DocumentsTest {
             .map(DocumentsTest::unindented)
             .toList();
     List<List<String>> shown =
-        pages()
+        pages().stream()
             .filter(page -> !SKIPPED_PAGES.contains(page))
             .flatMap(page -> found(SNIPPET, ROOT.resolve(page)))
             .map(DocumentsTest::unindented)

@@ -54,7 +54,7 @@ final class RecipesPageTest {
         .checkout(box.externalId("subscription-" + subscription + "-" + month))
         .rejection()
         .filter(reason -> !(reason instanceof ExternalIdTaken)) // already ordered this month
-        .ifPresent(reason -> mail(box.userId(), reason.message())); // retried tomorrow
+        .ifPresent(reason -> mail(box.userId(), "We could not renew your subscription yet."));
   }
 
   // end::renew[]
@@ -76,7 +76,9 @@ final class RecipesPageTest {
     engine.balances().topUp(ada.id(), Money.of(6_000)).orElseThrow();
     engine.catalog().adjustStock(mug.id(), -2).orElseThrow();
     renew(7, box, february);
-    assertThat(mails).hasSize(2);
+    assertThat(mails)
+        .hasSize(2)
+        .containsOnly(ada.id() + ": We could not renew your subscription yet.");
     engine.catalog().adjustStock(mug.id(), 2).orElseThrow();
     renew(7, box, february);
     assertThat(shop.stock(mug)).isEqualTo(1);

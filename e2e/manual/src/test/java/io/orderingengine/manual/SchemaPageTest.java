@@ -2,6 +2,7 @@ package io.orderingengine.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.order.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,22 @@ final class SchemaPageTest {
         .map(table -> table.group(1))
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(tables);
+  }
+
+  @Test
+  void addressQueryJoinsTheMetadata() {
+    Checkout cart =
+        Checkout.by(shop.fixtures.user("Ada", 10).id())
+            .item(shop.fixtures.product("Mug", 10, 1).id(), 1);
+    shop.engine
+        .orders()
+        .checkout(cart.metadata("address", "Leeds").metadata("gift", "yes"))
+        .orElseThrow();
+    String sql = find(Pattern.compile("(?s)```sql(.*?)```"), page).get(0).group(1);
+    List<String> addresses =
+        shop.jdbi.withHandle(
+            handle -> handle.select(sql).map((row, context) -> row.getString("address")).list());
+    assertThat(addresses).containsExactly("Leeds");
   }
 
   @Test

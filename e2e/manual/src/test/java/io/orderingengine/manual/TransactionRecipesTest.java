@@ -86,6 +86,26 @@ final class TransactionRecipesTest {
   }
 
   @Test
+  void giftCardsAreSpentTogetherWithACoupon() {
+    application.execute(GIFT_CARDS);
+    var eve = shop.user("Eve", 0);
+    addGiftCard("ONE");
+    addGiftCard("TWO");
+    assertThat(List.of("ONE", "TWO", "ONE"))
+        .map(code -> redeem(eve.id(), code))
+        .containsExactly(true, true, false);
+    Checkout cart =
+        Checkout.by(eve.id())
+            .item(shop.product("Mug", 1_000, 9).id(), 1)
+            .fromBalance(Money.of(200));
+
+    Order order = engine.orders().place(cart.coupon(shop.coupon(eve, 50).id())).orElseThrow();
+
+    assertThat(order.toPay()).isEqualTo(Money.of(750));
+    assertThat(shop.balance(eve)).isZero();
+  }
+
+  @Test
   void giftCardRemainsRedeemableAfterCrash() {
     application.execute(GIFT_CARDS);
     addGiftCard("CARD");

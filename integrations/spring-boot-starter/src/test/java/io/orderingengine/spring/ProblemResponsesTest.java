@@ -9,15 +9,22 @@ import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.value.RejectedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
 import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.test.web.servlet.client.MockMvcWebTestClient;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -108,5 +115,47 @@ final class ProblemResponsesTest {
   void problemDetailContainsRejectionCode(WebTestClient client) {
     assertThat(problem(client.post().uri("/cancel"), 404).getProperties())
         .containsEntry("code", "ORDER_NOT_FOUND");
+  }
+
+  @Controller
+  static final class Pages {
+    @RequestMapping("/page")
+    String page() {
+      return "order-" + new Shop().call("cancel").id();
+    }
+  }
+
+  @ControllerAdvice
+  static class ErrorPage {
+    @ExceptionHandler(RejectedException.class)
+    ResponseEntity<String> rejected() {
+      return ResponseEntity.status(404).contentType(MediaType.TEXT_HTML).body("<p>Sorry</p>");
+    }
+  }
+
+  @ControllerAdvice
+  @org.springframework.core.annotation.Order(Ordered.HIGHEST_PRECEDENCE)
+  static final class FirstErrorPage extends ErrorPage {}
+
+  private static MediaType typeForBrowser(ErrorPage advice) {
+    return MockMvcWebTestClient.bindToController(new Pages())
+        .controllerAdvice(new ProblemResponses(), advice)
+        .build()
+        .get()
+        .uri("/page")
+        .header("Accept", "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8")
+        .exchange()
+        .expectStatus()
+        .isNotFound()
+        .expectBody()
+        .returnResult()
+        .getResponseHeaders()
+        .getContentType();
+  }
+
+  @Test
+  void browserGetsJsonUnlessTheApplicationsAdviceComesFirst() {
+    assertThat(typeForBrowser(new ErrorPage())).isEqualTo(MediaType.APPLICATION_PROBLEM_JSON);
+    assertThat(typeForBrowser(new FirstErrorPage())).isEqualTo(MediaType.TEXT_HTML);
   }
 }

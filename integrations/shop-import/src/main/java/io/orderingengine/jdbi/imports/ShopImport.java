@@ -29,9 +29,10 @@ import javax.sql.DataSource;
  * System.out.println(old.copyTo(store));
  * }</pre>
  *
- * <p>The source tables can be in any database with a JDBC driver. The import only reads them, using
- * up to 8 connections at once. Stop all writes to the source tables during the import. If a copy is
- * interrupted, call {@link #copyTo} again to resume it.
+ * <p>The import is tested with source tables on PostgreSQL, MySQL, MariaDB and H2; other databases
+ * may refuse its SQL. The import only reads the tables, using up to 8 connections at once. Stop all
+ * writes to the source tables during the import. If a copy is interrupted, call {@link #copyTo}
+ * again to resume it.
  *
  * <h2>How columns are interpreted</h2>
  *
