@@ -4,16 +4,19 @@ import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
 import java.util.function.Predicate;
 import org.assertj.core.api.AbstractAssert;
+import org.assertj.core.api.InstanceOfAssertFactory;
 import org.assertj.core.api.ObjectAssert;
+import org.assertj.core.api.SoftAssertionsProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
- * AssertJ assertions for an {@link Outcome}. A failure shows the rejection. Import {@link
- * #assertThat} statically, next to AssertJ's own:
+ * AssertJ assertions for an {@link Outcome}. A failure shows the rejection. Import {@code
+ * assertThatOutcome} statically:
  *
  * <pre>{@code
- * Order order = assertThat(orders.checkout(cart, "k")).isAccepted().value();
- * assertThat(orders.checkout(cart, "k")).isReplayed();
- * assertThat(orders.checkout(cart)).isRejectedWith(OutOfStock.class).returns(1L, OutOfStock::available);
+ * Order order = assertThatOutcome(orders.checkout(cart, "k")).isAccepted().value();
+ * assertThatOutcome(orders.checkout(cart, "k")).isReplayed();
+ * assertThatOutcome(orders.checkout(cart)).isRejectedWith(OutOfStock.class).returns(1L, OutOfStock::available);
  * }</pre>
  *
  * <p>Only this class of the testing kit needs {@code assertj-core}, which you add yourself. Not
@@ -22,14 +25,40 @@ import org.assertj.core.api.ObjectAssert;
  * @param <T> the type of an accepted command's value
  */
 @SuppressWarnings("exports") // only tests that use this class need AssertJ
-public final class OutcomeAssert<T> extends AbstractAssert<OutcomeAssert<T>, Outcome<T>> {
-  private OutcomeAssert(Outcome<T> actual) {
+public class OutcomeAssert<T> extends AbstractAssert<OutcomeAssert<T>, Outcome<T>> {
+  private @Nullable SoftAssertionsProvider softly;
+
+  /**
+   * Creates the assertions. AssertJ's soft assertions need this constructor and a class that is not
+   * final; tests call {@link #assertThatOutcome(Outcome)}.
+   */
+  public OutcomeAssert(Outcome<T> actual) {
     super(actual, OutcomeAssert.class);
   }
 
   /** Returns the assertions for an outcome. */
-  public static <T> OutcomeAssert<T> assertThat(Outcome<T> actual) {
+  public static <T> OutcomeAssert<T> assertThatOutcome(Outcome<T> actual) {
     return new OutcomeAssert<>(actual);
+  }
+
+  /** Returns assertions for an outcome whose failures are collected by {@code softly}. */
+  @SuppressWarnings("unchecked") // class literals are raw
+  public static <T> OutcomeAssert<T> assertThatOutcome(
+      SoftAssertionsProvider softly, Outcome<T> actual) {
+    OutcomeAssert<T> proxy = softly.proxy(OutcomeAssert.class, Outcome.class, actual);
+    proxy.softly = softly;
+    return proxy;
+  }
+
+  /**
+   * Returns the assertions for an outcome.
+   *
+   * @deprecated Use {@link #assertThatOutcome(Outcome)}. A static import of this method hides the
+   *     {@code assertThat} methods of a wildcard import.
+   */
+  @Deprecated
+  public static <T> OutcomeAssert<T> assertThat(Outcome<T> actual) {
+    return assertThatOutcome(actual);
   }
 
   /** Asserts that the command was accepted, now or as a replay. */
@@ -49,22 +78,38 @@ public final class OutcomeAssert<T> extends AbstractAssert<OutcomeAssert<T>, Out
   }
 
   /**
-   * Asserts that the command was rejected with this type, and returns assertions on the rejection.
+   * Asserts that the command was rejected with this type, and returns assertions on the rejection,
+   * which keep the description. If this assertion fails softly, the rest of the chain is skipped.
    */
-  public <R extends Rejection> ObjectAssert<R> isRejectedWith(Class<R> type) {
-    expect(
-        outcome -> outcome.rejection().filter(type::isInstance).isPresent(),
-        "rejected with " + type.getSimpleName());
-    return new ObjectAssert<>(type.cast(actual.rejection().orElseThrow()));
+  public final <R extends Rejection> ObjectAssert<R> isRejectedWith(Class<R> type) {
+    Predicate<Outcome<T>> matches =
+        outcome -> outcome.rejection().filter(type::isInstance).isPresent();
+    expect(matches, "rejected with " + type.getSimpleName());
+    if (actual == null || !matches.test(actual)) {
+      return SkippedAssert.create();
+    }
+    R rejection = type.cast(actual.rejection().orElseThrow());
+    // AssertJ passes the description and the soft collector on to the result of asInstanceOf.
+    return asInstanceOf(
+        new InstanceOfAssertFactory<Object, ObjectAssert<R>>(
+            Object.class, unused -> new ObjectAssert<>(rejection)));
   }
 
-  /** Asserts that the command was accepted, and returns its value. */
-  public T value() {
+  /**
+   * Asserts that the command was accepted, and returns its value. A test cannot continue without
+   * the value, so a soft failure throws at once, with all failures collected so far.
+   */
+  public final T value() {
     isAccepted();
+    if (softly != null && (actual == null || !actual.isAccepted())) {
+      softly.assertAll();
+    }
     return actual.orElseThrow();
   }
 
-  private OutcomeAssert<T> expect(Predicate<Outcome<T>> condition, String expected) {
+  // A soft proxy collects the failures of the methods that it can override. So this method is not
+  // private, and the methods that return another type are final.
+  OutcomeAssert<T> expect(Predicate<Outcome<T>> condition, String expected) {
     isNotNull();
     if (!condition.test(actual)) {
       failWithMessage("%nExpecting the outcome to be %s, but it was %s", expected, describe());

@@ -1,6 +1,7 @@
 package io.orderingengine.manual;
 
-import static io.orderingengine.testing.OutcomeAssert.assertThat;
+import static io.orderingengine.testing.OutcomeAssert.assertThatOutcome;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -22,7 +23,6 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
-import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.testing.OrderingEngineExtension;
@@ -173,13 +173,24 @@ final class TestingPageTest {
     Orders orders = shop.engine().orders();
     // tag::assertions[]
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 3);
-    Order order = assertThat(orders.checkout(cart, "request-1")).isAccepted().value();
-    assertThat(orders.checkout(cart, "request-1")).isReplayed();
-    assertThat(orders.checkout(cart, "request-2"))
+    Order order = assertThatOutcome(orders.checkout(cart, "request-1")).isAccepted().value();
+    assertThatOutcome(orders.checkout(cart, "request-1")).isReplayed();
+    assertThatOutcome(orders.checkout(cart, "request-2"))
         .isRejectedWith(OutOfStock.class)
         .returns(2L, OutOfStock::available);
     // end::assertions[]
     assertEquals(Money.of(12_000), order.paymentAmount());
+  }
+
+  @Test
+  void outcomesHaveSoftAssertions() {
+    // tag::softly[]
+    assertSoftly(
+        softly -> {
+          assertThatOutcome(softly, service.buy(ada, mug, "request-1")).as("first").isAccepted();
+          assertThatOutcome(softly, service.buy(ada, mug, "request-1")).as("retry").isReplayed();
+        });
+    // end::softly[]
   }
 
   @Test
@@ -196,7 +207,7 @@ final class TestingPageTest {
       Checkout cart =
           Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 900, 1).id(), 1);
       OrderId id = engine.orders().place(cart).orElseThrow().id();
-      engine.payments().record(id, PaymentEvent.received("pi_1", Money.of(900))).orElseThrow();
+      shop.payByCard(id);
       engine.orders().cancel(id).orElseThrow();
 
       shop.runMaintenance(); // calls the handler
