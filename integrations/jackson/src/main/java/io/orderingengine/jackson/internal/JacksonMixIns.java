@@ -2,6 +2,7 @@ package io.orderingengine.jackson.internal;
 
 import static com.fasterxml.jackson.annotation.JsonCreator.Mode.DELEGATING;
 import static com.fasterxml.jackson.annotation.JsonCreator.Mode.PROPERTIES;
+import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 import static java.util.Map.entry;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -41,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The constructors also accept the JSON that a mapper without these mix-ins writes, such as
  * {@code {"value": 7}}.
+ *
+ * <p>A derived property is {@code READ_ONLY}: it is written, and ignored on reading. It has no
+ * explicit name, because a naming strategy renames neither explicit nor ignored names.
  */
 @SuppressWarnings("unused")
 public final class JacksonMixIns {
@@ -55,8 +59,8 @@ public final class JacksonMixIns {
           entry(OrderId.class, IdMixIn.class),
           entry(Money.class, MoneyMixIn.class),
           entry(PageRequest.class, PageRequestMixIn.class),
-          entry(AuditReport.class, DerivedPropertiesMixIn.class),
-          entry(DelayedEvents.class, DerivedPropertiesMixIn.class),
+          entry(AuditReport.class, AuditReportMixIn.class),
+          entry(DelayedEvents.class, DelayedEventsMixIn.class),
           entry(ProductPage.class, ProductPageMixIn.class),
           entry(ProductMatch.class, ProductMatchMixIn.class),
           entry(OrderItem.class, OrderItemMixIn.class),
@@ -128,11 +132,17 @@ public final class JacksonMixIns {
     String message();
   }
 
-  /** A mix-in for derived properties, which are serialized but ignored on deserialization. */
-  @JsonIgnoreProperties(
-      value = {"clean", "setAside"},
-      allowGetters = true)
-  private abstract static class DerivedPropertiesMixIn {}
+  @JsonIgnoreProperties(value = "clean", allowGetters = true)
+  private abstract static class AuditReportMixIn {
+    @JsonProperty(access = READ_ONLY)
+    abstract boolean isClean();
+  }
+
+  @JsonIgnoreProperties(value = "setAside", allowGetters = true)
+  private abstract static class DelayedEventsMixIn {
+    @JsonProperty(access = READ_ONLY)
+    abstract boolean isSetAside();
+  }
 
   /**
    * Defaults {@code isManual} to false. JSON from earlier engine versions lacks this property, and
@@ -181,7 +191,6 @@ public final class JacksonMixIns {
     }
   }
 
-  @JsonIgnoreProperties(value = "pageCount", allowGetters = true)
   private abstract static class ProductPageMixIn {
     @JsonCreator(mode = PROPERTIES)
     ProductPageMixIn(
@@ -202,11 +211,10 @@ public final class JacksonMixIns {
     @JsonProperty("total")
     abstract long total();
 
-    @JsonProperty("pageCount")
+    @JsonProperty(access = READ_ONLY)
     abstract long pageCount();
   }
 
-  @JsonIgnoreProperties(value = "lowestPrice", allowGetters = true)
   private abstract static class ProductMatchMixIn {
     @JsonCreator(mode = PROPERTIES)
     ProductMatchMixIn(
@@ -219,7 +227,7 @@ public final class JacksonMixIns {
     @JsonProperty("options")
     abstract List<ProductOption> options();
 
-    @JsonProperty("lowestPrice")
+    @JsonProperty(access = READ_ONLY)
     abstract Money lowestPrice();
   }
 }
