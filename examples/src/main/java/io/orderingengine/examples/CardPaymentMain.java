@@ -27,6 +27,8 @@ public final class CardPaymentMain {
   private CardPaymentMain() {}
 
   public static void main(String[] args) {
+    // The engine logs the failure below as a warning. This format omits the stack trace.
+    System.setProperty("java.util.logging.SimpleFormatter.format", "  engine log: %5$s%n");
     SettableClock clock = SettableClock.at(Instant.parse("2030-06-01T12:00:00Z"));
     var provider = new Provider();
     try (OrderingEngine engine =
@@ -42,16 +44,16 @@ public final class CardPaymentMain {
               .item(engine.catalog().add(mugs).orElseThrow().option("red").id(), 1);
 
       Order order = engine.orders().place(cart).orElseThrow();
-      report(engine, "reported:     ", order, "charge-1");
-      report(engine, "once more:    ", order, "charge-1");
+      webhook(engine, "payment webhook:            ", order, "charge-1");
+      webhook(engine, "duplicate webhook:          ", order, "charge-1");
 
       Order cancelled = engine.orders().place(cart).orElseThrow();
       engine.orders().cancel(cancelled.id()).orElseThrow();
-      report(engine, "after cancel: ", cancelled, "charge-2");
-      report(engine, "once more:    ", cancelled, "charge-2");
+      webhook(engine, "webhook after cancellation: ", cancelled, "charge-2");
+      webhook(engine, "duplicate webhook:          ", cancelled, "charge-2");
 
-      for (int run = 0; run < 3; run++) {
-        System.out.println("the job runs");
+      for (int run = 1; run <= 2; run++) {
+        System.out.println("maintenance run " + run + ":");
         engine.maintenance().runOnce(); // a real shop would call start() instead
         clock.advance(provider.lease()); // a failed refund is retried only after its lease expires
       }
@@ -59,10 +61,10 @@ public final class CardPaymentMain {
   }
 
   /** Records a payment. Any amount that is not due becomes a pending refund. */
-  private static void report(OrderingEngine engine, String label, Order order, String paymentId) {
+  private static void webhook(OrderingEngine engine, String label, Order order, String paymentId) {
     PaymentEvent received = PaymentEvent.received(paymentId, Money.of(4_000));
     Order now = engine.payments().record(order.id(), received).orElseThrow();
-    System.out.println(label + now.status());
+    System.out.println(label + "order is " + now.state());
   }
 
   /** A fake payment provider whose first response is lost. */
@@ -72,11 +74,12 @@ public final class CardPaymentMain {
     @Override
     public String refund(RefundRequest request) throws IOException {
       if (keys.add(request.key())) {
-        System.out.println("  " + request.amount() + " go back to " + request.paymentId());
-        System.out.println("  the connection was lost");
+        System.out.println(
+            "  provider: refunded " + request.amount() + " of " + request.paymentId());
+        System.out.println("  provider: the response is lost");
         throw new IOException("no response");
       }
-      System.out.println("  the provider knows this key");
+      System.out.println("  provider: same idempotency key, so no second refund");
       return "refund-" + request.key();
     }
 

@@ -34,14 +34,14 @@ public final class CouponsMain {
       CouponId coupon = engine.coupons().create(twoAtNoon).orElseThrow().id();
       UserId ada = register(engine, "Ada");
 
-      System.out.println("Ada, too early: " + told(engine.coupons().issue(coupon, ada)));
+      System.out.println("Ada, too early: " + describe(engine.coupons().issue(coupon, ada)));
       clock.set(NOON);
-      System.out.println("Ada, at noon:   " + told(engine.coupons().issue(coupon, ada)));
-      System.out.println("Ada, again:     " + told(engine.coupons().issue(coupon, ada)));
+      System.out.println("Ada, at noon:   " + describe(engine.coupons().issue(coupon, ada)));
+      System.out.println("Ada, again:     " + describe(engine.coupons().issue(coupon, ada)));
       System.out.println(
-          "Bob:            " + told(engine.coupons().issue(coupon, register(engine, "Bob"))));
+          "Bob, second:    " + describe(engine.coupons().issue(coupon, register(engine, "Bob"))));
       System.out.println(
-          "Eve:            " + told(engine.coupons().issue(coupon, register(engine, "Eve"))));
+          "Eve, third:     " + describe(engine.coupons().issue(coupon, register(engine, "Eve"))));
     }
   }
 
@@ -49,9 +49,9 @@ public final class CouponsMain {
     return engine.users().register(NewUser.named(name)).orElseThrow().id();
   }
 
-  private static String told(Outcome<IssuedCoupon> outcome) {
+  private static String describe(Outcome<IssuedCoupon> outcome) {
     return outcome.fold(
-        coupon -> "coupon " + coupon.id() + ", good until " + coupon.expiresAt(),
-        no -> no.code() + ", " + no.message());
+        coupon -> "issued coupon " + coupon.id() + ", valid until " + coupon.expiresAt(),
+        rejection -> "rejected with " + rejection.code() + ": " + rejection.message());
   }
 }

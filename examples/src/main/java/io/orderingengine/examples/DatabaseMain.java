@@ -26,7 +26,7 @@ public final class DatabaseMain {
     try (HikariDataSource pool = pool()) {
       Schema.in(pool).migrate();
       try (OrderingEngine engine = open(pool)) {
-        System.out.println("checked out: " + told(checkout(engine)));
+        System.out.println("checked out:     " + describe(checkout(engine)));
       }
     }
 
@@ -35,8 +35,8 @@ public final class DatabaseMain {
         OrderingEngine engine = open(pool)) {
       UserId ada = engine.users().findByExternalId("u-17").orElseThrow().id();
       Order order = engine.orders().forUser(ada).findByKey("cart-17").orElseThrow();
-      System.out.println("read back:   " + told(order));
-      System.out.println("balance:     " + engine.balances().find(ada).orElseThrow().amount());
+      System.out.println("after a restart: " + describe(order));
+      System.out.println("Ada's balance:   " + engine.balances().find(ada).orElseThrow().amount());
     }
   }
 
@@ -65,7 +65,7 @@ public final class DatabaseMain {
     return engine.orders().checkout(cart, "cart-17").orElseThrow();
   }
 
-  private static String told(Order order) {
-    return "order " + order.id() + " is " + order.status() + ": " + order.paymentAmount();
+  private static String describe(Order order) {
+    return "order " + order.id() + " is " + order.state() + ", paid " + order.paymentAmount();
   }
 }

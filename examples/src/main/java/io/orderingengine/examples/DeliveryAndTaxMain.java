@@ -55,10 +55,10 @@ public final class DeliveryAndTaxMain {
       Order cancelled = engine.orders().cancel(id, id + "/cancel").orElseThrow();
       // end::back[]
       print("one pair of socks returned", returned);
-      print("the fee given back", fee);
+      print("delivery fee refunded", fee);
       Money points = engine.balances().find(ada).orElseThrow().amount();
       Money rest = cancelled.paymentAmount().minus(returned.amount()).minus(fee.amount());
-      print("cancelled", rest, rest.minus(points), points);
+      print("the rest cancelled", rest, rest.minus(points), points);
     }
   }
 

@@ -30,6 +30,8 @@ public final class EventsMain {
   private EventsMain() {}
 
   public static void main(String[] args) throws IOException, InterruptedException {
+    // The engine logs the failure below as a warning. This format omits the stack trace.
+    System.setProperty("java.util.logging.SimpleFormatter.format", "  engine log: %5$s%n");
     var requests = new CountDownLatch(2);
     HttpServer warehouse = warehouse(requests);
     String url = "http://localhost:" + warehouse.getAddress().getPort();
@@ -45,7 +47,7 @@ public final class EventsMain {
       Checkout cart =
           Checkout.by(ada.id())
               .item(engine.catalog().add(mugs).orElseThrow().option("red").id(), 1);
-      System.out.println("sold: order " + engine.orders().checkout(cart).orElseThrow().id());
+      System.out.println("shop: sold order " + engine.orders().checkout(cart).orElseThrow().id());
       requests.await();
     } finally {
       warehouse.stop(0);
@@ -77,7 +79,7 @@ public final class EventsMain {
         "/orders/",
         exchange -> {
           int status = requests.getCount() == 2 ? 503 : 200;
-          System.out.println(exchange.getRequestURI().getPath() + " " + status);
+          System.out.println("warehouse: PUT " + exchange.getRequestURI() + " returns " + status);
           exchange.sendResponseHeaders(status, -1);
           exchange.close();
           requests.countDown();

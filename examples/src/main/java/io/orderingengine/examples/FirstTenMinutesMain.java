@@ -39,7 +39,7 @@ public final class FirstTenMinutesMain {
       // In your payment webhook, which may be delivered twice:
       PaymentEvent payment = PaymentEvent.received("pi_1", Money.of(3_800));
       Order paid = engine.payments().record(order.id(), payment).orElseThrow();
-      System.out.println(paid.state()); // AWAITING_SHIPMENT
+      System.out.println("order state: " + paid.state()); // AWAITING_SHIPMENT
     }
   }
 }

@@ -42,8 +42,10 @@ public final class HostTransactionMain {
       JdbiStore store = JdbiStore.of(pool).joining(HostConnection.tracking(CURRENT::get)).build();
       try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
         Checkout threeMugs = threeOfFiveMugs(engine);
-        System.out.println(ship(threeMugs, engine, pool) + ", parcels: " + parcels(statement));
-        System.out.println(ship(threeMugs, engine, pool) + ", parcels: " + parcels(statement));
+        for (int attempt = 1; attempt <= 2; attempt++) {
+          System.out.println("checkout " + attempt + ": " + ship(threeMugs, engine, pool));
+          System.out.println("  rows in the parcel table: " + parcels(statement));
+        }
       }
     }
   }
@@ -74,7 +76,9 @@ public final class HostTransactionMain {
       } else {
         connection.rollback();
       }
-      return outcome.fold(order -> "committed: order " + order.id(), no -> "undone: " + no.code());
+      return outcome.fold(
+          order -> "committed order " + order.id(),
+          rejection -> "rolled back after " + rejection.code());
     } finally {
       CURRENT.remove();
     }

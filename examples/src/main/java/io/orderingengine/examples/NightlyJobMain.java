@@ -23,7 +23,9 @@ public final class NightlyJobMain {
               .option(NewProductOption.of("red", Money.of(4_000), 3).externalId("MUG-R"))
               .option(NewProductOption.of("blue", Money.of(4_000), 3).externalId("MUG-B"));
       engine.catalog().add(mugs).orElseThrow();
+      System.out.println("first run:");
       runJob(engine);
+      System.out.println("second run, which must not add the delivery again:");
       runJob(engine);
     }
   }
@@ -36,11 +38,11 @@ public final class NightlyJobMain {
     Catalog catalog = engine.catalog();
     ProductOption red = catalog.findOptionByExternalId("MUG-R").orElseThrow();
     red = catalog.adjustStock(red.id(), 100, red.id() + "/delivery D-1042").orElseThrow();
-    System.out.println("in stock: " + red.stock() + " " + red.externalId());
+    System.out.println("  stock of " + red.externalId() + " after the delivery: " + red.stock());
 
     Page.stream(PageRequest.oldestFirst(500), catalog::page)
         .flatMap(product -> product.options().stream())
         .filter(option -> option.forSale() && option.stock() < LOW)
-        .forEach(option -> System.out.println("order more: " + option.externalId()));
+        .forEach(option -> System.out.println("  low stock: " + option.externalId()));
   }
 }

@@ -31,7 +31,8 @@ public final class PagesMain {
       Optional<PageRequest> request = Optional.of(PageRequest.oldestFirst(4));
       while (request.isPresent()) {
         Page<BalanceEntry> page = engine.balances().history(ada, request.get());
-        System.out.println("history: " + page.map(BalanceEntry::amount).items());
+        System.out.println(
+            "page of balance changes, oldest first: " + page.map(BalanceEntry::amount).items());
         request = page.next();
       }
     }
@@ -43,7 +44,8 @@ public final class PagesMain {
    */
   private static Optional<String> printOrders(OrderingEngine engine, UserId user, String token) {
     Page<Order> page = engine.orders().page(OrderQuery.all().ofUser(user), PageRequest.of(token));
-    System.out.println("orders: " + page.map(Order::totalAmount).items());
+    System.out.println(
+        "page of order totals, newest first: " + page.map(Order::totalAmount).items());
     return page.next().map(PageRequest::token);
   }
 

@@ -34,14 +34,18 @@ public final class PayLaterMain {
       Order paid = engine.orders().place(one).orElseThrow();
       Order cancelled = engine.orders().place(one).orElseThrow();
       Order forgotten = engine.orders().place(one).orElseThrow();
-      System.out.println("placed 3, to be paid by " + forgotten.expiresAt() + stock(engine, mug));
+      System.out.println(
+          "placed 3 orders, to be paid by " + forgotten.expiresAt() + stock(engine, mug));
 
-      System.out.println("paid:      " + told(engine.orders().forUser(ada).pay(paid.id())));
-      System.out.println("cancelled: " + told(engine.orders().forUser(ada).cancel(cancelled.id())));
+      System.out.println(
+          "pay the first:      " + describe(engine.orders().forUser(ada).pay(paid.id())));
+      System.out.println(
+          "cancel the second:  " + describe(engine.orders().forUser(ada).cancel(cancelled.id())));
       clock.set(NOON.plus(Duration.ofMinutes(30)));
-      System.out.println("too late:  " + told(engine.orders().forUser(ada).pay(forgotten.id())));
+      System.out.println(
+          "pay the third late: " + describe(engine.orders().forUser(ada).pay(forgotten.id())));
       int expired = engine.maintenance().runOnce().expiredOrders();
-      System.out.println("expired:   " + expired + stock(engine, mug));
+      System.out.println("maintenance:        expired " + expired + " order" + stock(engine, mug));
     }
   }
 
@@ -56,10 +60,12 @@ public final class PayLaterMain {
   }
 
   private static String stock(OrderingEngine engine, ProductOptionId id) {
-    return "; in stock: " + engine.catalog().findOption(id).orElseThrow().stock();
+    return "; mugs in stock: " + engine.catalog().findOption(id).orElseThrow().stock();
   }
 
-  private static String told(Outcome<Order> outcome) {
-    return outcome.fold(order -> order.status().name(), no -> no.code() + ", " + no.message());
+  private static String describe(Outcome<Order> outcome) {
+    return outcome.fold(
+        order -> "order is " + order.state(),
+        rejection -> "rejected with " + rejection.code() + ": " + rejection.message());
   }
 }

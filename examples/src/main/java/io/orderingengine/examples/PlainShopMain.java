@@ -61,7 +61,8 @@ public final class PlainShopMain {
         while (warehouse.take().type() != EventType.ORDER_PAID) {
           // The warehouse ships only paid orders.
         }
-        System.out.println("the warehouse ships the order");
+        System.out.println("warehouse: received the ORDER_PAID event");
+        System.out.println("customer:  cancels the order before it ships");
         engine.orders().cancel(order).orElseThrow();
         engine.maintenance().runOnce().orElseThrow(); // avoids waiting a minute for the next run
       }
@@ -76,7 +77,7 @@ public final class PlainShopMain {
   }
 
   private static String refund(RefundRequest request) {
-    System.out.println("refunded " + request.amount() + " to " + request.paymentId());
+    System.out.println("provider:  refunded " + request.amount() + " of " + request.paymentId());
     return "refund-" + request.key();
   }
 }

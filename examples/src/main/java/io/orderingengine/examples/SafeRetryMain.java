@@ -22,16 +22,17 @@ public final class SafeRetryMain {
       ProductOptionId mug = mugs(engine, 5);
       String key = "cart-17";
       UserOrders orders = engine.orders().forUser(ada);
-      System.out.println("order found?   " + orders.findByKey(key).isPresent());
+      System.out.println("key has an order:     " + orders.findByKey(key).isPresent());
 
       Checkout cart = Checkout.by(ada).item(mug, 2);
-      System.out.println("sent:          " + told(engine.orders().checkout(cart, key)));
-      System.out.println("sent again:    " + told(engine.orders().checkout(cart, key)));
+      System.out.println("checkout:             " + describe(engine.orders().checkout(cart, key)));
+      System.out.println("same key, same cart:  " + describe(engine.orders().checkout(cart, key)));
       System.out.println(
-          "with one more: " + told(engine.orders().checkout(cart.item(mug, 1), key)));
+          "same key, other cart: " + describe(engine.orders().checkout(cart.item(mug, 1), key)));
 
-      System.out.println("order found?   " + orders.findByKey(key).isPresent());
-      System.out.println("balance:       " + engine.balances().find(ada).orElseThrow().amount());
+      System.out.println("key has an order:     " + orders.findByKey(key).isPresent());
+      System.out.println(
+          "Ada's balance:        " + engine.balances().find(ada).orElseThrow().amount());
     }
   }
 
@@ -45,7 +46,9 @@ public final class SafeRetryMain {
     return engine.catalog().add(mug).orElseThrow().options().get(0).id();
   }
 
-  private static String told(Outcome<Order> outcome) {
-    return outcome.fold(order -> "order " + order.id(), no -> no.code() + ", " + no.message());
+  private static String describe(Outcome<Order> outcome) {
+    return outcome.fold(
+        order -> "order " + order.id(),
+        rejection -> "rejected with " + rejection.code() + ": " + rejection.message());
   }
 }

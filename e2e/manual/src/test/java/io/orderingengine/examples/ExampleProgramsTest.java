@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,7 +16,7 @@ final class ExampleProgramsTest {
   @Test
   void readmeExampleEndsWithPaidOrder() throws Exception {
     assertThat(OutputCapture.linesOf(out -> FirstTenMinutesMain.main(NO_ARGS)))
-        .containsExactly("AWAITING_SHIPMENT");
+        .containsExactly("order state: AWAITING_SHIPMENT");
   }
 
   @Test
@@ -23,9 +24,9 @@ final class ExampleProgramsTest {
     List<String> lines = OutputCapture.linesOf(out -> DatabaseMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(3);
-    assertThat(lines.get(0)).matches("checked out: order \\d+ is PAID: 8000");
+    assertThat(lines.get(0)).matches("checked out: +order \\d+ is AWAITING_SHIPMENT, paid 8000");
     assertThat(answer(lines.get(1))).isEqualTo(answer(lines.get(0)));
-    assertThat(lines.get(2)).isEqualTo("balance:     42000");
+    assertThat(lines.get(2)).isEqualTo("Ada's balance:   42000");
     assertThat(OutputCapture.linesOf(out -> DatabaseMain.main(NO_ARGS))).isEqualTo(lines);
   }
 
@@ -33,9 +34,13 @@ final class ExampleProgramsTest {
   void transactionExampleWritesOrderAndParcelAtomically() throws Exception {
     List<String> lines = OutputCapture.linesOf(out -> HostTransactionMain.main(NO_ARGS));
 
-    assertThat(lines).hasSize(2);
-    assertThat(lines.get(0)).matches("committed: order \\d+, parcels: 1");
-    assertThat(lines.get(1)).isEqualTo("undone: OUT_OF_STOCK, parcels: 1");
+    assertThat(lines).hasSize(4);
+    assertThat(lines.get(0)).matches("checkout 1: committed order \\d+");
+    assertThat(lines)
+        .endsWith(
+            "  rows in the parcel table: 1",
+            "checkout 2: rolled back after OUT_OF_STOCK",
+            "  rows in the parcel table: 1");
   }
 
   @Test
@@ -43,35 +48,40 @@ final class ExampleProgramsTest {
     List<String> lines = OutputCapture.linesOf(out -> CouponsMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(5);
-    assertThat(lines.get(0)).startsWith("Ada, too early: COUPON_NOT_OPEN");
-    assertThat(lines.get(1)).matches("Ada, at noon: +coupon \\d+, good until 2030-06-08T12:00:00Z");
-    assertThat(lines.get(2)).startsWith("Ada, again:     COUPON_ALREADY_ISSUED");
-    assertThat(lines.get(3)).matches("Bob: +coupon \\d+, .*");
+    assertThat(lines.get(0)).startsWith("Ada, too early: rejected with COUPON_NOT_OPEN");
+    assertThat(lines.get(1))
+        .matches("Ada, at noon: +issued coupon \\d+, valid until 2030-06-08T12:00:00Z");
+    assertThat(lines.get(2)).startsWith("Ada, again:     rejected with COUPON_ALREADY_ISSUED");
+    assertThat(lines.get(3)).matches("Bob, second: +issued coupon \\d+, .*");
     assertThat(answer(lines.get(3))).isNotEqualTo(answer(lines.get(1)));
-    assertThat(lines.get(4)).matches("Eve: +COUPON_SOLD_OUT, .*");
+    assertThat(lines.get(4)).matches("Eve, third: +rejected with COUPON_SOLD_OUT: .*");
   }
 
   @Test
   void latePaymentIsRefundedOnceInCardExample() throws Exception {
-    assertThat(OutputCapture.linesOf(out -> CardPaymentMain.main(NO_ARGS)))
+    assertThat(outputAndLogOf(CardPaymentMain.class))
+        .map(line -> line.replaceFirst("(engine log:).*", "$1"))
         .containsExactly(
-            "reported:     PAID",
-            "once more:    PAID",
-            "after cancel: CANCELLED",
-            "once more:    CANCELLED",
-            "the job runs",
-            "  4000 go back to charge-2",
-            "  the connection was lost",
-            "the job runs",
-            "  the provider knows this key",
-            "the job runs");
+            "payment webhook:            order is AWAITING_SHIPMENT",
+            "duplicate webhook:          order is AWAITING_SHIPMENT",
+            "webhook after cancellation: order is CANCELLED",
+            "duplicate webhook:          order is CANCELLED",
+            "maintenance run 1:",
+            "  provider: refunded 4000 of charge-2",
+            "  provider: the response is lost",
+            "  engine log:",
+            "maintenance run 2:",
+            "  provider: same idempotency key, so no second refund");
   }
 
   @Test
   @Timeout(60)
   void plainShopExampleDeliversEventsAndSendsRefunds() throws Exception {
     assertThat(OutputCapture.linesOf(out -> PlainShopMain.main(NO_ARGS)))
-        .containsExactly("the warehouse ships the order", "refunded 4000 to charge-1");
+        .containsExactly(
+            "warehouse: received the ORDER_PAID event",
+            "customer:  cancels the order before it ships",
+            "provider:  refunded 4000 of charge-1");
   }
 
   @Test
@@ -83,12 +93,12 @@ final class ExampleProgramsTest {
   /** Takes one second, which is the backoff after the failed delivery. */
   @Test
   void eventsExampleRetriesFailedDelivery() throws Exception {
-    List<String> lines = OutputCapture.linesOf(out -> EventsMain.main(NO_ARGS));
+    List<String> lines = outputAndLogOf(EventsMain.class);
 
-    assertThat(lines).hasSize(3);
-    String order = lines.stream().filter(line -> line.startsWith("sold: ")).findAny().orElseThrow();
-    String path = "/orders/" + order.substring("sold: order ".length());
-    assertThat(lines).containsSubsequence(path + " 503", path + " 200");
+    assertThat(lines).hasSize(4).anyMatch(line -> line.startsWith("  engine log: "));
+    String sold = lines.stream().filter(line -> line.startsWith("shop: ")).findAny().orElseThrow();
+    String put = "warehouse: PUT /orders/" + sold.substring("shop: sold order ".length());
+    assertThat(lines).containsSubsequence(put + " returns 503", put + " returns 200");
   }
 
   @Test
@@ -96,11 +106,12 @@ final class ExampleProgramsTest {
     List<String> lines = OutputCapture.linesOf(out -> PayLaterMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(5);
-    assertThat(lines.get(0)).isEqualTo("placed 3, to be paid by 2030-06-01T12:30:00Z; in stock: 0");
-    assertThat(lines.get(1)).isEqualTo("paid:      PAID");
-    assertThat(lines.get(2)).isEqualTo("cancelled: CANCELLED");
-    assertThat(lines.get(3)).startsWith("too late:  NOT_PAYABLE, ");
-    assertThat(lines.get(4)).isEqualTo("expired:   1; in stock: 2");
+    assertThat(lines.get(0))
+        .isEqualTo("placed 3 orders, to be paid by 2030-06-01T12:30:00Z; mugs in stock: 0");
+    assertThat(lines.get(1)).isEqualTo("pay the first:      order is AWAITING_SHIPMENT");
+    assertThat(lines.get(2)).isEqualTo("cancel the second:  order is CANCELLED");
+    assertThat(lines.get(3)).startsWith("pay the third late: rejected with NOT_PAYABLE: ");
+    assertThat(lines.get(4)).isEqualTo("maintenance:        expired 1 order; mugs in stock: 2");
   }
 
   @Test
@@ -108,30 +119,55 @@ final class ExampleProgramsTest {
     List<String> lines = OutputCapture.linesOf(out -> SafeRetryMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(6);
-    assertThat(lines.get(0)).isEqualTo("order found?   false");
-    assertThat(lines.get(1)).matches("sent: +order \\d+");
+    assertThat(lines.get(0)).isEqualTo("key has an order:     false");
+    assertThat(lines.get(1)).matches("checkout: +order \\d+");
     assertThat(answer(lines.get(2))).isEqualTo(answer(lines.get(1)));
-    assertThat(lines.get(3)).startsWith("with one more: KEY_REUSED, ");
-    assertThat(lines.get(4)).isEqualTo("order found?   true");
-    assertThat(lines.get(5)).isEqualTo("balance:       2000");
+    assertThat(lines.get(3)).startsWith("same key, other cart: rejected with KEY_REUSED: ");
+    assertThat(lines.get(4)).isEqualTo("key has an order:     true");
+    assertThat(lines.get(5)).isEqualTo("Ada's balance:        2000");
   }
 
   @Test
   void nightlyJobExampleIsIdempotent() throws Exception {
     assertThat(OutputCapture.linesOf(out -> NightlyJobMain.main(NO_ARGS)))
         .containsExactly(
-            "in stock: 103 MUG-R", "order more: MUG-B", "in stock: 103 MUG-R", "order more: MUG-B");
+            "first run:",
+            "  stock of MUG-R after the delivery: 103",
+            "  low stock: MUG-B",
+            "second run, which must not add the delivery again:",
+            "  stock of MUG-R after the delivery: 103",
+            "  low stock: MUG-B");
   }
 
   @Test
   void paginationExamplePrintsEachRowOnce() throws Exception {
     assertThat(OutputCapture.linesOf(out -> PagesMain.main(NO_ARGS)))
         .containsExactly(
-            "orders: [700, 600, 500]",
-            "orders: [400, 300, 200]",
-            "orders: [100]",
-            "history: [10000, -100, -200, -300]",
-            "history: [-400, -500, -600, -700]");
+            "page of order totals, newest first: [700, 600, 500]",
+            "page of order totals, newest first: [400, 300, 200]",
+            "page of order totals, newest first: [100]",
+            "page of balance changes, oldest first: [10000, -100, -200, -300]",
+            "page of balance changes, oldest first: [-400, -500, -600, -700]");
+  }
+
+  /** Runs a program in its own JVM, because the program sets the format of the JVM's log. */
+  private static List<String> outputAndLogOf(Class<?> program) throws Exception {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    Path output = Files.createTempFile("example", ".txt");
+    var command =
+        new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), program.getName());
+    command
+        .environment()
+        .keySet()
+        .removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")); // the JVM prints them
+    Process process = command.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    try {
+      assertThat(process.waitFor(1, TimeUnit.MINUTES)).as("has ended").isTrue();
+      return Files.readAllLines(output);
+    } finally {
+      process.destroyForcibly();
+      Files.delete(output);
+    }
   }
 
   private static String answer(String line) {

@@ -35,7 +35,7 @@ final class ChartWriter {
       BitmapEncoder.saveBitmapWithDPI(chart.get(), file.toString(), BitmapFormat.PNG, 144);
       out.println("Chart: " + file);
     } catch (IOException | RuntimeException | LinkageError | InternalError cannotDraw) {
-      out.println("No chart: " + cannotDraw);
+      out.println("The chart could not be drawn: " + cannotDraw);
     }
   }
 

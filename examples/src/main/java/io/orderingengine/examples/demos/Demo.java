@@ -45,7 +45,7 @@ interface Demo {
       out.println("OK: " + proof);
       return true;
     }
-    out.printf("WRONG. Problems found: %,d%n", problems.size());
+    out.printf("FAILED. Problems found: %,d%n", problems.size());
     problems.stream().limit(5).forEach(problem -> out.println("- " + problem));
     return false;
   }

@@ -28,7 +28,7 @@ record FlashSale(int shoppers, int stock, int coupons, int callers) {
             options.number("callers", 1_000, 64));
     boolean compares = options.text("jdbc.url") != null;
     if (compares) {
-      out.println("A rehearsal, so that the comparison finds a warm JVM:");
+      out.println("Warm-up run, so that the JVM is warm for the comparison:");
       try (DemoStorage rehearsal = DemoStorage.open(options)) {
         rehearsal.withEngine(engine -> sale.race(engine, out));
       }
@@ -44,7 +44,7 @@ record FlashSale(int shoppers, int stock, int coupons, int callers) {
 
   boolean run(DemoStorage storage, OptionalLong bareUpdates, PrintStream out) {
     out.printf(
-        "%,d shoppers race for %,d consoles and %,d coupons, %d at a time, on %s.%n",
+        "%,d shoppers race for %,d consoles and %,d coupons (%d concurrent callers, store: %s).%n",
         shoppers, stock, coupons, callers, storage.name());
     List<ShopperResult> visits = storage.withEngine(engine -> race(engine, out));
     FlashSaleSnapshot rows = storage.withEngine(FlashSaleSnapshot::read);
@@ -52,7 +52,7 @@ record FlashSale(int shoppers, int stock, int coupons, int callers) {
     boolean right =
         Demo.verdict(
             rows.problems(visits),
-            "all %,d rows add up, and match what each shopper was told."
+            "the audit of %,d rows is clean, and the store matches each shopper's outcome."
                 .formatted(rows.audit().rows()),
             out);
     ChartWriter.save("flash-sale", () -> FlashSaleChart.of(this, visits, rows, right), out);

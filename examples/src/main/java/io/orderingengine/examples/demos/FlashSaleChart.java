@@ -1,6 +1,6 @@
 package io.orderingengine.examples.demos;
 
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderState;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.util.List;
@@ -32,12 +32,12 @@ final class FlashSaleChart {
                 sale.stock(),
                 sale.shoppers(),
                 rows.sold(rows.product().option("console")),
-                right ? "none twice" : "but the rows are wrong"));
-    chart.setXAxisTitle("shoppers, in the order in which they came");
+                right ? "none oversold" : "but the check failed"));
+    chart.setXAxisTitle("shoppers, in order of arrival");
     draw(
         chart, "coupons left", GREEN, count(visits, sale.coupons(), -1, FlashSaleChart::hasCoupon));
     draw(chart, "consoles left", BLUE, count(visits, sale.stock(), -1, FlashSaleChart::hasConsole));
-    draw(chart, "shoppers turned away", ORANGE, count(visits, 0, 1, FlashSaleChart::isTurnedAway));
+    draw(chart, "rejected checkouts", ORANGE, count(visits, 0, 1, FlashSaleChart::isRejected));
     return chart;
   }
 
@@ -46,10 +46,10 @@ final class FlashSaleChart {
   }
 
   private static boolean hasConsole(ShopperResult visit) {
-    return visit.order().fold(order -> order.status() != OrderStatus.CANCELLED, no -> false);
+    return visit.order().fold(order -> order.state() != OrderState.CANCELLED, rejection -> false);
   }
 
-  private static boolean isTurnedAway(ShopperResult visit) {
+  private static boolean isRejected(ShopperResult visit) {
     return !visit.order().isAccepted();
   }
 

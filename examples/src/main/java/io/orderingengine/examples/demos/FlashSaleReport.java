@@ -20,10 +20,11 @@ record FlashSaleReport(List<ShopperResult> visits, FlashSaleSnapshot rows, Print
     }
     row("coupon", rows.issuedCoupons(), rows.coupon().remaining());
 
-    out.printf("%nOrders      %s%n", counts(rows.orders().stream().map(order -> order.status())));
+    out.printf("%nOrders      %s%n", counts(rows.orders().stream().map(order -> order.state())));
     out.printf(
-        "Refusals    %s%n",
-        counts(visits.stream().flatMap(ShopperResult::rejections).map(no -> no.code())));
+        "Rejections  %s%n",
+        counts(
+            visits.stream().flatMap(ShopperResult::rejections).map(rejection -> rejection.code())));
     latency();
     throughput(bareUpdates);
   }
@@ -41,7 +42,7 @@ record FlashSaleReport(List<ShopperResult> visits, FlashSaleSnapshot rows, Print
   private void latency() {
     long[] sorted = accepted().mapToLong(ShopperResult::latency).sorted().toArray();
     out.printf(
-        "Latency     %.1f ms for 50 %% of the orders, %.1f ms for 99 %%, %.1f ms at most%n",
+        "Latency     median %.1f ms, 99th percentile %.1f ms, maximum %.1f ms%n",
         sorted[sorted.length / 2] / 1e6,
         sorted[sorted.length * 99 / 100] / 1e6,
         sorted[sorted.length - 1] / 1e6);
@@ -55,10 +56,10 @@ record FlashSaleReport(List<ShopperResult> visits, FlashSaleSnapshot rows, Print
     long nanos =
         accepted().mapToLong(ShopperResult::end).max().orElseThrow() - visits.get(0).begin();
     double perSecond = accepted().count() * 1e9 / nanos;
-    out.printf("Throughput  %,.0f checkouts a second", perSecond);
+    out.printf("Throughput  %,.0f checkouts per second", perSecond);
     if (bareUpdates.isPresent()) {
       out.printf(
-          ", %.1f times what the server does with bare UPDATEs of one row (%,d)",
+          ", %.1f times the rate of plain UPDATEs of one row (%,d)",
           perSecond / bareUpdates.getAsLong(), bareUpdates.getAsLong());
     }
     out.println();

@@ -6,7 +6,7 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.user.UserId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ record FlashSaleSnapshot(Product product, Coupon coupon, List<Order> orders, Aud
 
   long sold(ProductOption option) {
     return orders.stream()
-        .filter(order -> order.status() != OrderStatus.CANCELLED)
+        .filter(order -> order.state() != OrderState.CANCELLED)
         .flatMap(order -> order.items().stream())
         .filter(item -> item.optionId().equals(option.id()))
         .mapToLong(item -> item.quantity())
@@ -55,15 +55,14 @@ record FlashSaleSnapshot(Product product, Coupon coupon, List<Order> orders, Aud
       Optional<Order> order = Optional.ofNullable(stored.get(visit.shopper()));
       if (!order.equals(visit.acceptedOrder())) {
         problems.add(
-            "user %s was told %s, but the rows have %s"
+            "user %s received %s, but the store has %s"
                 .formatted(visit.shopper(), visit.acceptedOrder(), order));
       }
     }
     long told = visits.stream().filter(visit -> visit.coupon().isAccepted()).count();
     if (told != issuedCoupons()) {
       problems.add(
-          "%,d shoppers were told that they have a coupon, but the rows have %,d"
-              .formatted(told, issuedCoupons()));
+          "%,d shoppers received a coupon, but the store has %,d".formatted(told, issuedCoupons()));
     }
     return problems;
   }

@@ -33,8 +33,8 @@ final class GeneratedInvoices {
         lines.add("C" + line(i, stockCode, -units, date, customer));
       }
     }
-    lines.add("600,7,1,someday,7.95,1007");
-    lines.add("601,7,1,1/4/2024,0,1007");
+    lines.add("600,7,1,n/a,7.95,1007");
+    lines.add("601,7,1,2024-04-01,0,1007");
     try {
       Path file = Path.of("target", "invoices.csv").toAbsolutePath();
       Files.createDirectories(file.getParent());

@@ -15,7 +15,7 @@ record InMemoryDemoStorage(OrderingStore store) implements DemoStorage {
 
   @Override
   public String name() {
-    return "memory";
+    return "in-memory";
   }
 
   @Override

@@ -48,7 +48,8 @@ record InvoiceDateParser(boolean dayFirst, boolean isCertain) {
     String month = first(dates, 2);
     if (day != null && month != null) {
       throw new BadOptionException(
-          "file", "has dates of two kinds, such as %s and %s: use one.".formatted(day, month));
+          "file",
+          "mixes two date formats, such as %s and %s. Use one format.".formatted(day, month));
     }
     return day != null || month != null || !hasAmbiguousDates(dates)
         ? new InvoiceDateParser(day != null, true)
@@ -106,7 +107,7 @@ record InvoiceDateParser(boolean dayFirst, boolean isCertain) {
     }
     Matcher date = DATE.matcher(text);
     if (!date.matches()) {
-      throw new DateTimeException("no date: " + text);
+      throw new DateTimeException("InvoiceDate is not a date: '" + text + "'");
     }
     return date(date);
   }
@@ -136,6 +137,6 @@ record InvoiceDateParser(boolean dayFirst, boolean isCertain) {
         return month.getValue();
       }
     }
-    throw new DateTimeException("no month: " + name);
+    throw new DateTimeException("InvoiceDate has an unknown month: '" + name + "'");
   }
 }

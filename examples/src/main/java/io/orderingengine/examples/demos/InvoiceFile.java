@@ -62,7 +62,7 @@ record InvoiceFile(List<InvoiceLine> lines, List<String> unreadable, @Nullable S
   private static @Nullable String dateWarning(List<InvoiceLine> lines, InvoiceDateParser dates) {
     return lines.isEmpty()
         ? null
-        : "The first date is read as %s; with -Ddates=%s, day and month change places."
+        : "The first date is read as %s; with -Ddates=%s, day and month are swapped."
             .formatted(lines.get(0).date(), dates.dayFirst() ? "month-first" : "day-first");
   }
 

@@ -50,7 +50,7 @@ record InvoiceLine(
     try {
       return numbers.parse(text);
     } catch (NumberFormatException none) {
-      throw new IllegalArgumentException(field + " is no number: '" + text + "'", none);
+      throw new IllegalArgumentException(field + " is not a number: '" + text + "'", none);
     }
   }
 
@@ -73,9 +73,9 @@ record InvoiceLine(
       return "no price";
     }
     if (price.stripTrailingZeros().scale() > 2) {
-      return "a fraction of a penny";
+      return "price has over two decimals";
     }
-    return units == 0 || (units < 0) != isCreditNote() ? "the wrong sign" : null;
+    return units == 0 || (units < 0) != isCreditNote() ? "invalid quantity" : null;
   }
 
   boolean isCreditNote() {

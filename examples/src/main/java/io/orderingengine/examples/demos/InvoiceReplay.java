@@ -45,7 +45,7 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
   }
 
   boolean run(DemoStorage storage) {
-    out.printf("Replaying %,d lines on %s.%n", file.size(), storage.name());
+    out.printf("Replaying %,d lines (store: %s).%n", file.size(), storage.name());
     if (file.dateWarning() != null) {
       out.println(file.dateWarning());
     }
@@ -57,7 +57,7 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
     boolean right =
         Demo.verdict(
             storage.withEngine(engine -> problems(engine, sold, refunded)),
-            "all rows add up, and match the file: %,.2f sold, %,.2f refunded."
+            "the audit is clean, and the store matches the file: %,.2f sold, %,.2f refunded."
                 .formatted(sold, refunded),
             out);
     ChartWriter.save("replay", () -> InvoiceSalesChart.of(sales, sold), out);
@@ -65,7 +65,7 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
   }
 
   /**
-   * Replays the file, and returns its lines grouped by result: sold, refunded, or skipped (one
+   * Replays the file, and returns its lines grouped by result: sold, refunded, or ignored (one
    * group per reason).
    */
   private Map<String, List<InvoiceLine>> replay(OrderingEngine engine) {
@@ -104,10 +104,10 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
 
   private static String result(InvoiceLine line, Set<InvoiceLine> unmatched) {
     if (line.skipReason() != null) {
-      return "left out: " + line.skipReason();
+      return "ignored: " + line.skipReason();
     }
     if (unmatched.contains(line)) {
-      return "left out: returned, but never sold";
+      return "ignored: returned, but never sold";
     }
     return line.isCreditNote() ? REFUNDED : SOLD;
   }
@@ -116,7 +116,7 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
     out.printf("%n%-40s%10s%12s%16s%n", "", "lines", "units", "amount");
     results.forEach((result, lines) -> print(result, lines.size(), lines));
     if (!file.unreadable().isEmpty()) {
-      print("left out: no number or date", file.unreadable().size(), List.of());
+      print("ignored: invalid number or date", file.unreadable().size(), List.of());
     }
     print("in the file", file.size(), file.lines());
     file.reasons().forEach(out::println);
@@ -149,7 +149,7 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
   private static void compare(
       String what, BigDecimal file, BigDecimal rows, List<String> problems) {
     if (file.compareTo(rows) != 0) {
-      problems.add("%s: %,.2f in the file, but %,.2f in the rows".formatted(what, file, rows));
+      problems.add("%s: %,.2f in the file, but %,.2f in the store".formatted(what, file, rows));
     }
   }
 }

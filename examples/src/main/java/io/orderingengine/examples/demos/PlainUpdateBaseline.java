@@ -33,7 +33,7 @@ final class PlainUpdateBaseline {
     List<Callable<Long>> tasks =
         Collections.nCopies(callers, () -> updates(database, table, begin));
     try {
-      List<Long> updates = ParallelTaskRunner.run("bare UPDATEs", callers, tasks, out);
+      List<Long> updates = ParallelTaskRunner.run("plain UPDATE", callers, tasks, out);
       return updates.stream().mapToLong(each -> each).sum() * 1_000_000_000 / MEASURED;
     } catch (IllegalStateException refused) {
       throw new BadOptionException(

@@ -33,8 +33,8 @@ final class FlashSaleTest {
     assertThat(run.lines())
         .anyMatch(line -> line.matches("console +50 +0"))
         .anyMatch(line -> line.matches("coupon +60 +0"))
-        .anyMatch(line -> line.matches("Refusals .*340 COUPON_SOLD_OUT.* OUT_OF_STOCK"))
-        .anyMatch(line -> line.matches("OK: all [\\d,]+ rows add up, .*"));
+        .anyMatch(line -> line.matches("Rejections .*340 COUPON_SOLD_OUT.* OUT_OF_STOCK"))
+        .anyMatch(line -> line.matches("OK: the audit of [\\d,]+ rows is clean, .*"));
     String chart = run.lines().get(run.lines().size() - 1);
     assertThat(ImageIO.read(new File(chart.substring("Chart: ".length())))).isNotNull();
   }
@@ -52,8 +52,8 @@ final class FlashSaleTest {
         .anyMatch(
             line ->
                 line.matches(
-                    "Throughput +[\\d,]+ checkouts a second, [\\d.]+ times what the server does"
-                        + " with bare UPDATEs of one row \\([1-9][\\d,]*\\)"));
+                    "Throughput +[\\d,]+ checkouts per second, [\\d.]+ times the rate"
+                        + " of plain UPDATEs of one row \\([1-9][\\d,]*\\)"));
     try (Connection connection = DriverManager.getConnection(url);
         ResultSet tables = connection.getMetaData().getTables(null, "PUBLIC", "%", null)) {
       assertThat(tables.next()).isFalse();
@@ -76,14 +76,14 @@ final class FlashSaleTest {
   void verificationDetectsLostOrder() throws Exception {
     assertProblem(
         BuggyDemoStore.losing(Table.ORDERS, InMemoryStore.create()),
-        "- user \\d+ was told Optional\\[Order\\[.*, but the rows have Optional.empty");
+        "- user \\d+ received Optional\\[Order\\[.*, but the store has Optional.empty");
   }
 
   @Test
   void verificationDetectsLostCoupon() throws Exception {
     assertProblem(
         BuggyDemoStore.losing(Table.ISSUED_COUPONS, InMemoryStore.create()),
-        "- 21 shoppers were told that they have a coupon, but the rows have 20");
+        "- 21 shoppers received a coupon, but the store has 20");
   }
 
   @Test

@@ -134,10 +134,10 @@ final class InvoiceFileTest {
     assertThatThrownBy(() -> read(text, StandardCharsets.UTF_8, null))
         .isInstanceOf(BadOptionException.class)
         .hasMessageContaining("has 3 lines, of which 2 can be read.")
-        .hasMessageContaining("- row 2: Quantity is no number: 'many'");
+        .hasMessageContaining("- row 2: Quantity is not a number: 'many'");
     String mixed = CLEAN.replace("2010-12-13", "13/12/2010").replace("2010-12-14", "12/14/2010");
     assertThatThrownBy(() -> read(mixed, StandardCharsets.UTF_8, null))
-        .hasMessageContainingAll("two kinds", "13/12/2010", "12/14/2010");
+        .hasMessageContainingAll("two date formats", "13/12/2010", "12/14/2010");
     String header = CLEAN.substring(0, CLEAN.indexOf('\n') + 1);
     assertThatThrownBy(() -> read(header, StandardCharsets.UTF_8, null))
         .hasMessageContaining("has 0 lines");

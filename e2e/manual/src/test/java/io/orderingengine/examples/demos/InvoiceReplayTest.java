@@ -51,13 +51,13 @@ final class InvoiceReplayTest {
         .containsSubsequence(
             "sold 3 6 8.35",
             "refunded 1 -1 -1.50",
-            "left out: the wrong sign 1 -1 -1.50",
-            "left out: returned, but never sold 2 -3 -4.50",
-            "left out: no price 1 1 0.00",
-            "left out: a fraction of a penny 1 1 0.00",
-            "left out: no number or date 1 0 0.00",
+            "ignored: returned, but never sold 2 -3 -4.50",
+            "ignored: price has over two decimals 1 1 0.00",
+            "ignored: no price 1 1 0.00",
+            "ignored: invalid quantity 1 -1 -1.50",
+            "ignored: invalid number or date 1 0 0.00",
             "in the file 10 3 0.85",
-            "OK: all rows add up, and match the file: 8.35 sold, 1.50 refunded.");
+            "OK: the audit is clean, and the store matches the file: 8.35 sold, 1.50 refunded.");
   }
 
   @Test
@@ -66,7 +66,7 @@ final class InvoiceReplayTest {
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.lines())
-        .contains("WRONG. Problems found: 1", "- sold: 8.35 in the file, but 4.50 in the rows");
+        .contains("FAILED. Problems found: 1", "- sold: 8.35 in the file, but 4.50 in the store");
   }
 
   @Test
