@@ -178,6 +178,57 @@ public final class Checkout implements Serializable {
     return new Checkout(merged(added));
   }
 
+  /**
+   * Sets the quantity of a product option, as a cart page does. An item keeps its position, its
+   * {@linkplain #itemAtPrice price}, and the total of its discounts and charges. An option that the
+   * checkout lacks is added at the catalog's price.
+   *
+   * @param quantity 0 to {@link #MAX_QUANTITY}; zero removes the item with its price, discounts and
+   *     charges
+   */
+  public Checkout changeQuantity(ProductOptionId optionId, long quantity) {
+    Require.present("optionId", optionId);
+    Require.notNegative("quantity", quantity);
+    if (quantity == 0) {
+      return without(optionId);
+    }
+    if (!contains(optionId)) {
+      return item(optionId, quantity);
+    }
+    var changed = new CheckoutItem(optionId, quantity);
+    List<CheckoutItem> all =
+        fields.items.stream()
+            .map(item -> item.optionId().equals(optionId) ? changed : item)
+            .toList();
+    return new Checkout(fields.with(next -> next.items = all));
+  }
+
+  private Checkout without(ProductOptionId optionId) {
+    List<CheckoutItem> others =
+        fields.items.stream().filter(item -> !item.optionId().equals(optionId)).toList();
+    Set<ProductOptionId> added = new HashSet<>(fields.addedCharges);
+    added.remove(optionId);
+    return new Checkout(
+        fields.with(
+            next -> {
+              next.items = others;
+              next.unitPrices = without(optionId, fields.unitPrices);
+              next.discounts = without(optionId, fields.discounts);
+              next.charges = without(optionId, fields.charges);
+              next.addedCharges = added;
+              if (optionId.equals(fields.droppedCharge)) {
+                next.droppedCharge = null;
+              }
+            }));
+  }
+
+  private static Map<ProductOptionId, Money> without(
+      ProductOptionId optionId, Map<ProductOptionId, Money> amounts) {
+    Map<ProductOptionId, Money> others = new HashMap<>(amounts);
+    others.remove(optionId);
+    return Map.copyOf(others);
+  }
+
   private Fields merged(Collection<CheckoutItem> added) {
     Map<ProductOptionId, CheckoutItem> merged = new LinkedHashMap<>();
     fields.items.forEach(item -> merged.put(item.optionId(), item));
@@ -209,6 +260,11 @@ public final class Checkout implements Serializable {
    */
   public Checkout claimCoupon(CouponId id) {
     return withCoupon(null, Require.present("couponId", id));
+  }
+
+  /** Removes the coupon that {@link #coupon} or {@link #claimCoupon} has applied, if any. */
+  public Checkout removeCoupon() {
+    return withCoupon(null, null);
   }
 
   private Checkout withCoupon(@Nullable IssuedCouponId issued, @Nullable CouponId claimed) {
@@ -543,6 +599,15 @@ public final class Checkout implements Serializable {
   /** Returns one item per product option, in the order in which the options were first added. */
   public List<CheckoutItem> items() {
     return fields.items;
+  }
+
+  /** Returns the quantity of a product option, or zero if the checkout lacks it. */
+  public long quantity(ProductOptionId optionId) {
+    Require.present("optionId", optionId);
+    return fields.items.stream()
+        .filter(item -> item.optionId().equals(optionId))
+        .mapToLong(CheckoutItem::quantity)
+        .sum();
   }
 
   /** Returns the id of the coupon to apply, or null if there is none. */
