@@ -3,12 +3,15 @@ package io.orderingengine.examples.shop;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.examples.shop.storefront.Pricing;
 import io.orderingengine.value.Money;
 import jakarta.annotation.PostConstruct;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +24,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class CatalogInitializer {
-  static final Money DELIVERY = cents(4_00);
+  static final Money DELIVERY = Pricing.DELIVERY;
   private static final String COUPON = "welcome";
   private static final String SCHOOL = "school";
 
@@ -59,10 +62,33 @@ final class CatalogInitializer {
     add(product("Tote bag").option("canvas", cents(15_00), 50));
     Product pencils = add(product("Pencils").option("set of 6", cents(5_00), 100));
     namePlate = add(product("Name plate").option("oak", cents(10_00), 50)).onlyOption().id();
+    addClothes();
     NewCoupon coupon = NewCoupon.of(cents(5_00), 100).minimumOrder(cents(10_00));
     couponId = engine.coupons().create(coupon.externalId(COUPON), COUPON).orElseThrow().id();
     NewCoupon school = NewCoupon.percent(20, 100).forProducts(List.of(notebook.id(), pencils.id()));
     engine.coupons().create(school.externalId(SCHOOL), SCHOOL).orElseThrow();
+  }
+
+  private void addClothes() {
+    addInSizes("Harbor T-shirt", 24_00, "S", "M", "L", "XL");
+    addInSizes("Summit T-shirt", 26_00, "S", "M", "L", "XL");
+    addInSizes("Pocket T-shirt", 22_00, "S", "M", "L", "XL");
+    addInSizes("Everyday hoodie", 54_00, "S", "M", "L", "XL");
+    addInSizes("Zip hoodie", 62_00, "S", "M", "L", "XL");
+    addInSizes("Wool socks", 14_00, "S", "M", "L");
+    addInSizes("Trail socks", 11_00, "S", "M", "L");
+    addInSizes("Field cap", 21_00, "M", "L");
+    addInSizes("Knit beanie", 19_00, "M", "L");
+    addInSizes("Kitchen apron", 32_00, "M", "L");
+    addInSizes("Canvas bag", 28_00, "M", "L");
+  }
+
+  private void addInSizes(String name, long price, String... sizes) {
+    NewProduct product = product(name);
+    for (String size : sizes) {
+      product = product.option(size, cents(price), size.equals("XL") ? 3 : 30);
+    }
+    add(product);
   }
 
   private static NewProduct product(String name) {
@@ -78,6 +104,18 @@ final class CatalogInitializer {
     product
         .options()
         .forEach(option -> initialStock.put(added.option(option.value()).id(), option.stock()));
+    addMissingSkus(engine.catalog().find(added.id()).orElseThrow());
     return added;
+  }
+
+  /** Sets SKUs such as {@code MUG-RED}, also in a database whose products have none. */
+  private void addMissingSkus(Product product) {
+    for (ProductOption option : product.options()) {
+      if (option.externalId() == null) {
+        String sku = (product.name() + " " + option.value()).toUpperCase(Locale.ROOT);
+        // A rejection means that an operator has given this SKU to another option.
+        var unused = engine.catalog().changeOptionExternalId(option.id(), sku.replace(' ', '-'));
+      }
+    }
   }
 }

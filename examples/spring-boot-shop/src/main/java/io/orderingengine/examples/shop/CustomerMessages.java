@@ -1,5 +1,7 @@
 package io.orderingengine.examples.shop;
 
+import static io.orderingengine.examples.shop.storefront.Pricing.dollars;
+
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.OutOfStock;
@@ -7,12 +9,8 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.BelowMinimumOrder;
 import io.orderingengine.examples.shop.DemoCardProvider.CardDeclinedException;
-import io.orderingengine.value.Money;
 import io.orderingengine.value.RejectedException;
 import io.orderingengine.value.Rejection;
-import java.math.BigDecimal;
-import java.text.NumberFormat;
-import java.util.Locale;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
@@ -96,10 +94,5 @@ final class CustomerMessages {
   private String name(ProductOptionId id) {
     ProductOption option = engine.catalog().findOption(id).orElseThrow();
     return engine.catalog().find(option.productId()).orElseThrow().name() + ", " + option.value();
-  }
-
-  static String dollars(Money money) {
-    return NumberFormat.getCurrencyInstance(Locale.US)
-        .format(BigDecimal.valueOf(money.amount(), 2));
   }
 }

@@ -1,9 +1,11 @@
 package io.orderingengine.examples.shop;
 
+import io.orderingengine.examples.shop.storefront.CardProvider;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.value.Money;
 import java.time.Duration;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
@@ -11,7 +13,7 @@ import org.springframework.stereotype.Component;
  * the network, and would use the idempotency key to prevent duplicate charges and refunds.
  */
 @Component
-final class DemoCardProvider implements RefundHandler {
+final class DemoCardProvider implements CardProvider, RefundHandler {
   private static final String GOOD_CARD = "4242";
   private static final String PAYMENT = "card-payment-";
 
@@ -22,10 +24,12 @@ final class DemoCardProvider implements RefundHandler {
 
   /** Charges a card, and returns the payment id. */
   String charge(String card, Money amount, String key) {
-    if (!card.equals(GOOD_CARD)) {
-      throw new CardDeclinedException();
-    }
-    return PAYMENT + key;
+    return tryCharge(card, amount, key).orElseThrow(CardDeclinedException::new);
+  }
+
+  @Override
+  public Optional<String> tryCharge(String card, Money amount, String key) {
+    return card.equals(GOOD_CARD) ? Optional.of(PAYMENT + key) : Optional.empty();
   }
 
   /**

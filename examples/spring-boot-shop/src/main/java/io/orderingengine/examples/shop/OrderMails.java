@@ -4,6 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.OrderingEventHandler;
+import io.orderingengine.examples.shop.storefront.Address;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.user.UserId;
 import java.util.List;
@@ -46,9 +47,9 @@ final class OrderMails implements OrderingEventHandler {
   private void send(OrderingEvent event, String news) {
     OrderId order = Objects.requireNonNull(event.orderId());
     Map<String, String> metadata = engine.orders().metadata(order);
-    if (metadata.containsKey(Cart.EMAIL)) {
-      String body = news.replace("{address}", metadata.getOrDefault(Cart.ADDRESS, "you"));
-      String text = "To %s: Order %s %s".formatted(metadata.get(Cart.EMAIL), order, body);
+    if (metadata.containsKey("email")) {
+      String body = news.replace("{address}", Address.of(metadata).line());
+      String text = "To %s: Order %s %s".formatted(metadata.get("email"), order, body);
       keep(event.id(), new Mail(Objects.requireNonNull(event.userId()), text));
     }
   }
@@ -60,7 +61,7 @@ final class OrderMails implements OrderingEventHandler {
     }
   }
 
-  synchronized List<String> sentTo(UserId user) {
+  public synchronized List<String> sentTo(UserId user) {
     return sent.values().stream().filter(mail -> mail.user().equals(user)).map(Mail::text).toList();
   }
 }

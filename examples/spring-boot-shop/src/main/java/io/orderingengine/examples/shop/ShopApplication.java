@@ -1,6 +1,8 @@
 package io.orderingengine.examples.shop;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.OrderingEventHandler;
+import io.orderingengine.examples.shop.storefront.Pricing;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
@@ -11,7 +13,13 @@ public class ShopApplication {
   public static void main(String[] args) {
     var shop = SpringApplication.run(ShopApplication.class, args);
     String port = shop.getEnvironment().getProperty("local.server.port");
-    System.out.println("The shop is open: http://localhost:" + port);
+    shop.getBean(DemoOrders.class).place();
+    System.out.println("The shop is open: http://localhost:" + port + "/store");
+  }
+
+  @Bean
+  Pricing pricing(OrderingEngine engine, CatalogInitializer catalog) {
+    return new Pricing(engine, catalog.namePlate());
   }
 
   /** Passes each event to both handlers, because the starter calls only the primary one. */

@@ -24,7 +24,9 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class ShopperSimulator {
-  private static final PageRequest ALL = PageRequest.oldestFirst(100);
+  /** The crowd wants only the first products, so that some of them sell out. */
+  private static final PageRequest ON_SALE = PageRequest.oldestFirst(7);
+
   private static final int RUSH_MILLIS = 10_000;
 
   private final OrderingEngine engine;
@@ -48,7 +50,7 @@ final class ShopperSimulator {
     NewUser rich = NewUser.named("Shopper").openingBalance(Money.of(100_00));
     UserId shopper = engine.users().register(rich).orElseThrow().id();
     List<ProductOption> options =
-        engine.catalog().page(ALL).items().stream()
+        engine.catalog().page(ON_SALE).items().stream()
             .flatMap(product -> product.options().stream())
             .toList();
     ProductOption wanted = options.get(random.nextInt(options.size()));

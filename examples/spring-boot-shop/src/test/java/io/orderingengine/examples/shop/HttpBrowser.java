@@ -57,11 +57,11 @@ final class HttpBrowser {
     return send(form(path, fields)).statusCode();
   }
 
-  /** Fills in and sends the checkout form of a cart page. */
-  Tab checkOut(Tab cart, String email, String address) {
-    Map<String, String> fields = new HashMap<>(Map.of("email", email, "address", address));
+  /** Fills in and sends the checkout form of a page. */
+  Tab checkOut(Tab checkout, Map<String, String> typed) {
+    Map<String, String> fields = new HashMap<>(typed);
     HIDDEN
-        .matcher(cart.html())
+        .matcher(checkout.html())
         .results()
         .forEach(found -> fields.put(found.group(1), found.group(2)));
     return post("/store/checkout", fields);

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebDriverException;
@@ -32,6 +34,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class ShopBrowserFixture implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+  /** Starting Chromium is slow, so tests share it. Each shop has its own port and local storage. */
+  private static @Nullable ChromeDriver shared;
+
   private final ConfigurableApplicationContext shop;
   final ChromeDriver browser;
 
@@ -44,8 +49,18 @@ final class ShopBrowserFixture implements AutoCloseable {
     }
     assumeTrue(isInstalled, "no chromium and chromedriver on PATH");
     shop = SpringApplication.run(ShopApplication.class, "--server.port=0");
-    var service = new ChromeDriverService.Builder().usingDriverExecutable(driver.get()).build();
-    var options = new ChromeOptions().setBinary(chromium.get());
+    browser = browser(chromium.get(), driver.get());
+    emulateScreen(1280, "light");
+    String port = shop.getEnvironment().getRequiredProperty("local.server.port");
+    browser.get("http://localhost:" + port + path);
+  }
+
+  private static ChromeDriver browser(File chromium, File driver) {
+    if (shared != null) {
+      return shared;
+    }
+    var service = new ChromeDriverService.Builder().usingDriverExecutable(driver).build();
+    var options = new ChromeOptions().setBinary(chromium);
     options.addArguments(
         "--headless=new",
         "--window-size=1280,900",
@@ -55,9 +70,16 @@ final class ShopBrowserFixture implements AutoCloseable {
     if (System.getProperty("user.name").equals("root")) {
       options.addArguments("--no-sandbox");
     }
-    browser = new ChromeDriver(service, options);
-    String port = shop.getEnvironment().getRequiredProperty("local.server.port");
-    browser.get("http://localhost:" + port + path);
+    shared = new ChromeDriver(service, options);
+    return shared;
+  }
+
+  /** Ends the shared browser. A test class calls this after its last test. */
+  static void quitBrowser() {
+    if (shared != null) {
+      shared.quit();
+      shared = null;
+    }
   }
 
   private static Optional<File> program(String name) {
@@ -68,7 +90,11 @@ final class ShopBrowserFixture implements AutoCloseable {
   }
 
   OrderingEngine engine() {
-    return shop.getBean(OrderingEngine.class);
+    return bean(OrderingEngine.class);
+  }
+
+  <T> T bean(Class<T> type) {
+    return shop.getBean(type);
   }
 
   WebElement find(String selector) {
@@ -77,6 +103,9 @@ final class ShopBrowserFixture implements AutoCloseable {
 
   void click(String selector) {
     until(selector + " can be clicked", () -> find(selector).isEnabled());
+    // The driver would scroll it to the top, under the sticky message.
+    browser.executeScript(
+        "document.querySelector(arguments[0]).scrollIntoView({block: 'center'})", selector);
     find(selector).click();
   }
 
@@ -115,9 +144,21 @@ final class ShopBrowserFixture implements AutoCloseable {
     Files.write(Path.of("target", name + ".png"), browser.getScreenshotAs(OutputType.BYTES));
   }
 
+  /** Saves a screenshot that includes what is below the window. */
+  void screenshotWholePage(String name) throws IOException {
+    Object clip =
+        browser.executeScript(
+            "return {x: 0, y: 0, scale: 1, width: innerWidth, height: document.body.scrollHeight}");
+    Map<String, Object> shot =
+        browser.executeCdpCommand(
+            "Page.captureScreenshot", Map.of("captureBeyondViewport", true, "clip", clip));
+    Files.write(
+        Path.of("target", name + ".png"), Base64.getDecoder().decode((String) shot.get("data")));
+  }
+
   @Override
   public void close() {
-    browser.quit();
+    browser.get("about:blank");
     shop.close();
   }
 }

@@ -18,18 +18,21 @@ import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.support.ui.Select;
 
-/**
- * Tests the storefront in Chromium. Takes about a minute, mostly in the browser. Screenshots are
- * saved as {@code target/shop-*.png}.
- */
+/** Tests the live sale in Chromium. Screenshots are saved as {@code target/shop-*.png}. */
 @Tag("everything")
 final class ShopInBrowserTest {
   private static final String RED_MUG = "[aria-label='Add Mug, red']";
   private static final PageRequest NEWEST = PageRequest.newestFirst(10);
+
+  @AfterAll
+  static void quitBrowser() {
+    ShopBrowserFixture.quitBrowser();
+  }
 
   private static void awaitMessage(ShopBrowserFixture visit, String message) {
     visit.until(message, () -> visit.find("#message").getText().matches(message));

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.examples.shop.ShopController.Storefront;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.Orders;
+import io.orderingengine.value.PageRequest;
 import java.net.InetAddress;
 import org.apache.coyote.AbstractProtocol;
 import org.junit.jupiter.api.Tag;
@@ -38,16 +41,20 @@ final class ShopStartupTest {
   }
 
   @Test
-  void stockIsPreservedAfterRestart() {
+  void stockAndDemoOrdersArePreservedAfterRestart() {
     String database = "kept;DB_CLOSE_DELAY=-1";
     try (var shop = open(database)) {
       ProductOption mug = redMug(shop.getBean(ShopController.class).storefront());
       shop.getBean(OrderingEngine.class).catalog().adjustStock(mug.id(), -30).orElseThrow();
+      shop.getBean(DemoOrders.class).place();
     }
     try (var shop = open(database)) {
       Storefront window = shop.getBean(ShopController.class).storefront();
       assertThat(redMug(window).stock()).isEqualTo(10);
       assertThat(window.shelves()).containsEntry(redMug(window).id(), 40L);
+      shop.getBean(DemoOrders.class).place();
+      Orders orders = shop.getBean(OrderingEngine.class).orders();
+      assertThat(orders.page(OrderQuery.all(), PageRequest.oldestFirst(20)).items()).hasSize(5);
     }
   }
 }

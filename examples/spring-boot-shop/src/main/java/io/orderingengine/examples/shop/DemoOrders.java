@@ -1,0 +1,74 @@
+package io.orderingengine.examples.shop;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.examples.shop.storefront.Address;
+import io.orderingengine.examples.shop.storefront.Pricing;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import java.util.List;
+import java.util.Locale;
+import org.springframework.stereotype.Component;
+
+/** Gives a new shop some orders, so that "My orders" and the console have something to show. */
+@Component
+final class DemoOrders {
+  private static final Address ADA =
+      new Address("Ada Example", "12 Mill Road", "97201", "Portland", "United States");
+  private static final Address GRACE =
+      new Address("Grace Example", "7 Harbor Street", "02110", "Boston", "United States");
+
+  private final OrderingEngine engine;
+  private final Pricing pricing;
+  private final DemoCardProvider cards;
+
+  DemoOrders(OrderingEngine engine, Pricing pricing, DemoCardProvider cards) {
+    this.engine = engine;
+    this.pricing = pricing;
+    this.cards = cards;
+  }
+
+  /** Does nothing if the shop has orders already. */
+  void place() {
+    Orders orders = engine.orders();
+    if (!orders.page(OrderQuery.all(), PageRequest.newestFirst(1)).items().isEmpty()) {
+      return;
+    }
+    OrderId partlyReturned = buy("Ada", ADA, "ZIP-HOODIE-M", "WOOL-SOCKS-M", "FIELD-CAP-M");
+    orders.ship(partlyReturned).orElseThrow();
+    orders
+        .refundItems(partlyReturned, List.of(ReturnedItem.toStock(option("FIELD-CAP-M"), 1)))
+        .orElseThrow();
+    orders.ship(buy("Grace", GRACE, "SUMMIT-T-SHIRT-L", "KNIT-BEANIE-M")).orElseThrow();
+    orders.cancel(buy("Ada", ADA, "HARBOR-T-SHIRT-S")).orElseThrow();
+    buy("Grace", GRACE, "EVERYDAY-HOODIE-L", "TRAIL-SOCKS-L");
+    buy("Ada", ADA, "HARBOR-T-SHIRT-M", "KITCHEN-APRON-M");
+  }
+
+  private OrderId buy(String name, Address address, String... skus) {
+    NewUser customer =
+        NewUser.named(name).externalId("customer:" + name).openingBalance(Money.of(100_00));
+    Checkout cart =
+        Checkout.by(engine.users().register(customer).orElseThrow().id())
+            .metadata("email", name.toLowerCase(Locale.ROOT) + "@example.org");
+    for (String sku : skus) {
+      cart = cart.item(option(sku), 1);
+    }
+    Order order = engine.orders().place(address.addTo(pricing.price(cart, ""))).orElseThrow();
+    String payment = cards.charge("4242", order.toPay(), "order-" + order.id());
+    PaymentEvent received = PaymentEvent.received(payment, order.toPay());
+    return engine.payments().record(order.id(), received).orElseThrow().id();
+  }
+
+  private ProductOptionId option(String sku) {
+    return engine.catalog().findOptionByExternalId(sku).orElseThrow().id();
+  }
+}

@@ -1,0 +1,121 @@
+package io.orderingengine.examples.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WindowType;
+import org.openqa.selenium.support.ui.Select;
+
+/**
+ * Walks through the storefront in Chromium. With {@code -Dscreenshots=true}, it saves each page as
+ * {@code target/store-*.png}.
+ */
+@Tag("everything")
+final class StorefrontInBrowserTest {
+  private final ShopBrowserFixture visit = new ShopBrowserFixture("/");
+
+  @AfterEach
+  void close() {
+    visit.close();
+    ShopBrowserFixture.quitBrowser();
+  }
+
+  @Test
+  void guestBuysCorrectsAndCancelsAndCustomerSeesCreditNote() throws IOException {
+    visit.bean(DemoOrders.class).place();
+    click("#to-store", "Page 1 of 3");
+    look("products");
+    click("[rel=next]", "Page 2 of 3");
+    visit.find("[name=q]").sendKeys("t-shirt");
+    new Select(visit.find("[name=sort]")).selectByValue("LOWEST_PRICE");
+    click(".search button", "Page 1 of 1");
+    click("#products a", "POCKET-T-SHIRT-XL");
+    visit.click(".size:last-child");
+    look("product");
+
+    click("#add", "Pocket T-shirt, XL");
+    visit.find("[name=code]").sendKeys("WELCOME");
+    click("#apply", "$22.36");
+    look("cart");
+    click("#to-checkout", "Delivery address");
+    Map.of(
+            "email",
+            "ada@example.org",
+            "name",
+            "Ada Example",
+            "street",
+            "12 Mill Road",
+            "postcode",
+            "97201",
+            "city",
+            "Portland",
+            "country",
+            "United States")
+        .forEach((name, text) -> visit.find("input[name=" + name + "]").sendKeys(text));
+    look("checkout");
+    click("#place", "Pay by card");
+    look("payment");
+
+    String firstTab = visit.browser.getWindowHandle();
+    String firstOrder = visit.browser.getCurrentUrl();
+    visit.browser.switchTo().newWindow(WindowType.TAB).get(firstOrder);
+    String secondTab = visit.browser.getWindowHandle();
+    visit.browser.switchTo().window(firstTab).navigate().back();
+    click("h2 a[href='/store/cart']", "Your cart");
+    click("[aria-label^='One more']", "$46.12");
+    click("#to-checkout", "Delivery address");
+    click("#place", "Pay by card");
+    visit.browser.switchTo().window(secondTab);
+    click("#pay", "You changed this order.");
+    visit.browser.close();
+    visit.browser.switchTo().window(firstTab);
+
+    click("#decline", "Your card was declined.");
+    visit.browser.executeScript(
+        "const pay = arguments[0]; pay.click(); setTimeout(() => pay.click())", visit.find("#pay"));
+    await("Thank you!");
+    visit.click("summary");
+    visit.find("[name=street]").sendKeys(", Flat 2");
+    look("order");
+    click("#save", "12 Mill Road, Flat 2, 97201");
+    click("#cancel", "Credit note");
+    assertThat(visit.browser.findElements(By.className("credit-note")))
+        .singleElement()
+        .satisfies(note -> assertThat(note.getText()).contains("$46.12", "$3.12 tax"));
+
+    click(".account", "no passwords");
+    visit.find("input[name=name]").sendKeys("Ada");
+    look("login");
+    click("#log-in", "Details and credit note");
+    look("orders");
+    click("article:last-of-type a", "Includes $1.68 tax.");
+    look("credit-note");
+    assertThat(visit.engine().audit().drifts()).isEmpty();
+  }
+
+  private void click(String selector, String expected) {
+    visit.click(selector);
+    await(expected);
+  }
+
+  private void await(String text) {
+    visit.until(text, () -> visit.find("body").getText().contains(text));
+  }
+
+  /** Checks that the page fits a phone and a desktop. */
+  private void look(String page) throws IOException {
+    for (int width : new int[] {375, 1280}) {
+      visit.emulateScreen(width, "light");
+      String fits = "return document.documentElement.scrollWidth <= " + width;
+      assertThat(visit.browser.executeScript(fits)).as(page + " fits " + width).isEqualTo(true);
+      if (Boolean.getBoolean("screenshots")) {
+        visit.screenshotWholePage("store-" + page + "-" + width);
+      }
+    }
+  }
+}

@@ -1,0 +1,222 @@
+package io.orderingengine.examples.shop.storefront;
+
+import static io.orderingengine.order.OrderState.AWAITING_PAYMENT;
+import static io.orderingengine.order.OrderState.AWAITING_SHIPMENT;
+import static io.orderingengine.order.OrderState.CANCELLED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.RejectedException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(OrderingEngineExtension.class)
+final class CartsTest {
+  private static final Address HOME = new Address("Ada", "12 Mill Road", "97201", "Portland", "US");
+
+  private final TestShop shop;
+  private final Orders orders;
+  private final ProductOption lastMug;
+  private final ProductOption plate;
+  private final Carts carts;
+  private final Visit visit = new Visit();
+
+  CartsTest(TestShop shop) {
+    this.shop = shop;
+    orders = shop.engine().orders();
+    lastMug = shop.product("Mug", 30_00, 1);
+    plate = shop.product("Name plate", 10_00, 50);
+    shop.engine().coupons().create(NewCoupon.percent(10, 1).externalId("once")).orElseThrow();
+    carts = new Carts(shop.engine(), new Pricing(shop.engine(), plate.id()));
+  }
+
+  @Test
+  void taxIsDueOnPriceAfterCode() {
+    carts.add(visit, lastMug.id(), 1);
+    carts.enterCode(visit, " ONCE ");
+    assertThat(total()).isEqualTo(27_00 + 2_16 + 4_00);
+
+    carts.enterCode(visit, "");
+    assertThat(total()).isEqualTo(30_00 + 2_40 + 4_00);
+  }
+
+  @Test
+  void removingLastUnitEmptiesCart() {
+    carts.add(visit, plate.id(), 2);
+    carts.add(visit, plate.id(), -3);
+    assertThat(carts.quote(visit)).isEmpty();
+  }
+
+  @Test
+  void cartNamesItemThatIsShort() {
+    carts.add(visit, lastMug.id(), 2);
+    assertThat(Problems.of(carts.quote(visit).orElseThrow()))
+        .singleElement()
+        .asString()
+        .contains("Mug", "has only 1 left.");
+  }
+
+  @Test
+  void engravingIsPricedPerLetter() {
+    carts.add(visit, plate.id(), 1);
+    carts.engrave(visit, "Ada Byron");
+    assertThatThrownBy(() -> carts.engrave(visit, "x".repeat(31)))
+        .isInstanceOf(CustomerException.class);
+
+    Order order = checkOut(form());
+    assertThat(order.items().get(0).unitPrice()).isEqualTo(Money.of(14_00));
+    assertThat(orders.metadata(order.id())).containsEntry("engraving", "Ada Byron");
+  }
+
+  @Test
+  void backKeepsLastUnitAndSingleUseCode() {
+    carts.add(visit, lastMug.id(), 1);
+    carts.enterCode(visit, "once");
+    checkOut(form());
+
+    carts.add(visit, plate.id(), 1);
+    assertThat(checkOut(form()).discountAmount()).isEqualTo(Money.of(4_00));
+    assertThat(states()).containsExactly(CANCELLED, AWAITING_PAYMENT);
+  }
+
+  @Test
+  void doubleClickPlacesOneOrder() {
+    carts.add(visit, lastMug.id(), 1);
+    carts.enterCode(visit, "once");
+    CheckoutForm form = form();
+
+    assertThat(checkOut(form).id()).isEqualTo(checkOut(form).id());
+    assertThat(states()).containsExactly(AWAITING_PAYMENT);
+  }
+
+  @Test
+  void tabsThatSendFirstCheckoutAtOnceLeaveOneUnpaidOrder() {
+    carts.add(visit, plate.id(), 1);
+    List<CheckoutForm> tabs = Stream.generate(this::form).limit(8).toList();
+    var next = new ConcurrentLinkedQueue<>(tabs);
+
+    var unused = shop.raceOrders(tabs.size(), anyone -> checkOut(next.remove()));
+
+    assertThat(states()).hasSize(8).containsOnlyOnce(AWAITING_PAYMENT);
+    assertThat(shop.stock(plate)).isEqualTo(49);
+  }
+
+  @Test
+  void formOfReplacedOrderChangesNothing() {
+    carts.add(visit, lastMug.id(), 1);
+    CheckoutForm first = form();
+    checkOut(first);
+    Order second = checkOut(form());
+
+    assertThat(checkOut(first).state()).isEqualTo(CANCELLED);
+    assertThat(visit.placed).isEqualTo(second.id());
+  }
+
+  @Test
+  void paymentInAnotherTabEndsCart() {
+    carts.add(visit, lastMug.id(), 1);
+    CheckoutForm oldTab = form();
+    Order order = checkOut(form());
+    shop.engine()
+        .payments()
+        .record(order.id(), PaymentEvent.received("webhook", order.toPay()))
+        .orElseThrow();
+
+    assertThat(carts.checkOut(visit, oldTab)).isEmpty();
+    assertThat(states()).containsExactly(AWAITING_SHIPMENT);
+    assertThat(carts.quote(visit)).isEmpty();
+  }
+
+  @Test
+  void newPriceNeedsConsentAndKeepsGuest() {
+    carts.add(visit, lastMug.id(), 1);
+    CheckoutForm shown = form();
+    shop.engine().catalog().changePrice(lastMug.id(), Money.of(31_00)).orElseThrow();
+
+    assertThatThrownBy(() -> checkOut(shown)).isInstanceOf(RejectedException.class);
+    UserId guest = visit.user;
+    assertThat(checkOut(form()).userId()).isEqualTo(guest);
+  }
+
+  @Test
+  void loginReleasesGuestsUnpaidOrder() {
+    carts.add(visit, lastMug.id(), 1);
+    Order asGuest = checkOut(form());
+    carts.logIn(visit, "Ada");
+
+    assertThat(checkOut(form()).userId()).isNotEqualTo(asGuest.userId());
+    assertThat(states()).containsExactly(CANCELLED, AWAITING_PAYMENT);
+  }
+
+  @Test
+  void paidOrderIsChangedOnlyOnRequestAndOnlyIfPointsSuffice() {
+    carts.logIn(visit, "Ada");
+    carts.add(visit, lastMug.id(), 1);
+    carts.enterCode(visit, "once");
+    CheckoutForm oldTab = form();
+    Order paid = orders.pay(checkOut(form()).id()).orElseThrow();
+
+    carts.startChange(visit, paid);
+    assertThatThrownBy(() -> checkOut(oldTab)).isInstanceOf(CustomerException.class);
+    carts.add(visit, plate.id(), 10);
+    assertThatThrownBy(() -> checkOut(form())).isInstanceOf(RejectedException.class);
+    assertThat(states()).containsExactly(AWAITING_SHIPMENT);
+
+    carts.add(visit, plate.id(), -9);
+    assertThat(checkOut(form()).paymentAmount()).isEqualTo(Money.of(36_00 + 2_88 + 4_00));
+    assertThat(states()).containsExactly(CANCELLED, AWAITING_SHIPMENT);
+    assertThat(carts.quote(visit)).isEmpty();
+  }
+
+  @Test
+  void visitSurvivesSerialization() throws Exception {
+    carts.add(visit, plate.id(), 2);
+    carts.enterCode(visit, "once");
+    checkOut(form());
+    var bytes = new ByteArrayOutputStream();
+    try (var out = new ObjectOutputStream(bytes)) {
+      out.writeObject(visit);
+    }
+    try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+      assertThat(carts.quote((Visit) in.readObject())).isEqualTo(carts.quote(visit));
+    }
+  }
+
+  private long total() {
+    return carts.quote(visit).orElseThrow().paymentAmount().amount();
+  }
+
+  /** Returns the form of a checkout page that is shown now. */
+  private CheckoutForm form() {
+    return new CheckoutForm(
+        UUID.randomUUID(), Money.of(total()), "ada@example.org", HOME, visit.changing);
+  }
+
+  private Order checkOut(CheckoutForm form) {
+    return carts.checkOut(visit, form).orElseThrow();
+  }
+
+  private List<OrderState> states() {
+    return orders.page(OrderQuery.all(), PageRequest.oldestFirst(50)).map(Order::state).items();
+  }
+}
