@@ -115,7 +115,7 @@ final class CartsTest {
     List<CheckoutForm> tabs = Stream.generate(this::form).limit(8).toList();
     var next = new ConcurrentLinkedQueue<>(tabs);
 
-    var unused = shop.raceOrders(tabs.size(), anyone -> checkOut(next.remove()));
+    var unused = shop.race(tabs.size()).run(anyone -> checkOut(next.remove()));
 
     assertThat(states()).hasSize(8).containsOnlyOnce(AWAITING_PAYMENT);
     assertThat(shop.stock(plate)).isEqualTo(49);
