@@ -5,7 +5,7 @@ import io.orderingengine.value.Rejection;
 /**
  * The order has none of the products that the coupon is for.
  *
- * @param issuedCouponId the coupon
+ * @param issuedCouponId the coupon; for a code that the user does not hold yet, the campaign's id
  * @param couponId its campaign, whose {@linkplain Coupons#products products} you can show
  */
 public record CouponNotApplicable(IssuedCouponId issuedCouponId, CouponId couponId)

@@ -14,6 +14,7 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.SearchText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -61,7 +62,7 @@ final class Carts {
   private CouponId coupon(String code) {
     return engine
         .coupons()
-        .findByExternalId(code.strip().toLowerCase(Locale.ROOT))
+        .findByExternalId(SearchText.trim(code).toLowerCase(Locale.ROOT))
         .orElseThrow(() -> new CustomerException("There is no code " + code + "."))
         .id();
   }
