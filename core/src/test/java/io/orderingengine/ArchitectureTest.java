@@ -184,8 +184,6 @@ class ArchitectureTest {
           .and()
           .areNotInterfaces()
           .and()
-          .doNotHaveModifier(JavaModifier.SYNTHETIC)
-          .and()
           .areNotEnums()
           .and()
           .haveSimpleNameNotEndingWith("package-info")

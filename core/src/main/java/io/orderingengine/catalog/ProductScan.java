@@ -30,15 +30,14 @@ final class ProductScan {
 
   private static Comparator<Candidate> order(ProductSort sort) {
     Comparator<Candidate> byId = Comparator.comparingLong(one -> one.match.product().id().value());
-    return switch (sort) {
-      case NEWEST ->
-          Comparator.comparing((Candidate one) -> one.match.product().createdAt())
-              .thenComparing(byId)
-              .reversed();
-      case NAME -> Comparator.comparing(Candidate::name).thenComparing(byId);
-      case LOWEST_PRICE ->
-          Comparator.comparing((Candidate one) -> one.match.lowestPrice()).thenComparing(byId);
-    };
+    if (sort == ProductSort.NEWEST) {
+      return Comparator.comparing((Candidate one) -> one.match.product().createdAt())
+          .thenComparing(byId)
+          .reversed();
+    }
+    return sort == ProductSort.NAME
+        ? Comparator.comparing(Candidate::name).thenComparing(byId)
+        : Comparator.comparing((Candidate one) -> one.match.lowestPrice()).thenComparing(byId);
   }
 
   ProductPage in(Catalog catalog) {
