@@ -122,7 +122,7 @@ public interface SqlSyntax {
 
   /**
    * Returns the clause that selects a page. The numbers are literals, because with parameters
-   * PostgreSQL would plan each call anew.
+   * PostgreSQL would replan each call.
    */
   default String pageClause(long offset, int size) {
     return " OFFSET " + offset + " ROWS FETCH FIRST " + size + " ROWS ONLY";

@@ -25,7 +25,7 @@ final class ProductQueries {
   private final String columns;
   private final String joinOptions;
 
-  /** Has no LIMIT parameter, with which PostgreSQL might plan each call anew. */
+  /** Has no LIMIT parameter, with which PostgreSQL might replan each call. */
   private final String selectById;
 
   /** Joins the rows to a page {@code m}. Outer joins force every planner to start at the page. */

@@ -47,7 +47,7 @@ record PackingSlip(
             : MetadataAction.list(address));
   }
 
-  /** The table's header names the order, because a browser repeats it on each further sheet. */
+  /** Returns the items. Their header names the order, and is repeated on each further sheet. */
   private Html items(String title) {
     return tag(
         "table",
