@@ -32,7 +32,7 @@ class TunedPoolRoundTripsTest {
       pool.setMaximumPoolSize(4);
       pool.setAutoCommit(false);
       try (var engine = OrderingEngine.builder().store(JdbiStore.of(pool).build()).build()) {
-        // The lowest count leaves out reserving ids, and replacing the reserved connections.
+        // The lowest count leaves out reserving ids, and opening or replacing connections.
         int lowest = Integer.MAX_VALUE;
         for (int i = 0; i < 50; i++) {
           int before = roundTrips.count();
