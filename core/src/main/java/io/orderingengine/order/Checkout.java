@@ -93,6 +93,7 @@ public final class Checkout implements Serializable {
     Map<ProductOptionId, Money> unitPrices = Map.of();
     @Nullable OrderId replacedOrderId;
     boolean replacesPaidOrder;
+    @Nullable UserId replacedOwnerId;
   }
 
   /** Creates an empty checkout for a user. */
@@ -522,7 +523,20 @@ public final class Checkout implements Serializable {
    * rejected with {@link io.orderingengine.value.KeyReused}.
    */
   public Checkout replacing(OrderId orderId) {
-    return replacing(orderId, /* evenIfPaid= */ false);
+    return replacing(null, orderId, /* evenIfPaid= */ false);
+  }
+
+  /**
+   * Like {@link #replacing}, but for an order of the given user, who need not be this cart's user.
+   * Use it if a guest presses Back and logs in. The units stay reserved, and a payment from the
+   * balance returns to the owner. A code passes to another user only if that user can {@linkplain
+   * #claimCoupon claim} it at that moment.
+   *
+   * <p><b>Take the owner from the session that placed the order.</b> If you take it from a request,
+   * customers can cancel each other's orders.
+   */
+  public Checkout replacingOrderOf(UserId ownerId, OrderId orderId) {
+    return replacing(Require.present("ownerId", ownerId), orderId, /* evenIfPaid= */ false);
   }
 
   /**
@@ -532,16 +546,17 @@ public final class Checkout implements Serializable {
    * kept.
    */
   public Checkout replacingEvenIfPaid(OrderId orderId) {
-    return replacing(orderId, /* evenIfPaid= */ true);
+    return replacing(null, orderId, /* evenIfPaid= */ true);
   }
 
-  private Checkout replacing(OrderId orderId, boolean evenIfPaid) {
+  private Checkout replacing(@Nullable UserId ownerId, OrderId orderId, boolean evenIfPaid) {
     Require.present("orderId", orderId);
     return new Checkout(
         fields.with(
             next -> {
               next.replacedOrderId = orderId;
               next.replacesPaidOrder = evenIfPaid;
+              next.replacedOwnerId = ownerId;
             }));
   }
 
@@ -584,6 +599,11 @@ public final class Checkout implements Serializable {
   /** Returns the id of the order that this one {@linkplain #replacing replaces}, or null. */
   public @Nullable OrderId replacedOrderId() {
     return fields.replacedOrderId;
+  }
+
+  /** Returns the {@linkplain #replacingOrderOf named owner} of the replaced order, or null. */
+  public @Nullable UserId replacedOwnerId() {
+    return fields.replacedOwnerId;
   }
 
   /** Returns whether the replaced order {@linkplain #replacingEvenIfPaid may be paid}. */
@@ -730,6 +750,7 @@ public final class Checkout implements Serializable {
         fields.droppedCharge,
         fields.unitPrices,
         fields.replacedOrderId,
-        fields.replacesPaidOrder);
+        fields.replacesPaidOrder,
+        fields.replacedOwnerId);
   }
 }

@@ -376,6 +376,54 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
   }
 
   @Test
+  @Tag("storage")
+  void guestsOrderServesTheCustomerAfterTheLogin() {
+    UserId bob = user(100);
+    Checkout bobs = withMug().user(bob).fromBalance(Money.of(100)).replacingOrderOf(ada, order);
+    Quote quote = engine.orders().quotePlace(bobs);
+
+    Order next = engine.orders().place(bobs, "k").orElseThrow();
+    reopen();
+
+    assertThat(quote.problems()).isEmpty();
+    assertThat(next.userId()).isEqualTo(bob);
+    assertThat(next.paymentAmount()).isEqualTo(quote.paymentAmount());
+    assertThat(next.discountAmount()).isEqualTo(Money.of(100));
+    assertThat(List.of(balance(ada), balance(bob), codesLeft())).containsExactly(300L, 0L, 0L);
+    assertThat(successors(order)).containsExactly(Map.entry(order, next.id()));
+    assertThat(engine.orders().place(bobs, "k").orElseThrow()).isEqualTo(next);
+    assertRefused(cart(ada, mug, 1).replacing(order), new AlreadyReplaced(order, next.id()));
+
+    engine.orders().cancel(next.id()).orElseThrow();
+    assertThat(place(potCart()).isAccepted()).as("the code and the limit are free").isTrue();
+  }
+
+  @Test
+  void codeOfAnEndedCampaignPassesOnlyToItsOwnUser() {
+    engine.coupons().stopIssuing(code).orElseThrow();
+    Checkout bobs = cart(user(0), pot, 1).replacingOrderOf(ada, order);
+
+    assertThat(engine.orders().quotePlace(withMug().replacingOrderOf(ada, order)).problems())
+        .isEmpty();
+    assertThat(place(bobs.claimCoupon(code)).rejection().map(Rejection::code))
+        .contains("COUPON_NOT_OPEN");
+    assertThat(liveOrders()).containsExactly(order);
+    assertThat(place(bobs).isAccepted()).isTrue();
+  }
+
+  @Test
+  void namedOwnerMustHaveAnUnpaidOrder() {
+    UserId bob = user(0);
+    assertRefused(withMug().replacingOrderOf(bob, order), new OrderNotFound(order));
+    Checkout bobs = cart(bob, mug, 1).replacingOrderOf(ada, order);
+    assertRefused(bobs.replacingEvenIfPaid(order), new OrderNotFound(order));
+
+    payFromBalance();
+
+    assertRefused(bobs, new NotReplaceable(order, OrderState.AWAITING_SHIPMENT));
+  }
+
+  @Test
   void openPaymentIsClosedAndLateMoneyIsRefundedOnce() {
     engine.payments().open(order, "c").orElseThrow();
     Order next = replace();

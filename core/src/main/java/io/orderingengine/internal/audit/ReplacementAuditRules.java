@@ -19,7 +19,7 @@ final class ReplacementAuditRules {
   ReplacementAuditRules(SumComparisons comparisons, StoreQueries queries) {
     this.queries = queries;
     cancelled = comparisons.of("cancellation of replaced order");
-    successors = comparisons.of("same user's successor of order");
+    successors = comparisons.of("successor of replaced order");
   }
 
   void replacements(List<OrderReplacementRow> chunk) {
@@ -27,11 +27,11 @@ final class ReplacementAuditRules {
     for (OrderReplacementRow link : chunk) {
       long id = link.replacedOrderId();
       OrderRow old = orders.get(id);
-      OrderRow next = orders.get(link.orderId());
+
       cancelled.expected(id, 1);
       cancelled.actual(id, old != null && old.status() == OrderStatus.CANCELLED ? 1 : 0);
       successors.expected(id, 1);
-      successors.actual(id, old != null && next != null && old.userId() == next.userId() ? 1 : 0);
+      successors.actual(id, orders.containsKey(link.orderId()) ? 1 : 0);
     }
   }
 

@@ -84,6 +84,7 @@ final class InputEqualityTest {
         Checkout.by(UserId.of(1)).itemAtPrice(MUG, 1, FIVE),
         cart.replacing(OrderId.of(1)),
         cart.replacingEvenIfPaid(OrderId.of(1)),
+        cart.replacingOrderOf(UserId.of(2), OrderId.of(1)),
         cart.addDiscount(FIVE),
         cart.addDiscount(MUG, FIVE),
         cart.addCharge(MUG, FIVE),

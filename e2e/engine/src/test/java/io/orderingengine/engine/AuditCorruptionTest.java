@@ -8,11 +8,9 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.catalog.ProductId;
-import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
-import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.Changes;
@@ -30,8 +28,6 @@ import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TableColumn;
-import io.orderingengine.user.NewUser;
-import io.orderingengine.user.UserId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -374,22 +370,6 @@ class AuditCorruptionTest {
 
     assertThat(drifts(row -> row.equals(link) ? reversed : row))
         .containsExactly(new Drift("cancellation of replaced order", link.orderId(), 0, 1));
-  }
-
-  @Test
-  void successorOfAnotherUserIsReported() {
-    OrderReplacementRow link = rows(Table.ORDER_REPLACEMENTS).get(0);
-    long foreign;
-    try (OrderingEngine engine = OrderingEngine.builder().store(shop).build()) {
-      UserId bob = engine.users().register(NewUser.named("Bob")).orElseThrow().id();
-      ProductOptionId mug = ProductOptionId.of(rows(Table.PRODUCT_OPTIONS).get(0).id());
-      foreign = engine.orders().place(Checkout.by(bob).item(mug, 1)).orElseThrow().id().value();
-    }
-    var wrong =
-        new OrderReplacementRow(link.id(), link.replacedOrderId(), foreign, 1, link.createdAt());
-
-    assertThat(drifts(row -> row.equals(link) ? wrong : row))
-        .containsExactly(new Drift("same user's successor of order", link.replacedOrderId(), 0, 1));
   }
 
   @Test

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A code that both orders use is not released and claimed again, because its campaign may have
  * ended. The cancellation gives it to the customer like a held coupon, and its claim passes to the
- * new order.
+ * new order. An issued coupon cannot change its user, so another user claims the released code.
  *
  * @param keptClaim the claim that passes to the new order, or null
  * @param replacements how many orders this one has replaced in turn
@@ -42,12 +42,13 @@ record ReplacedOrder(
     @Nullable CouponClaimRow keptClaim,
     long replacements) {
 
-  /** Returns null unless the cart's user has the order. */
+  /** Returns null unless the owner that the cart names, or else its user, has the order. */
   static @Nullable ReplacedOrder find(PlaceOrder next, StoreQueries queries) {
     Checkout cart = next.checkout();
     OrderId id = Objects.requireNonNull(cart.replacedOrderId());
     OrderRows rows = queries.order(id.value());
-    if (rows == null || rows.order().userId() != next.userId()) {
+    long owner = cart.replacedOwnerId() == null ? next.userId() : cart.replacedOwnerId().value();
+    if (rows == null || rows.order().userId() != owner) {
       return null;
     }
     // Only the ledger shows a surplus or refunded payment. With the ledger, any change of the order
@@ -57,6 +58,7 @@ record ReplacedOrder(
     CouponClaimRow claim = withClaim.claim();
     boolean keepsClaim =
         claim != null
+            && owner == next.userId()
             && rows.order().status() == OrderStatus.PLACED
             && Objects.equals(claim.orderId(), id.value())
             && uses(cart, claim);
@@ -64,7 +66,7 @@ record ReplacedOrder(
         new OrderCommand<>(
             keepsClaim ? old : withClaim,
             OrderOperation.replace(cart.replacesPaidOrder()),
-            next.scope(),
+            owner,
             next.tracking(),
             OrderChangeOptions.NONE);
     OrderReplacementRow link = Replacements.madeBy(id.value(), queries);
