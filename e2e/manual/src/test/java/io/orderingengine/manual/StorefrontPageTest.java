@@ -68,25 +68,24 @@ final class StorefrontPageTest {
     private static final long serialVersionUID = 1;
 
     Checkout cart = Checkout.byVisitor();
-    OrderId placed; // the order that this cart has become, or null
+    String key = UUID.randomUUID().toString(); // every order form sends it back
 
-    Checkout current() {
-      return placed == null ? cart : cart.replacing(placed);
+    void placed(Order order) {
+      cart = cart.replacingOrderOf(order.userId(), order.id());
+      key = "after-" + order.id();
     }
   }
 
   record OrderForm(String key, Money shown, String address) {}
 
   Quote cartPage(Session session) {
-    return orders.quotePlace(session.current());
+    return orders.quotePlace(session.cart);
   }
 
   Outcome<Order> submit(Session session, OrderForm form) {
-    Checkout cart = session.current().metadata("address", form.address());
+    Checkout cart = session.cart.metadata("address", form.address());
     Outcome<Order> outcome = orders.place(cart.expectPayment(form.shown()), form.key());
-    if (outcome.isAccepted()) {
-      session.placed = outcome.orElseThrow().id();
-    }
+    orders.forUser(cart.userId()).findByKey(session.key).ifPresent(session::placed);
     return outcome;
   }
 
@@ -96,8 +95,8 @@ final class StorefrontPageTest {
     return formFor(cartPage(session));
   }
 
-  private static OrderForm formFor(Quote quote) {
-    return new OrderForm(UUID.randomUUID().toString(), quote.paymentAmount(), "12 Mill Road");
+  private OrderForm formFor(Quote quote) {
+    return new OrderForm(session.key, quote.paymentAmount(), "12 Mill Road");
   }
 
   private Order placeTheLastMug() {
@@ -192,20 +191,51 @@ final class StorefrontPageTest {
     assertThat(submit(session, form).rejection()).contains(rejection);
 
     session.cart = Checkout.by(ada.id()).item(plate.id(), 1);
-    session.placed = null;
+
     assertSold(submit(session, form()).orElseThrow());
     assertThat(myOrders(ada.id())).hasSize(2).contains(paid);
   }
 
   @Test
+  void tabsOnTwoServersPlaceOneOrder() {
+    session.cart = Checkout.by(ada.id()).item(plate.id(), 1);
+    OrderForm form = form();
+    var corrected = new OrderForm(form.key(), form.shown(), "21 Mill Road");
+    var copy = new Session();
+    copy.cart = session.cart;
+    copy.key = session.key;
+
+    JdbiShop.runConcurrently(() -> submit(session, form), () -> submit(copy, corrected));
+
+    assertThat(myOrders(ada.id())).hasSize(1);
+    assertThat(copy.cart).isEqualTo(session.cart);
+    assertSold(submit(session, form()).orElseThrow());
+    assertThat(shop.stock(plate)).isEqualTo(4);
+  }
+
+  @Test
+  void guestGoesBackAndLogsIn() {
+    session.cart = session.cart.item(mug.id(), 1).claimCoupon(code);
+    OrderForm asGuest = form();
+    submitAsGuest(UUID.randomUUID(), "guest@example.com", asGuest).orElseThrow();
+
+    session.cart = session.cart.user(ada.id());
+
+    assertThat(cartPage(session).problems()).isEmpty();
+    Order order = submit(session, form()).orElseThrow();
+    assertThat(order.paymentAmount()).isEqualTo(asGuest.shown());
+    assertThat(myOrders(ada.id())).containsExactly(order);
+    assertSold(order);
+  }
+
+  @Test
   void staleSessionContinuesWithTheSuccessor() {
     Order first = placeTheLastMug();
-    Order second = submit(session, form()).orElseThrow();
-    session.placed = first.id();
+    Order second = orders.place(session.cart).orElseThrow();
 
     var rejection = (AlreadyReplaced) submit(session, form()).rejection().orElseThrow();
-    assertThat(rejection.successorId()).isEqualTo(second.id());
-    session.placed = rejection.successorId();
+    assertThat(rejection).isEqualTo(new AlreadyReplaced(first.id(), second.id()));
+    session.placed(orders.find(rejection.successorId()).orElseThrow());
 
     Order third = submit(session, form()).orElseThrow();
     assertThat(myOrders(ada.id())).containsExactly(third);
@@ -220,18 +250,19 @@ final class StorefrontPageTest {
     }
     assertThat(submit(session, form()).rejection()).containsInstanceOf(TooManyReplacements.class);
 
-    orders.forUser(ada.id()).cancel(session.placed).orElseThrow();
+    orders.forUser(ada.id()).cancel(session.cart.replacedOrderId()).orElseThrow();
 
     assertSold(submit(session, form()).orElseThrow());
   }
 
   @Test
-  void anotherUserOfTheSessionClearsTheOrder() {
+  void cartThatNamesAnotherUsersOrderStartsAgain() {
     Order adas = placeTheLastMug();
-    session.cart = Checkout.by(shop.user("Bob", 0).id()).item(plate.id(), 1);
+    Checkout bobs = Checkout.by(shop.user("Bob", 0).id()).item(plate.id(), 1);
+    session.cart = bobs.replacing(adas.id());
     assertThat(submit(session, form()).rejection()).containsInstanceOf(OrderNotFound.class);
 
-    session.placed = null;
+    session.cart = bobs;
 
     assertSold(submit(session, form()).orElseThrow());
     assertSold(adas);
@@ -247,7 +278,8 @@ final class StorefrontPageTest {
     assertThat(submit(session, corrected).rejection()).containsInstanceOf(KeyReused.class);
     assertThat(orders.forUser(ada.id()).findByKey(old.key())).contains(first);
 
-    Order second = submit(session, new OrderForm("new", old.shown(), "21 Mill Road")).orElseThrow();
+    Order second =
+        submit(session, new OrderForm(session.key, old.shown(), "21 Mill Road")).orElseThrow();
     assertThat(orders.metadata(second.id())).containsEntry("address", "21 Mill Road");
     assertSold(second);
   }
@@ -362,7 +394,7 @@ final class StorefrontPageTest {
     assertSold(first);
 
     session.cart = Checkout.byVisitor().item(plate.id(), 1);
-    session.placed = null;
+
     Order second = submitAsGuest(token, "guest@example.com", form()).orElseThrow();
 
     assertThat(engine.users().search("Guest", 10))

@@ -20,7 +20,7 @@ import org.springframework.web.util.HtmlUtils;
 /** One browser session over HTTP, which keeps its cookie and follows redirects. */
 final class HttpBrowser {
   private static final Pattern HIDDEN =
-      Pattern.compile("type=\"hidden\" name=\"(token|amount|change)\" value=\"([^\"]*)\"");
+      Pattern.compile("type=\"hidden\" name=\"(key|amount)\" value=\"([^\"]*)\"");
 
   private final String address;
   private final HttpClient client =

@@ -1,12 +1,9 @@
 package io.orderingengine.examples.shop.storefront;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Money;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -29,14 +26,15 @@ final class CartController {
 
   @GetMapping("/cart")
   String cart(@SessionAttribute Visit visit, Model model) {
+    Cart cart = carts.refresh(visit);
     carts
-        .quote(visit)
+        .quote(visit, cart)
         .ifPresent(
             quote ->
                 model.addAttribute("quote", quote).addAttribute("problems", Problems.of(quote)));
-    model.addAttribute("units", visit.units()).addAttribute("changing", visit.changing);
-    model.addAttribute("hasCode", visit.cart.claimedCouponId() != null);
-    model.addAttribute("engraving", visit.engraving);
+    model.addAttribute("units", cart.units()).addAttribute("changing", cart.changing());
+    model.addAttribute("hasCode", cart.checkout().claimedCouponId() != null);
+    model.addAttribute("engraving", cart.engraving()).addAttribute("key", cart.key());
     return "cart";
   }
 
@@ -77,27 +75,25 @@ final class CartController {
       @SessionAttribute Visit visit, @RequestParam String name, HttpServletRequest request) {
     carts.logIn(visit, name);
     request.changeSessionId();
-    return visit.units() == 0 ? "redirect:/store/orders" : "redirect:/store/checkout";
+    return visit.cart.units() == 0 ? "redirect:/store/orders" : "redirect:/store/checkout";
   }
 
   @GetMapping("/checkout")
   String checkoutPage(@SessionAttribute Visit visit, Model model) {
     String cart = cart(visit, model);
     model.addAttribute("email", visit.email).addAttribute("address", visit.address);
-    model.addAttribute("token", UUID.randomUUID());
+
     return model.containsAttribute("quote") ? "checkout" : cart;
   }
 
   @PostMapping("/checkout")
   String checkOut(
       @SessionAttribute Visit visit,
-      @RequestParam UUID token,
+      @RequestParam String key,
       @RequestParam Money amount,
       @RequestParam String email,
-      @RequestParam(required = false) @Nullable OrderId change,
       @RequestParam Map<String, String> fields) {
-    var form = new CheckoutForm(token, amount, email.strip(), Address.of(fields), change);
-    return "redirect:/store/orders"
-        + carts.checkOut(visit, form).map(order -> "/" + order.id()).orElse("");
+    var form = new CheckoutForm(key, amount, email.strip(), Address.of(fields));
+    return "redirect:/store/orders/" + carts.checkOut(visit, form).id();
   }
 }

@@ -1,24 +1,20 @@
 package io.orderingengine.examples.shop.storefront;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Order;
 import io.orderingengine.value.Money;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /**
  * What the checkout page sends.
  *
- * @param token random for each page that was shown
+ * @param key the cart's key when the page was shown
  * @param amount the total that the page has shown
- * @param change the paid order that the page offered to change, or null
  */
-record CheckoutForm(
-    UUID token, Money amount, String email, Address address, @Nullable OrderId change) {
-
-  /** Returns the idempotency key: a double click repeats it, and a corrected form does not. */
-  String key() {
-    return UUID.nameUUIDFromBytes(toString().getBytes(UTF_8)).toString();
+record CheckoutForm(String key, Money amount, String email, Address address) {
+  /** Returns false if another tab has sent this key with other details. */
+  boolean matches(Order order, Map<String, String> metadata) {
+    return order.paymentAmount().equals(amount)
+        && email.equals(metadata.get("email"))
+        && address.equals(Address.of(metadata));
   }
 }

@@ -7,7 +7,9 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -39,7 +41,7 @@ final class OrderController {
       @RequestParam(defaultValue = "false") boolean cancelled,
       @RequestParam Optional<String> from,
       Model model) {
-    UserId user = visit.user;
+    UserId user = visit.user();
     if (user != null) {
       PageRequest request = from.map(PageRequest::of).orElse(MyOrders.FIRST_PAGE);
       Page<MyOrders.Entry> page = orders.page(user, cancelled, request);
@@ -53,11 +55,11 @@ final class OrderController {
   @GetMapping("/{id}")
   String show(@SessionAttribute Visit visit, @PathVariable OrderId id, Model model) {
     Order order = find(visit, id);
-    carts.refresh(visit);
+
     model.addAttribute("entry", orders.entries(order.userId(), List.of(order)).get(0));
     model.addAttribute("creditNotes", orders.creditNotes(order));
     model.addAttribute("points", orders.points(order.userId()));
-    model.addAttribute("units", visit.units());
+    model.addAttribute("units", carts.refresh(visit).units());
     return "order";
   }
 
@@ -95,9 +97,12 @@ final class OrderController {
     return "redirect:/store/cart";
   }
 
+  /** Finds an order of the customer, or one that this visit has placed as a guest. */
   private Order find(Visit visit, OrderId id) {
-    return Optional.ofNullable(visit.user)
-        .flatMap(user -> orders.find(user, id))
+    return Stream.of(visit.customer, visit.guest)
+        .filter(Objects::nonNull)
+        .flatMap(user -> orders.find(user, id).stream())
+        .findFirst()
         .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
   }
 }

@@ -21,7 +21,9 @@ final class Pages {
   void prepare(HttpSession session, HttpServletResponse response, Model model) {
     Visit visit = session.getAttribute("visit") instanceof Visit known ? known : new Visit();
     session.setAttribute("visit", visit);
-    model.addAttribute("units", visit.units()).addAttribute("customerName", visit.customerName);
+    model
+        .addAttribute("units", visit.cart.units())
+        .addAttribute("customerName", visit.customerName);
     response.setHeader("Cache-Control", "no-store"); // Back must not show an outdated total
   }
 

@@ -1,5 +1,5 @@
 /**
- * A storefront to copy. Read {@code Visit}, {@code Pricing}, {@code Carts} and {@code MyOrders}
+ * A storefront to copy. Read {@code Cart}, {@code Pricing}, {@code Carts} and {@code MyOrders}
  * first: they hold the logic, and the controllers only call them. The application supplies two
  * beans, a {@code CardProvider} and a {@code Pricing}.
  */

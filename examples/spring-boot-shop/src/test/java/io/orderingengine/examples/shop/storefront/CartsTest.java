@@ -12,6 +12,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
+import io.orderingengine.order.Quote;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
@@ -19,16 +20,11 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.RejectedException;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.ObjectInputStream;
-import java.io.ObjectOutputStream;
 import java.util.List;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.util.SerializationUtils;
 
 @ExtendWith(OrderingEngineExtension.class)
 final class CartsTest {
@@ -64,13 +60,13 @@ final class CartsTest {
   void removingLastUnitEmptiesCart() {
     carts.add(visit, plate.id(), 2);
     carts.add(visit, plate.id(), -3);
-    assertThat(carts.quote(visit)).isEmpty();
+    assertThat(quote(visit)).isEmpty();
   }
 
   @Test
   void cartNamesItemThatIsShort() {
     carts.add(visit, lastMug.id(), 2);
-    assertThat(Problems.of(carts.quote(visit).orElseThrow()))
+    assertThat(Problems.of(quote(visit).orElseThrow()))
         .singleElement()
         .asString()
         .contains("Mug", "has only 1 left.");
@@ -110,15 +106,42 @@ final class CartsTest {
   }
 
   @Test
-  void tabsThatSendFirstCheckoutAtOnceLeaveOneUnpaidOrder() {
+  void serversWithTheirOwnCopiesOfSessionPlaceOneOrder() {
     carts.add(visit, plate.id(), 1);
-    List<CheckoutForm> tabs = Stream.generate(this::form).limit(8).toList();
-    var next = new ConcurrentLinkedQueue<>(tabs);
+    carts.enterCode(visit, "once");
+    CheckoutForm form = form();
 
-    var unused = shop.race(tabs.size()).run(anyone -> checkOut(next.remove()));
+    var unused = shop.race(8).run(anyone -> carts.checkOut(copy(visit), form));
 
-    assertThat(states()).hasSize(8).containsOnlyOnce(AWAITING_PAYMENT);
+    assertThat(states()).containsExactly(AWAITING_PAYMENT);
+    assertThat(checkOut(form).discountAmount()).isEqualTo(Money.of(1_00));
     assertThat(shop.stock(plate)).isEqualTo(49);
+  }
+
+  @Test
+  void cartFindsOrderThatItsSessionHasMissed() {
+    carts.logIn(visit, "Ada");
+    carts.add(visit, lastMug.id(), 1);
+    carts.checkOut(copy(visit), form());
+
+    assertThat(quote(visit).orElseThrow().problems()).isEmpty();
+    checkOut(form());
+    assertThat(states()).containsExactly(CANCELLED, AWAITING_PAYMENT);
+  }
+
+  @Test
+  void secondTabWithAnotherAddressIsShownAgain() {
+    carts.add(visit, lastMug.id(), 1);
+    CheckoutForm first = form();
+    var office = new Address("Ada", "1 High Street", "97201", "Portland", "US");
+    checkOut(first);
+
+    var second = new CheckoutForm(first.key(), first.amount(), first.email(), office);
+    assertThatThrownBy(() -> checkOut(second)).isInstanceOf(CustomerException.class);
+
+    Order order = checkOut(form(visit.address));
+    assertThat(Address.of(orders.metadata(order.id()))).isEqualTo(office);
+    assertThat(states()).containsExactly(CANCELLED, AWAITING_PAYMENT);
   }
 
   @Test
@@ -129,7 +152,7 @@ final class CartsTest {
     Order second = checkOut(form());
 
     assertThat(checkOut(first).state()).isEqualTo(CANCELLED);
-    assertThat(visit.placed).isEqualTo(second.id());
+    assertThat(visit.cart.placed()).isEqualTo(second.id());
   }
 
   @Test
@@ -142,9 +165,9 @@ final class CartsTest {
         .record(order.id(), PaymentEvent.received("webhook", order.toPay()))
         .orElseThrow();
 
-    assertThat(carts.checkOut(visit, oldTab)).isEmpty();
+    assertThat(checkOut(oldTab).id()).isEqualTo(order.id());
     assertThat(states()).containsExactly(AWAITING_SHIPMENT);
-    assertThat(carts.quote(visit)).isEmpty();
+    assertThat(quote(visit)).isEmpty();
   }
 
   @Test
@@ -154,18 +177,33 @@ final class CartsTest {
     shop.engine().catalog().changePrice(lastMug.id(), Money.of(31_00)).orElseThrow();
 
     assertThatThrownBy(() -> checkOut(shown)).isInstanceOf(RejectedException.class);
-    UserId guest = visit.user;
+    UserId guest = visit.user();
     assertThat(checkOut(form()).userId()).isEqualTo(guest);
   }
 
   @Test
-  void loginReleasesGuestsUnpaidOrder() {
+  void loginAfterBackKeepsLastUnitAndSingleUseCode() {
     carts.add(visit, lastMug.id(), 1);
+    carts.enterCode(visit, "once");
     Order asGuest = checkOut(form());
     carts.logIn(visit, "Ada");
+    assertThat(shop.stock(lastMug)).isZero();
 
-    assertThat(checkOut(form()).userId()).isNotEqualTo(asGuest.userId());
+    Order asCustomer = checkOut(form());
+    assertThat(asCustomer.userId()).isNotEqualTo(asGuest.userId());
+    assertThat(asCustomer.paymentAmount()).isEqualTo(asGuest.paymentAmount());
     assertThat(states()).containsExactly(CANCELLED, AWAITING_PAYMENT);
+  }
+
+  @Test
+  void nextCustomerOfBrowserGetsEmptyCart() {
+    carts.logIn(visit, "Ada");
+    carts.add(visit, lastMug.id(), 1);
+    checkOut(form());
+
+    carts.logIn(visit, "Grace");
+
+    assertThat(quote(visit)).isEmpty();
   }
 
   @Test
@@ -173,8 +211,9 @@ final class CartsTest {
     carts.logIn(visit, "Ada");
     carts.add(visit, lastMug.id(), 1);
     carts.enterCode(visit, "once");
+    Order placed = checkOut(form());
     CheckoutForm oldTab = form();
-    Order paid = orders.pay(checkOut(form()).id()).orElseThrow();
+    Order paid = orders.pay(placed.id()).orElseThrow();
 
     carts.startChange(visit, paid);
     assertThatThrownBy(() -> checkOut(oldTab)).isInstanceOf(CustomerException.class);
@@ -185,35 +224,34 @@ final class CartsTest {
     carts.add(visit, plate.id(), -9);
     assertThat(checkOut(form()).paymentAmount()).isEqualTo(Money.of(36_00 + 2_88 + 4_00));
     assertThat(states()).containsExactly(CANCELLED, AWAITING_SHIPMENT);
-    assertThat(carts.quote(visit)).isEmpty();
+    assertThat(quote(visit)).isEmpty();
   }
 
-  @Test
-  void visitSurvivesSerialization() throws Exception {
-    carts.add(visit, plate.id(), 2);
-    carts.enterCode(visit, "once");
-    checkOut(form());
-    var bytes = new ByteArrayOutputStream();
-    try (var out = new ObjectOutputStream(bytes)) {
-      out.writeObject(visit);
-    }
-    try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
-      assertThat(carts.quote((Visit) in.readObject())).isEqualTo(carts.quote(visit));
-    }
+  /** Returns the session as another server reads it from a session store. */
+  private static Visit copy(Visit visit) {
+    return SerializationUtils.clone(visit);
+  }
+
+  private Optional<Quote> quote(Visit visit) {
+    return carts.quote(visit, carts.refresh(visit));
   }
 
   private long total() {
-    return carts.quote(visit).orElseThrow().paymentAmount().amount();
+    return quote(visit).orElseThrow().paymentAmount().amount();
   }
 
   /** Returns the form of a checkout page that is shown now. */
   private CheckoutForm form() {
-    return new CheckoutForm(
-        UUID.randomUUID(), Money.of(total()), "ada@example.org", HOME, visit.changing);
+    return form(HOME);
+  }
+
+  private CheckoutForm form(Address address) {
+    Money total = Money.of(total());
+    return new CheckoutForm(visit.cart.key(), total, "ada@example.org", address);
   }
 
   private Order checkOut(CheckoutForm form) {
-    return carts.checkOut(visit, form).orElseThrow();
+    return carts.checkOut(visit, form);
   }
 
   private List<OrderState> states() {
