@@ -17,6 +17,8 @@
   <properties>
     <!-- The demos need this module. -->
     <compile.phase>compile</compile.phase>
+    <!-- The length of a run against the books. .ci/soak doubles it. -->
+    <books.steps>75</books.steps>
     <javadoc.optional>**/database/**,**/rows/**,**/sql/**,**/transaction/**</javadoc.optional>
   </properties>
 
@@ -210,6 +212,7 @@
         <configuration>
           <systemPropertyVariables>
             <books.seeds>1</books.seeds>
+            <books.steps>${books.steps}</books.steps>
             <java.util.logging.config.file>../.mvn/test-logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>

@@ -22,6 +22,9 @@
     <mysql.url />
     <!-- .ci/soak repeats jpa-shop-3 on the newest Spring Boot 3. -->
     <jpa-shop-3.boot>${spring-boot-oldest.version}</jpa-shop-3.boot>
+    <!-- The tag of the tests that jpa-shop-3 leaves to jpa-shop-4 -->
+    <jpa-shop-3.left-out>newest-boot</jpa-shop-3.left-out>
+    <stripe-shop.boot>${spring-boot-4.version}</stripe-shop.boot>
   </properties>
 
   <dependencies>
@@ -86,4 +89,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- For .ci/soak applications: repeats on Spring Boot 3 what .ci/run tests only on Spring Boot 4. -->
+    <profile>
+      <id>spring-boot-3</id>
+      <properties>
+        <jpa-shop-3.left-out>nothing</jpa-shop-3.left-out>
+        <stripe-shop.boot>${spring-boot-oldest.version}</stripe-shop.boot>
+      </properties>
+    </profile>
+  </profiles>
 </project>

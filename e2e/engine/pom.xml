@@ -136,7 +136,7 @@
       <id>everything</id>
       <properties>
         <!-- These tests run long enough for the optimizing compiler. -->
-        <argLine />
+        <argLine>-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
         <simulation.seeds>300</simulation.seeds>
         <repayments.seeds>30</repayments.seeds>
       </properties>

@@ -477,7 +477,7 @@ public abstract class CommandContractSuite {
 
     @Override
     protected int orders() {
-      return sequences() / 20;
+      return Math.max(1, sequences() / 20);
     }
   }
 

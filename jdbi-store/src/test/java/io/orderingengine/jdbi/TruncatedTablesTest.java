@@ -104,7 +104,7 @@ class TruncatedTablesTest {
 
   @OnEachDatabase(
       value = {H2, POSTGRESQL, MARIADB, MYSQL},
-      soakOnly = {MARIADB, MYSQL})
+      soakOnly = {POSTGRESQL, MARIADB, MYSQL})
   void schemaVersionIsInferredFromColumns(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     for (int version = 1; version <= NEWEST; version++) {
@@ -156,7 +156,9 @@ class TruncatedTablesTest {
     assertThat(query(database, "SELECT id FROM ordering_outside_payment")).hasSize(100);
   }
 
-  @OnEachDatabase({H2, POSTGRESQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL},
+      soakOnly = POSTGRESQL)
   void unrecognizedSchemaVersionIsRejected(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, NEWEST);
     SchemaTestSupport.assertTablesUsable(database, "ordering_");

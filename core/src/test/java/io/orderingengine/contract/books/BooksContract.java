@@ -20,12 +20,15 @@ import org.junit.jupiter.api.Test;
 /**
  * Runs a few days of random shop activity, and compares the engine's histories, totals and
  * statements with independently computed values (the "books"). {@code -Dbooks.seeds=N} sets the
- * number of seeds, and {@code -Dbooks.from=SEED} sets the first seed.
+ * number of seeds, {@code -Dbooks.from=SEED} the first seed, and {@code -Dbooks.steps=N} the length
+ * of each run.
  */
 @Tag("storage")
 public abstract class BooksContract {
-  private static final int STEPS = 150;
+  private static final int DEFAULT_STEPS = 150;
+  private static final int STEPS = Integer.getInteger("books.steps", DEFAULT_STEPS);
   private static final int STEPS_PER_CHECK = 75;
+  private static final int DEFAULT_DAYS = 4;
 
   /** The number of seeds, from 1, in which every {@link TradeSituation} occurs. */
   private static final int COVERING_SEEDS = 8;
@@ -88,7 +91,7 @@ public abstract class BooksContract {
           OrderingEngine late = OrderingEngine.builder().store(store).clock(behind).build()) {
         var trade = new ChargesTrade(seed, List.of(one, late), clock);
         try {
-          trade.run();
+          trade.run(Math.max(2, STEPS * DEFAULT_DAYS / DEFAULT_STEPS));
         } catch (AssertionError | RuntimeException failure) {
           throw new AssertionError(
               "-Dbooks.from=%s: %s\n%s"
@@ -176,7 +179,7 @@ public abstract class BooksContract {
       RandomShopActivity activity, List<ShopFacade> shops, BooksVerifier check) {
     for (int step = 1; step <= STEPS; step++) {
       activity.step(shops, ApiVersion.CURRENT);
-      if (step % STEPS_PER_CHECK == 0) {
+      if (step % STEPS_PER_CHECK == 0 || step == STEPS) {
         check.run();
       }
     }

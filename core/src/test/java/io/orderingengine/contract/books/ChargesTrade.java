@@ -39,7 +39,6 @@ final class ChargesTrade {
   /** How far the second engine's clock is behind. */
   static final Duration SKEW = Duration.ofHours(1);
 
-  private static final int DAYS = 4;
   private static final int STEPS_PER_DAY = 25;
 
   final List<String> calls = new ArrayList<>();
@@ -73,9 +72,9 @@ final class ChargesTrade {
     }
   }
 
-  void run() {
+  void run(int dayCount) {
     days.put(today.minusDays(1), Charges.ZERO);
-    for (int day = 0; day < DAYS; day++) {
+    for (int day = 0; day < dayCount; day++) {
       today = TradeBooks.DAY.plusDays(day);
       clock.set(today.atTime(isAtMidnight ? 0 : 9, 30).toInstant(UTC));
       days.put(today, Charges.ZERO);

@@ -7,6 +7,8 @@ import io.orderingengine.contract.support.InterceptingRows;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,10 +57,36 @@ public abstract class ModelContract {
     long from = Long.getLong("model.from", 1);
     long end = from + sequences();
     LongStream.range(from, end).forEach(seed -> assertEqual(seed, comparison));
+    for (long seed : rarestFirst(end, answers)) {
+      if (coversNewResult(seed, answers)) {
+        assertEqual(seed, comparison);
+      }
+    }
+    // A store that lacks some calls may need further seeds.
     LongStream.range(end, end + RARE_SEQUENCES)
+        .takeWhile(seed -> !answers.containsAll(RESULT_KINDS))
         .filter(seed -> coversNewResult(seed, answers))
         .forEach(seed -> assertEqual(seed, comparison));
     assertThat(answers).as("answers that were met").containsAll(RESULT_KINDS);
+  }
+
+  /**
+   * Returns seeds that together produce the kinds of results that are not covered yet. The seeds of
+   * the rarest kinds come first, because they make many of the others unnecessary.
+   */
+  private static Deque<Long> rarestFirst(long from, Set<String> covered) {
+    Set<String> missing = new HashSet<>(RESULT_KINDS);
+    missing.removeAll(covered);
+    Deque<Long> seeds = new ArrayDeque<>();
+    for (long seed = from; seed < from + RARE_SEQUENCES && !missing.isEmpty(); seed++) {
+      if (missing.removeAll(
+          ModelComparison.modelResults(CallSequenceGenerator.of(seed))
+              .map(ModelContract::kind)
+              .collect(Collectors.toSet()))) {
+        seeds.addFirst(seed);
+      }
+    }
+    return seeds;
   }
 
   /**

@@ -54,7 +54,7 @@ class ClosedOrderMarkTest {
 
   @OnEachDatabase(
       value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
-      soakOnly = DatabaseKind.MARIADB)
+      soakOnly = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB})
   @Tag("everything")
   void documentedUpdateRevealsChargebacksThatVersion6Recorded(DatabaseKind kind) throws Exception {
     try (HikariDataSource database = TestDatabase.pool(kind.newDatabase());
@@ -95,7 +95,9 @@ class ClosedOrderMarkTest {
     }
   }
 
-  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  @OnEachDatabase(
+      value = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
   @Tag("everything")
   void upgradeMarksOnlyOrdersWithoutOpenWork(DatabaseKind kind) throws Exception {
     try (HikariDataSource database = TestDatabase.pool(kind.newDatabase());

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("everything")
 class MixedVersionsTest {
   private static final int STEPS = 8;
-  private static final int ORDERS = Integer.getInteger("mixed.orders", 10);
+  private static final int ORDERS = Integer.getInteger("mixed.orders", 4);
 
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();

@@ -20,12 +20,9 @@ import org.junit.jupiter.api.Tag;
 class OutdatedProcessTest {
   private static final String OLD_RELEASE = "v4";
 
-  @OnEachDatabase({
-    DatabaseKind.H2,
-    DatabaseKind.POSTGRESQL,
-    DatabaseKind.MARIADB,
-    DatabaseKind.MYSQL
-  })
+  @OnEachDatabase(
+      value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
   void commandsFailAndChangeNothingAfterUpgrade(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     List<String> upgraded = new ArrayList<>();

@@ -106,7 +106,7 @@ class RefundsAfterUpgradeTest {
 
   @OnEachDatabase(
       value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
-      soakOnly = DatabaseKind.MARIADB)
+      soakOnly = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB})
   void documentedUpdateCapsWhatVersion8Stored(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     long order = chargedBackByVersion5(database, 100);

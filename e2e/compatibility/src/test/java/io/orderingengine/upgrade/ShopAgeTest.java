@@ -46,7 +46,9 @@ class ShopAgeTest {
     softly.assertAll();
   }
 
-  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MYSQL})
+  @OnEachDatabase(
+      value = {DatabaseKind.POSTGRESQL, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.POSTGRESQL)
   void stockLevelDoesNotReadEveryOrderOfAShopThatRecordsNoShipments(DatabaseKind kind) {
     var shop = new AgedShop(kind, 10_000, 100);
     DataSource database = shop.create();

@@ -53,7 +53,7 @@ class UntrackedRefundsTest {
 
   @OnEachDatabase(
       value = {H2, POSTGRESQL, MARIADB, MYSQL},
-      soakOnly = MYSQL)
+      soakOnly = {POSTGRESQL, MYSQL})
   void remainderIsRefundedOnceAfterUpgradeFromSchemaVersion4(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     List<Long> orders;

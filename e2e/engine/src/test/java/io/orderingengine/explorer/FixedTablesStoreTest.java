@@ -30,17 +30,26 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a released call needs no table or column that is newer than the call. */
 class FixedTablesStoreTest {
+  /** Version 7 lies between two versions that are explored, so only longer runs include it. */
+  static IntStream exploredVersions() {
+    boolean isLong =
+        Boolean.getBoolean("tests.full") || Integer.getInteger("explorer.depth") != null;
+    return isLong ? IntStream.of(6, 7) : IntStream.of(6);
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {6, 7})
+  @MethodSource("exploredVersions")
   @Tag("everything")
   void releasedCallsKeepTheShopkeepersRules(int version) {
     var explorer = new Explorer(() -> new FixedTablesStore(version));

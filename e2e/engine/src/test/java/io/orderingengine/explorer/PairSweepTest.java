@@ -22,16 +22,23 @@ class PairSweepTest {
   @Test
   @Tag("everything")
   void inMemory() {
-    assertThat(new PairSweep(new MemoryStage()).run(ALL_STARTS, sample(600))).isEmpty();
+    assertThat(
+            new PairSweep(new MemoryStage())
+                .run(ALL_STARTS, sample(Boolean.getBoolean("tests.full") ? 600 : 200)))
+        .isEmpty();
   }
 
-  @OnEachDatabase({H2, POSTGRESQL, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MYSQL},
+      soakOnly = MYSQL)
   @Tag("everything")
   void inOwnTransactions(DatabaseKind kind) {
     sweep(kind, false);
   }
 
-  @OnEachDatabase({H2, POSTGRESQL, MYSQL})
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MYSQL},
+      soakOnly = {H2, POSTGRESQL})
   @Tag("everything")
   void inJoinedTransactions(DatabaseKind kind) {
     sweep(kind, true);

@@ -25,6 +25,6 @@ class H2InMemoryContractTest extends StoreContractSuite {
 
   @Override
   protected int sequences() {
-    return 20;
+    return ContractSizes.SEQUENCES;
   }
 }

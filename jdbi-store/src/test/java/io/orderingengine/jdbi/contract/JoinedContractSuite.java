@@ -30,6 +30,6 @@ abstract class JoinedContractSuite extends CommandContractSuite {
 
   @Override
   protected int sequences() {
-    return 20;
+    return ContractSizes.SEQUENCES;
   }
 }

@@ -24,6 +24,6 @@ class MariaDbContractTest extends StoreContractSuite {
 
   @Override
   protected int sequences() {
-    return 20;
+    return ContractSizes.SEQUENCES;
   }
 }

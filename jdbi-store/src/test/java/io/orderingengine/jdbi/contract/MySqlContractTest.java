@@ -26,6 +26,6 @@ class MySqlContractTest extends StoreContractSuite {
 
   @Override
   protected int sequences() {
-    return 20;
+    return ContractSizes.SEQUENCES;
   }
 }

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Runs the store contract on PostgreSQL. */
+/** Runs the storage tests on PostgreSQL. {@code .ci/soak contract} runs the whole contract. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("selection-in-verify")
+@Tag("selection-in-ci")
 class PostgreSqlContractTest extends StoreContractSuite {
   static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();
 
@@ -26,6 +26,6 @@ class PostgreSqlContractTest extends StoreContractSuite {
 
   @Override
   protected int sequences() {
-    return 20;
+    return ContractSizes.SEQUENCES;
   }
 }

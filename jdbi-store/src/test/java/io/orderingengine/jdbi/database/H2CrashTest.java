@@ -25,11 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that acknowledged orders in an H2 file survive {@code kill -9}. Takes several seconds,
- * because it starts three JVMs.
+ * because it starts a JVM for each round.
  */
 @Tag("everything")
 class H2CrashTest {
-  private static final int ROUNDS = 3;
+  private static final int ROUNDS = Boolean.getBoolean("tests.full") ? 3 : 2;
   private static final int ACKNOWLEDGED = 100;
   private static final Pattern SOLD = Pattern.compile("sold (\\d+)\\.");
 

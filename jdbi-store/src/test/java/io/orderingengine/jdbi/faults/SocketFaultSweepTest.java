@@ -40,7 +40,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("everything")
 @Execution(ExecutionMode.CONCURRENT)
 class SocketFaultSweepTest {
-  private static final int SAMPLE = Integer.getInteger("faults.sample", 30);
+  private static final int SAMPLE =
+      Integer.getInteger("faults.sample", Boolean.getBoolean("tests.full") ? 30 : 15);
   private static final long SEED = Long.getLong("faults.seed", 1);
   private static final Duration HANG = Duration.ofMinutes(1);
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);

@@ -44,7 +44,7 @@ class TwoProcessesTest {
 
   @OnEachDatabase(
       value = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
-      soakOnly = DatabaseKind.MARIADB)
+      soakOnly = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB})
   void concurrentSalesStayConsistent(DatabaseKind kind) throws Exception {
     DataSource database = DatabaseKind.at(kind.url());
     String prefix = kind.newPrefix();

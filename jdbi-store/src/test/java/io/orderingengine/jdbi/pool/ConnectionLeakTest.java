@@ -98,7 +98,9 @@ class ConnectionLeakTest {
     assertStillSells();
   }
 
-  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_PLAIN_URL})
+  @OnEachDatabase(
+      value = {DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_PLAIN_URL},
+      soakOnly = DatabaseKind.MYSQL)
   void connectionIsNotLeakedIfTriggerFails(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();

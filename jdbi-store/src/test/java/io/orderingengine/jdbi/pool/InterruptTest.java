@@ -54,7 +54,9 @@ class InterruptTest {
         H2Databases.dataSource("async:" + folder.resolve("shop") + ";WRITE_DELAY=0"));
   }
 
-  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  @OnEachDatabase(
+      value = {DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
   void checkoutsSucceedDespiteRandomInterruptsOnInnoDb(DatabaseKind kind) throws Exception {
     assertCheckoutsSurviveInterrupts(kind.newDatabase());
   }

@@ -33,12 +33,9 @@ class AccountQueriesTest {
   private final SettableClock clock = SettableClock.at(START);
 
   /** Counts statements, because each round trip has at least one. */
-  @OnEachDatabase({
-    DatabaseKind.H2,
-    DatabaseKind.POSTGRESQL,
-    DatabaseKind.MARIADB,
-    DatabaseKind.MYSQL
-  })
+  @OnEachDatabase(
+      value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
   void costDoesNotGrowWithTheNumberOfInvoices(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();

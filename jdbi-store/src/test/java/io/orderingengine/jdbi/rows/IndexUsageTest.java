@@ -405,6 +405,7 @@ class IndexUsageTest {
   }
 
   @Test
+  @Tag("soak")
   void statementsUseIndexesOnH2() throws SQLException {
     Connection connection = H2Databases.dataSource("mem:indexes").getConnection();
     var plans = new H2Plans(connection);

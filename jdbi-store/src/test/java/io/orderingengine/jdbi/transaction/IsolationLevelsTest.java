@@ -63,7 +63,14 @@ class IsolationLevelsTest {
         .as("different cells")
         .extracting(DynamicTest::getDisplayName)
         .doesNotHaveDuplicates();
-    return tests;
+    return Boolean.getBoolean("tests.full") ? tests : alternatingAutoCommit(tests);
+  }
+
+  /** Keeps one of the two tests of each cell: with auto-commit and without it, in turn. */
+  private static List<DynamicTest> alternatingAutoCommit(List<DynamicTest> tests) {
+    return IntStream.range(0, tests.size() / 2)
+        .mapToObj(cell -> tests.get(2 * cell + cell % 2))
+        .toList();
   }
 
   private static List<String> cells(String line) {

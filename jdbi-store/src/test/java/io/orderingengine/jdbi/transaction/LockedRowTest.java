@@ -69,7 +69,7 @@ class LockedRowTest {
     }
   }
 
-  @OnEachDatabase
+  @OnEachDatabase(soakOnly = DatabaseKind.MARIADB)
   void lockedRowDoesNotDelayUnrelatedCommands(DatabaseKind database) throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 1_000_000);
         OrderingEngine engine =

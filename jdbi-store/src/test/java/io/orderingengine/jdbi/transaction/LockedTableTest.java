@@ -51,7 +51,9 @@ class LockedTableTest {
     }
   }
 
-  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  @OnEachDatabase(
+      value = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
   void lockedTableDoesNotBlockUnrelatedCommands(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore store =

@@ -78,7 +78,9 @@ class LostCommitsRaceTest {
     }
   }
 
-  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  @OnEachDatabase(
+      value = {DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = DatabaseKind.MARIADB)
   void eachCheckoutIsCommittedOnceOnInnoDb(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();

@@ -249,7 +249,9 @@ class MetadataInTransactionsTest {
     assertThat(shop.rows(Table.ORDERS)).hasSize(1);
   }
 
-  @OnEachDatabase({POSTGRESQL, MYSQL_PLAIN_URL})
+  @OnEachDatabase(
+      value = {POSTGRESQL, MYSQL_PLAIN_URL},
+      soakOnly = POSTGRESQL)
   void erasureClearsTenThousandOrders(DatabaseKind kind) {
     open(kind);
     for (int batch = 0; batch < 20; batch++) {

@@ -129,13 +129,21 @@ class GeneratedShopsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "COUPON_BESIDE_FEE, 1",
     "COUPON_BESIDE_FEE, 2",
+    "POINTS_IN_DISCOUNT, 5",
+    "POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS, 7"
+  })
+  @Tag("soak")
+  void ordersAreImportedCorrectlyWithFurtherSeeds(Bookkeeping bookkeeping, long seed) {
+    ordersAreImportedCorrectlyWhenAmountsAreEqualByChance(bookkeeping, seed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "COUPON_BESIDE_FEE, 1",
     "COUPON_IN_DISCOUNT, 3",
     "POINTS_IN_DISCOUNT, 4",
-    "POINTS_IN_DISCOUNT, 5",
-    "POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS, 6",
-    "POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS, 7"
+    "POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS, 6"
   })
   void ordersAreImportedCorrectlyWhenAmountsAreEqualByChance(Bookkeeping bookkeeping, long seed) {
     var random = new Random(seed);

@@ -25,6 +25,7 @@ import org.hibernate.tool.schema.internal.DefaultSchemaFilter;
 import org.hibernate.tool.schema.internal.DefaultSchemaFilterProvider;
 import org.hibernate.tool.schema.spi.SchemaFilter;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Uses the MySQL server at {@code mysql.url} if that system property is set, and otherwise H2.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("newest-boot")
 class StartupTests {
   private static final String WARNING = "the ordering engine's tables keep their rows";
   private static final String ENGINE_TABLE_DDL = "(create|alter|drop) table (if exists )?ordering_";
