@@ -399,6 +399,19 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
   }
 
   @Test
+  void doubleClickAfterTheLoginIsAReplayWhileTheSessionStillNamesTheGuest() {
+    Checkout bobs = withMug().user(user(300));
+    Order next = engine.orders().place(bobs.replacingOrderOf(ada, order), "k").orElseThrow();
+    Checkout second = bobs.replacingOrderOf(ada, next.id());
+
+    Outcome<Order> again = engine.orders().place(second, "k");
+
+    assertThat(again.orElseThrow()).isEqualTo(next);
+    assertThat(again.wasReplayed()).isTrue();
+    assertRejected(() -> engine.orders().place(second, "other"), new OrderNotFound(next.id()));
+  }
+
+  @Test
   void codeOfAnEndedCampaignPassesOnlyToItsOwnUser() {
     engine.coupons().stopIssuing(code).orElseThrow();
     Checkout bobs = cart(user(0), pot, 1).replacingOrderOf(ada, order);

@@ -7,13 +7,17 @@ import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.NotFoundCommand;
 import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.Quote;
+import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.List;
@@ -36,14 +40,26 @@ public final class ReplaceOrder implements IdempotentCommand<Order> {
   /** Looks up the order that the cart replaces, and returns the command. */
   public static Command<Order> of(PlaceOrder next, @Nullable String key, StoreQueries queries) {
     ReplacedOrder old = ReplacedOrder.find(next, queries);
+    UniqueKey<CommandKeyRow> used =
+        key == null ? null : Table.COMMAND_KEYS.key(next.scope(), next.kind(), key);
+    if (old == null && used != null && namesItsResult(next.checkout(), used, queries)) {
+      old = ReplacedOrder.find(next, next.userId(), queries);
+    }
     if (old == null) {
-      return new NotFoundCommand<>(
-          next.kind(),
-          notFound(next),
-          key == null ? null : Table.COMMAND_KEYS.key(next.scope(), next.kind(), key));
+      return new NotFoundCommand<>(next.kind(), notFound(next), used);
     }
     var command = new ReplaceOrder(old, next);
     return key == null ? command : new KeyedCommand<>(command, key);
+  }
+
+  /**
+   * Returns whether the cart names the order that its key has created. After a double click, the
+   * session may hold that order's id together with the previous order's owner.
+   */
+  private static boolean namesItsResult(
+      Checkout cart, UniqueKey<CommandKeyRow> key, StoreQueries queries) {
+    CommandKeyRow used = queries.find(key);
+    return used != null && OrderId.of(used.resultId()).equals(cart.replacedOrderId());
   }
 
   /** Looks up the order that the cart replaces, and returns the command that only quotes it. */

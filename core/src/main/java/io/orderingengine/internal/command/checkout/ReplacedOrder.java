@@ -21,6 +21,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Rejection;
 import java.util.List;
 import java.util.Objects;
@@ -44,10 +45,15 @@ record ReplacedOrder(
 
   /** Returns null unless the owner that the cart names, or else its user, has the order. */
   static @Nullable ReplacedOrder find(PlaceOrder next, StoreQueries queries) {
+    UserId named = next.checkout().replacedOwnerId();
+    return find(next, named == null ? next.userId() : named.value(), queries);
+  }
+
+  /** Returns null unless the given user has the order. */
+  static @Nullable ReplacedOrder find(PlaceOrder next, long owner, StoreQueries queries) {
     Checkout cart = next.checkout();
     OrderId id = Objects.requireNonNull(cart.replacedOrderId());
     OrderRows rows = queries.order(id.value());
-    long owner = cart.replacedOwnerId() == null ? next.userId() : cart.replacedOwnerId().value();
     if (rows == null || rows.order().userId() != owner) {
       return null;
     }
