@@ -89,6 +89,7 @@ public final class ChosenCoupon {
   }
 
   private final long userId;
+  private final @Nullable CouponId typed;
   private final DecisionContext context;
   private @Nullable IssuedCouponId id;
   private @Nullable IssuedCouponRow issued;
@@ -104,6 +105,7 @@ public final class ChosenCoupon {
    */
   public ChosenCoupon(Choice choice, long userId, DecisionContext context) {
     this.userId = userId;
+    typed = choice.claimed;
     this.context = context;
     if (choice.held != null) {
       id = choice.held;
@@ -191,8 +193,20 @@ public final class ChosenCoupon {
     IssuedCouponRow used = issued.with(IssuedCouponStatus.USED, context.now());
     if (issuer == null) {
       context.update(Table.ISSUED_COUPONS, issued, used);
+      guardTypedCode();
     } else {
       issuer.issue(used, isPaid ? null : orderId);
+    }
+  }
+
+  /**
+   * Makes the commit lock a typed code that the user already holds. A joined command that loses a
+   * race locks every row that it has read. If it locked the coupon only then, after the product
+   * options, it would deadlock with other checkouts.
+   */
+  private void guardTypedCode() {
+    if (typed != null) {
+      context.guard(Table.COUPONS, context.get(Table.COUPONS, typed.value()));
     }
   }
 }
