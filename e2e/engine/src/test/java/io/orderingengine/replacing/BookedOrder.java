@@ -81,6 +81,13 @@ final class BookedOrder {
     return status != OrderStatus.CANCELLED;
   }
 
+  /** Returns whether cancelling this order would make the coupon available to everybody. */
+  boolean hasClaimed(Books.Campaign campaign) {
+    return isLive()
+        && campaign.equals(cart.campaign())
+        && campaign.holders().get(user()) == Books.Holding.CLAIMED;
+  }
+
   boolean isOverdue(Instant now) {
     return status == OrderStatus.PLACED && deadline != null && now.isAfter(deadline);
   }

@@ -10,9 +10,11 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.user.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
  */
 final class Books {
   final Map<UserId, Long> deposits = new LinkedHashMap<>();
+  final Set<UserId> erased = new HashSet<>();
   final List<Article> articles = new ArrayList<>();
   final List<Campaign> campaigns = new ArrayList<>();
   final List<BookedOrder> orders = new ArrayList<>();
@@ -96,7 +99,7 @@ final class Books {
   /** Returns the code of the rejection that a cart must get, or null. */
   String rejection(Cart cart, Replacing replacing, Instant now) {
     BookedOrder old = replacing.order();
-    String refusal = old == null ? null : refusal(cart, old, replacing.evenIfPaid());
+    String refusal = old == null ? null : refusal(cart, replacing);
     if (refusal != null) {
       return refusal;
     }
@@ -113,14 +116,16 @@ final class Books {
     return cart.fromBalance() > balance(cart.user(), old) ? "INSUFFICIENT_BALANCE" : null;
   }
 
-  private static String refusal(Cart cart, BookedOrder old, boolean evenIfPaid) {
-    if (!old.user().equals(cart.user())) {
+  private static String refusal(Cart cart, Replacing replacing) {
+    BookedOrder old = replacing.order();
+    if (!replacing.findsOrder(cart)) {
       return "ORDER_NOT_FOUND";
     }
     if (!old.isLive()) {
       return old.successor == null ? null : "ALREADY_REPLACED";
     }
-    boolean isConfirmed = old.status == OrderStatus.PAID ? !evenIfPaid : old.deadline == null;
+    boolean isConfirmed =
+        old.status == OrderStatus.PAID ? !replacing.evenIfPaid() : old.deadline == null;
     if (isConfirmed || old.hasShipped || old.received > 0) {
       return "NOT_REPLACEABLE";
     }
@@ -138,7 +143,7 @@ final class Books {
       if (!campaign.isOpen(now)) {
         return "COUPON_NOT_OPEN";
       }
-      if (campaign.remaining() == 0) {
+      if (campaign.remaining() == 0 && (old == null || !old.hasClaimed(campaign))) {
         return "COUPON_SOLD_OUT";
       }
     }

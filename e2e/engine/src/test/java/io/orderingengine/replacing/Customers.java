@@ -42,9 +42,14 @@ final class Customers {
   void order() {
     UserId user = trade.any(books.deposits.keySet());
     BookedOrder old = trade.oneIn(5) ? null : namedOrder(user);
+    UserId owner = null;
+    if (trade.oneIn(3)) {
+      old = orderOfAnother(user);
+      owner = old == null || trade.oneIn(6) ? trade.any(books.deposits.keySet()) : old.user();
+    }
     Cart cart = cart(user, old);
     int times = trade.oneIn(60) ? Checkout.MAX_REPLACEMENTS + 2 : 1;
-    var replacing = new Replacing(old, trade.oneIn(2));
+    var replacing = new Replacing(old, owner, owner == null && trade.oneIn(2));
     for (int i = 0; i < times; i++) {
       var request = new Request(cart, replacing, trade.oneIn(3) ? null : "key-" + requests.size());
       if (request.key != null) {
@@ -54,7 +59,7 @@ final class Customers {
       if (placed == null) {
         return;
       }
-      replacing = new Replacing(placed, replacing.evenIfPaid());
+      replacing = new Replacing(placed, owner == null ? null : user, replacing.evenIfPaid());
     }
   }
 
@@ -64,6 +69,15 @@ final class Customers {
         trade.oneIn(3)
             ? books.orders
             : books.live(null).filter(order -> order.user().equals(user)).toList());
+  }
+
+  /** Returns another user's unpaid order, or less often any order of another user. */
+  private BookedOrder orderOfAnother(UserId user) {
+    boolean mayBeAny = trade.oneIn(3);
+    return trade.any(
+        books.orders.stream()
+            .filter(order -> !order.user().equals(user) && (mayBeAny || order.due() > 0))
+            .toList());
   }
 
   private Cart cart(UserId user, BookedOrder old) {
@@ -95,17 +109,19 @@ final class Customers {
       return;
     }
     BookedOrder result = results.get(first.key);
-    List<BookedOrder> own =
-        books.orders.stream().filter(order -> order.user().equals(first.cart.user())).toList();
-    BookedOrder named = trade.any(Arrays.asList(first.replacing.order(), result, trade.any(own)));
-    var again =
-        new Request(first.cart, new Replacing(named, first.replacing.evenIfPaid()), first.key);
+    BookedOrder named =
+        trade.any(Arrays.asList(first.replacing.order(), result, trade.any(books.orders)));
+    Replacing replacing = first.replacing.withOrder(named);
+    if (named != null && replacing.owner() != null && trade.oneIn(2)) {
+      replacing = new Replacing(named, named.user(), /* evenIfPaid= */ false);
+    }
+    var again = new Request(first.cart, replacing, first.key);
     if (result == null) {
       var unused = send(again);
       return;
     }
     String rejection = null;
-    if (named != null && !own.contains(named)) {
+    if (named != null && named != result && !replacing.findsOrder(first.cart)) {
       rejection = "ORDER_NOT_FOUND";
     } else if (named != null && named != result && named.isLive()) {
       rejection = "KEY_REUSED";
@@ -115,7 +131,7 @@ final class Customers {
       expect("the replay flag", outcome.wasReplayed(), true);
       expect("the replayed order", outcome.orElseThrow().id(), result.id);
     }
-    seen.add(rejection == null ? "replay" : rejection);
+    seen.add(prefix(again) + (rejection == null ? "replay" : rejection));
   }
 
   /** Quotes and sends a request whose key is unused. Returns the new order, or null. */
@@ -130,7 +146,12 @@ final class Customers {
     boolean isAccepted = trade.call(describe(request), outcome, rejection);
     expect("the quote's problem", quote.problems().stream().findFirst(), outcome.rejection());
     if (old != null) {
-      seen.add(isAccepted ? "replacing " + before.orElseThrow().state() : rejection);
+      String result = isAccepted ? "replacing " + before.orElseThrow().state() : rejection;
+      seen.add(prefix(request) + result);
+      noteCode(request, rejection);
+      if (isAccepted && old.isLive() && books.erased.contains(old.user())) {
+        seen.add(prefix(request) + "erased owner");
+      }
     }
     if (old != null && !(isAccepted && old.isLive())) {
       expect("the untouched order", orders.find(old.id), before);
@@ -144,6 +165,23 @@ final class Customers {
     compareQuote(quote, outcome.orElseThrow(), booked);
     results.put(request.key, booked);
     return booked;
+  }
+
+  private static String prefix(Request request) {
+    BookedOrder old = request.replacing.order();
+    boolean changesUser =
+        old != null && request.replacing.owner() != null && !old.user().equals(request.cart.user());
+    return changesUser ? "other user: " : "";
+  }
+
+  /** Records the result of a cart that asks for the old order's code when no other is left. */
+  private void noteCode(Request request, String rejection) {
+    Books.Campaign campaign = request.cart.campaign();
+    if (campaign != null
+        && campaign.remaining() == 0
+        && request.replacing.order().hasClaimed(campaign)) {
+      seen.add(prefix(request) + "last code " + (rejection == null ? "passes" : rejection));
+    }
   }
 
   private void compareFacts(Rejection rejection, BookedOrder old) {

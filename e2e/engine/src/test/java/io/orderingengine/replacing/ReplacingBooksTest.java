@@ -46,7 +46,13 @@ class ReplacingBooksTest {
           .contains("replacing EXPIRED", "replacing CANCELLED", "replay", "KEY_REUSED")
           .contains("ORDER_NOT_FOUND", "NOT_REPLACEABLE", "ALREADY_REPLACED")
           .contains("TOO_MANY_REPLACEMENTS", "OUT_OF_STOCK", "CUSTOMER_LIMIT_REACHED")
-          .contains("COUPON_SOLD_OUT", "COUPON_ALREADY_USED", "INSUFFICIENT_BALANCE");
+          .contains("COUPON_SOLD_OUT", "COUPON_ALREADY_USED", "INSUFFICIENT_BALANCE")
+          .contains("other user: replacing AWAITING_PAYMENT", "other user: replacing EXPIRED")
+          .contains("other user: replay", "other user: KEY_REUSED", "other user: ORDER_NOT_FOUND")
+          .contains("other user: NOT_REPLACEABLE", "other user: ALREADY_REPLACED")
+          .contains("other user: CUSTOMER_LIMIT_REACHED", "other user: INSUFFICIENT_BALANCE")
+          .contains("other user: COUPON_SOLD_OUT", "other user: last code passes")
+          .contains("other user: last code COUPON_NOT_OPEN", "other user: erased owner");
     }
   }
 

@@ -138,7 +138,7 @@ final class Staff {
     order.refund(amount);
   }
 
-  /** Adds money, units or a held coupon, or changes a price. */
+  /** Adds money, units or a held coupon, changes a price, or erases a user. */
   void supply() {
     UserId user = trade.any(books.deposits.keySet());
     Books.Article article = trade.any(books.articles);
@@ -154,6 +154,9 @@ final class Staff {
       article.price += 37;
       Money price = Money.of(article.price);
       trade.call(article.id + " costs " + price, catalog.changePrice(article.id, price), null);
+    } else if (trade.oneIn(3)) {
+      trade.call("erase " + user, trade.engine.users().erase(user), null);
+      books.erased.add(user);
     } else if (campaign.isOpen(trade.now())) {
       Outcome<IssuedCoupon> outcome = trade.engine.coupons().issue(campaign.id(), user);
       String soldOut = campaign.remaining() == 0 ? "COUPON_SOLD_OUT" : null;
