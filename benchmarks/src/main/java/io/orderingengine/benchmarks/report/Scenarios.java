@@ -69,7 +69,9 @@ final class Scenarios {
 
   /** The rows of docs/operations/performance.md. */
   static final List<BenchmarkScenario> PUBLISHED =
-      named(List.of("hot-1", "hot-8", "hot", "mysql-hot-8", "mysql-hot", "memory"));
+      named(
+          List.of(
+              "hot-1", "hot-8", "hot", "joined-hot", "mysql-hot-8", "mysql-hot", "h2", "memory"));
 
   private Scenarios() {}
 
