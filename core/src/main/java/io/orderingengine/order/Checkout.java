@@ -253,7 +253,8 @@ public final class Checkout implements Serializable {
    * coupon. It is issued and used in the order's commit, so a rejected checkout takes nothing. If
    * the order expires, is cancelled unpaid or drops the coupon, the coupon is available to
    * everybody again; once the order is paid, it is the user's like any issued coupon. If the user
-   * already holds the coupon, this call is the same as {@link #coupon}.
+   * already holds the coupon, the result is the same as with {@link #coupon}, but the commit also
+   * locks the campaign.
    *
    * <p>The order may be rejected with {@link CouponNotFound}, {@link CouponNotOpen} or {@link
    * CouponSoldOut}, before the other checks of a coupon. Those name a coupon that the user never

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
@@ -22,31 +23,35 @@ import org.junit.jupiter.api.Test;
 /**
  * A joined command that loses a race on InnoDB keeps the locks of its commit, and then locks the
  * other rows that it has read. A commit must therefore lock a typed code before the product
- * options, even if it takes nothing from the code's quantity.
+ * options, even if it takes nothing from the code's quantity. A cart that names an issued coupon
+ * does not lock the coupon.
  */
 class TypedCodeLockOrderTest {
   private final List<Changes> commits = new CopyOnWriteArrayList<>();
 
   @Test
-  void commitChecksATypedCodeThatTheUserAlreadyHas() {
+  void commitLocksATypedCodeButNotAnIssuedCouponsCampaign() {
     try (OrderingEngine engine = open()) {
       var fixtures = ShopFixtures.over(engine);
       UserId ada = fixtures.user("Ada", 0).id();
       UserId bob = fixtures.user("Bob", 0).id();
-      CouponId code = engine.coupons().create(NewCoupon.of(Money.of(100), 2)).orElseThrow().id();
+      UserId eve = fixtures.user("Eve", 0).id();
+      CouponId code = engine.coupons().create(NewCoupon.of(Money.of(100), 3)).orElseThrow().id();
       engine.coupons().issue(code, bob).orElseThrow();
+      IssuedCouponId held = engine.coupons().issue(code, eve).orElseThrow().id();
       Checkout cart =
-          Checkout.by(ada).item(fixtures.product("Pot", 1_000, 2).id(), 1).claimCoupon(code);
+          Checkout.by(ada).item(fixtures.product("Pot", 1_000, 3).id(), 1).claimCoupon(code);
       OrderId first = engine.orders().place(cart).orElseThrow().id();
       commits.clear();
 
       engine.orders().place(cart.replacing(first)).orElseThrow();
       engine.orders().place(cart.user(bob)).orElseThrow();
+      engine.orders().place(cart.user(eve).coupon(held)).orElseThrow();
 
       assertThat(commits)
           .filteredOn(changes -> !changes.inserts(Table.ORDERS).isEmpty())
           .map(changes -> changes.updates(Table.COUPONS).size())
-          .containsExactly(1, 1);
+          .containsExactly(1, 1, 0);
     }
   }
 

@@ -28,7 +28,7 @@ record Cart(Checkout checkout, String engraving, String key) implements Serializ
     return new Cart(changed, engraving, key);
   }
 
-  /** After Back, the cart replaces the unpaid order that still holds its units and its code. */
+  /** Returns a cart that replaces this order, which still holds the units and the code. */
   Cart placedAs(Order order) {
     return new Cart(
         checkout.replacingOrderOf(order.userId(), order.id()), engraving, "after-" + order.id());
