@@ -70,10 +70,10 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets how long a command may wait in the queue and for row locks. The default is 10 seconds. A
-   * command that times out fails and writes nothing. A command that is already running may take
-   * longer, depending on the database's timeouts. This timeout also limits how long {@link
-   * OrderingEngine#close} waits for running calls.
+   * Sets how long a command may wait for its lookups, in the queue and for row locks. The default
+   * is 10 seconds. A command that times out fails and writes nothing. A command that is already
+   * running may take longer, depending on the database's timeouts. This timeout also limits how
+   * long {@link OrderingEngine#close} waits for running calls.
    */
   public OrderingEngineBuilder commandTimeout(Duration timeout) {
     commandTimeout = Require.positive("commandTimeout", timeout);

@@ -89,6 +89,11 @@ public abstract class ForwardingStore implements OrderingStore {
   }
 
   @Override
+  public <R extends @Nullable Object> R asCommand(Duration timeout, Supplier<R> calls) {
+    return store.asCommand(timeout, calls);
+  }
+
+  @Override
   public void requireUnused(UniqueKey<CommandKeyRow> key) {
     store.requireUnused(key);
   }

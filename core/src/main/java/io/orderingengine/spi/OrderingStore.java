@@ -146,6 +146,16 @@ public interface OrderingStore extends AutoCloseable {
   }
 
   /**
+   * Runs {@code calls} for a command that has {@code timeout} left. A store with few connections
+   * should serve the {@linkplain #queries queries} that they make on this thread before other
+   * queries, and let them fail soon after the timeout. The default implementation only runs the
+   * calls.
+   */
+  default <R extends @Nullable Object> R asCommand(Duration timeout, Supplier<R> calls) {
+    return calls.get();
+  }
+
+  /**
    * Verifies that an idempotency key is unused. The engine calls this method after a read did not
    * find the key, because a joined transaction with a stale snapshot can miss a key. Without this
    * check, the engine could reject a retried command although the first attempt succeeded. The

@@ -171,6 +171,11 @@ public final class JdbiStore implements OrderingStore {
   }
 
   @Override
+  public <R extends @Nullable Object> R asCommand(Duration timeout, Supplier<R> calls) {
+    return transactions.asCommand(timeout, calls);
+  }
+
+  @Override
   public void requireUnused(UniqueKey<CommandKeyRow> key) {
     transactions.requireUnused(key);
   }

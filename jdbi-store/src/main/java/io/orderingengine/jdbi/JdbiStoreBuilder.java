@@ -209,7 +209,8 @@ public final class JdbiStoreBuilder {
   /**
    * Sets how long the store waits for each database response, by default 30 seconds. PostgreSQL,
    * MariaDB and MySQL cancel a read that exceeds this timeout, but never cancel a commit. For paged
-   * queries and lookups, the timeout is rounded up to whole seconds.
+   * queries and lookups, the timeout is rounded up to whole seconds. A search also waits at most
+   * this long for its turn, because searches take only a third of the pool.
    *
    * <p>If no response arrives within this timeout plus the {@code lockTimeout}, the store closes
    * the connection. If a commit was in progress, the store then queries the database to determine

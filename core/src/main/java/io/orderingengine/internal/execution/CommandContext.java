@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,11 @@ public record CommandContext(
 
   Rows read(RowKeys keys) {
     return store.read(keys);
+  }
+
+  /** Gives the queries of {@code calls} a command's priority and deadline. */
+  public <R extends @Nullable Object> R asCommand(Deadline deadline, Supplier<R> calls) {
+    return store.asCommand(deadline.remaining(), calls);
   }
 
   public Instant now() {

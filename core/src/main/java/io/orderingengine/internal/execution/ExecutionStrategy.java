@@ -19,12 +19,15 @@ public interface ExecutionStrategy {
   /** Runs a query, and retries it until the deadline if the connection to the store is lost. */
   <R> R read(Function<StoreQueries, R> query, Deadline deadline);
 
+  /** Runs a query for a command, with that command's priority and deadline. */
+  <R> R lookUp(Function<StoreQueries, R> query, Deadline deadline);
+
   /**
-   * Runs a query that must also see rows committed after the snapshot of the application's
+   * Runs a lookup that must also see rows committed after the snapshot of the application's
    * transaction was taken.
    */
   default <R> R readLatest(Function<StoreQueries, R> query, Deadline deadline) {
-    return read(query, deadline);
+    return lookUp(query, deadline);
   }
 
   /** Rejects new and queued commands. */

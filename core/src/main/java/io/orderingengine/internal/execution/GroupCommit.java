@@ -59,7 +59,9 @@ final class GroupCommit {
     }
     var attempt = new Attempt(members);
     try {
-      RetryPolicy.run(attempt.deadline(), attempt::shouldRetry, attempt::run);
+      Deadline deadline = attempt.deadline();
+      context.asCommand(
+          deadline, () -> RetryPolicy.run(deadline, attempt::shouldRetry, attempt::run));
     } catch (StoreException failure) {
       List<QueuedCommand<?>> remaining = attempt.members;
       if (remaining.size() > 1 && !attempt.isIndependentOfGroupSize(failure)) {

@@ -45,7 +45,7 @@ public final class GroupedExecution implements ExecutionStrategy {
   public <T> Outcome<T> run(Command<T> command, Deadline deadline) {
     Decision<T> decision = decide(command, deadline);
     while (decision instanceof Decision.NeedsRows<T> more) {
-      decision = decide(read(more.lookup()::command, deadline), deadline);
+      decision = decide(lookUp(more.lookup()::command, deadline), deadline);
     }
     return outcome(decision);
   }
@@ -91,7 +91,7 @@ public final class GroupedExecution implements ExecutionStrategy {
 
   private <T> CompletionStage<Outcome<T>> toOutcomeStage(Decision<T> decision, Deadline deadline) {
     return decision instanceof Decision.NeedsRows<T> more
-        ? submit(read(more.lookup()::command, deadline), deadline)
+        ? submit(lookUp(more.lookup()::command, deadline), deadline)
         : CompletableFuture.completedStage(outcome(decision));
   }
 
@@ -107,11 +107,14 @@ public final class GroupedExecution implements ExecutionStrategy {
     return result;
   }
 
+  @Override
+  public <R> R lookUp(Function<StoreQueries, R> query, Deadline deadline) {
+    return context.asCommand(deadline, () -> read(query, deadline));
+  }
+
   /** Reads the result of a committed command. The command timeout starts again for this read. */
   private <R> R readResult(Function<StoreQueries, R> query) {
-    R result = retry.run(() -> query.apply(context.store().queries()));
-    rowCache.addResult(result);
-    return result;
+    return lookUp(query, retry.deadline());
   }
 
   @Override

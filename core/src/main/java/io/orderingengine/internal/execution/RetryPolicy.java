@@ -50,12 +50,17 @@ public final class RetryPolicy {
     return new RetryPolicy(timeout, true);
   }
 
+  /** Returns the deadline of work that begins now. */
+  Deadline deadline() {
+    return Deadline.after(timeout);
+  }
+
   /**
    * Runs the work, and retries transient failures. If the last attempt fails, the earlier conflicts
    * are added to its exception as suppressed exceptions.
    */
   public <R extends @Nullable Object> R run(Supplier<R> work) {
-    return run(Deadline.after(timeout), work);
+    return run(deadline(), work);
   }
 
   <R extends @Nullable Object> R run(Deadline deadline, Supplier<R> work) {
@@ -82,7 +87,7 @@ public final class RetryPolicy {
    */
   public void commit(Runnable commit) {
     run(
-        Deadline.after(timeout),
+        deadline(),
         failure -> isTransient(failure) && !(failure instanceof StoreGuardException),
         !forJoinedTransaction,
         () -> {

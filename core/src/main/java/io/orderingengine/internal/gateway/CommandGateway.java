@@ -206,12 +206,20 @@ public final class CommandGateway {
    * unavailable.
    */
   public <R> R read(Function<StoreQueries, R> query) {
-    return read(query, Deadline.ofQuery(timeout));
+    return lifecycle.track(() -> execution().read(query, Deadline.ofQuery(timeout)));
+  }
+
+  /**
+   * Reads a setting of the shop, which both commands and queries need. The read has a command's
+   * priority, but fails as quickly as a query if the store is unavailable.
+   */
+  <R> R readSetting(Function<StoreQueries, R> query) {
+    return context.asCommand(deadline(), () -> read(query));
   }
 
   /** Runs a query as part of a command, within the command's deadline. */
   public <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
-    return lifecycle.track(() -> execution().read(query, deadline));
+    return lifecycle.track(() -> execution().lookUp(query, deadline));
   }
 
   /**
@@ -229,12 +237,7 @@ public final class CommandGateway {
    * row.
    */
   public <R, T> Optional<T> find(RowQuery<R> query, Function<? super R, ? extends T> view) {
-    return find(query, Deadline.ofQuery(timeout)).map(view);
-  }
-
-  /** Finds a row as part of a command, within the command's deadline. */
-  public <R> Optional<R> find(RowQuery<R> query, Deadline deadline) {
-    return read(queries -> Optional.<R>ofNullable(query.row(queries)), deadline);
+    return read(queries -> Optional.<R>ofNullable(query.row(queries))).map(view);
   }
 
   /** A query that returns one row, or null if the row does not exist. */
@@ -309,7 +312,8 @@ public final class CommandGateway {
 
   /** Returns false if the store was written for an earlier version, and lacks the table. */
   public boolean hasTable(Table<? extends Row> table) {
-    if (!knownTables.contains(table) && read(queries -> OptionalTables.exists(table, queries))) {
+    if (!knownTables.contains(table)
+        && readSetting(queries -> OptionalTables.exists(table, queries))) {
       knownTables.add(table);
     }
     return knownTables.contains(table);

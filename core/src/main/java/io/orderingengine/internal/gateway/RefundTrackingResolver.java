@@ -60,17 +60,15 @@ public final class RefundTrackingResolver {
     // committed together, so reading in the opposite order could miss the setting and then find the
     // payment.
     boolean hasPayments =
-        !gateway.read(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
+        !gateway.readSetting(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
     return isStored() || !hasPayments;
   }
 
   private boolean isStored() {
     isStored =
         isStored
-            || gateway
-                .find(
-                    queries -> queries.find(Table.SETTINGS, SettingRow.REFUND_TRACKING), row -> row)
-                .isPresent();
+            || gateway.readSetting(
+                queries -> queries.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null);
     return isStored;
   }
 

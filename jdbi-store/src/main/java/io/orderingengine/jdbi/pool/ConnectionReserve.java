@@ -7,6 +7,8 @@ import java.lang.System.Logger;
 import java.lang.ref.WeakReference;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +17,8 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -124,15 +128,19 @@ final class ConnectionReserve {
    * Waits uninterruptibly for a connection. If the pool is too small for a reserve, the calling
    * thread borrows from the pool directly.
    *
+   * @param timeout how long to wait for the reserve, or null to wait as long as the pool does
    * @throws SQLException if borrowing from the pool fails before a reserved connection becomes free
    */
-  Connection acquire(ConnectionPurpose purpose, Object store) throws SQLException {
+  Connection acquire(ConnectionPurpose purpose, Object store, @Nullable Duration timeout)
+      throws SQLException {
     var result = new CompletableFuture<Connection>();
     if (monitor.hasRefusedAsClosed()) {
       return borrowGuarded(); // a new pool may have replaced the closed pool
     }
     try {
-      return update(() -> request(purpose, store, result)) ? result.join() : borrowDirectly();
+      return update(() -> request(purpose, store, result))
+          ? await(result, timeout)
+          : borrowDirectly();
     } catch (CompletionException refused) {
       throw refused.getCause() instanceof SQLException e ? e : new SQLException(refused.getCause());
     } catch (OutOfMemoryError e) {
@@ -141,6 +149,20 @@ final class ConnectionReserve {
       }
       throw e;
     }
+  }
+
+  private Connection await(CompletableFuture<Connection> result, @Nullable Duration timeout)
+      throws SQLException {
+    if (timeout != null && !result.isDone()) {
+      var done = new CountDownLatch(1);
+      var unused = result.whenComplete((connection, failure) -> done.countDown());
+      if (!TimedWait.uninterruptibly(timeout, nanos -> done.await(nanos, TimeUnit.NANOSECONDS))
+          && update(() -> allocator.withdraw(result))) {
+        throw new SQLTransientConnectionException(
+            "none became available within the call's timeout");
+      }
+    }
+    return result.join();
   }
 
   private Connection borrowDirectly() throws SQLException {

@@ -84,6 +84,11 @@ final class ReserveAllocator {
     requests.add(new Request(purpose, ++lastRequest, served));
   }
 
+  /** Removes a request, and returns false if it has already been served or failed. */
+  boolean withdraw(CompletableFuture<Connection> served) {
+    return requests.removeIf(request -> request.served().equals(served));
+  }
+
   long lastRequest() {
     return lastRequest;
   }
@@ -203,7 +208,7 @@ final class ReserveAllocator {
   private void count(BorrowedConnection borrowed, int change) {
     switch (borrowed.purpose) {
       case COMMAND -> {}
-      case QUERY -> queryConnections += change;
+      case QUERY, SEARCH -> queryConnections += change;
       case REPORT -> reportConnections += change;
     }
   }
@@ -243,7 +248,7 @@ final class ReserveAllocator {
   private int withheldFrom(ConnectionPurpose purpose) {
     return switch (purpose) {
       case COMMAND -> 0;
-      case QUERY -> Math.max(0, reserveSize() - 1);
+      case QUERY, SEARCH -> Math.max(0, reserveSize() - 1);
       case REPORT -> reserveSizeWithReports(reportConnections + 1);
     };
   }

@@ -3,6 +3,8 @@ package io.orderingengine.jdbi.pool;
 import io.orderingengine.jdbi.database.Database;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.ConnectionFactory;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,7 @@ public final class StoreConnections implements AutoCloseable {
   private final DataSource dataSource;
   private final Database database;
   private final PoolMonitor monitor;
+  private final SearchLimit searches;
   private final @Nullable ConnectionReserve reserve;
 
   /**
@@ -26,6 +29,7 @@ public final class StoreConnections implements AutoCloseable {
     this.database = database;
     this.dataSource = dataSource;
     monitor = new PoolMonitor(pool);
+    searches = SearchLimit.of(pool);
     reserve = reserved ? ConnectionReserve.of(dataSource, pool, monitor, database) : null;
     if (reserve != null) {
       reserve.register(this);
@@ -36,7 +40,24 @@ public final class StoreConnections implements AutoCloseable {
    * Returns a factory of {@linkplain ConnectionGuard guarded} connections for the given purpose.
    */
   public ConnectionFactory factoryFor(ConnectionPurpose purpose) {
-    return reserve == null ? this::borrow : new ReserveConnectionFactory(reserve, purpose);
+    return factoryFor(purpose, () -> null);
+  }
+
+  /**
+   * Returns a factory whose waits end after {@code timeout}, unless that is null. Without a
+   * reserve, only the pool's own timeout ends a wait.
+   */
+  public ConnectionFactory factoryFor(
+      ConnectionPurpose purpose, Supplier<@Nullable Duration> timeout) {
+    return reserve == null ? this::borrow : new ReserveConnectionFactory(reserve, purpose, timeout);
+  }
+
+  /**
+   * Runs a search within the pool's {@link SearchLimit}, and waits at most {@code timeout} for
+   * that.
+   */
+  public <R extends @Nullable Object> R inTurn(Duration timeout, Supplier<R> search) {
+    return searches.run(monitor.limits().size(), timeout, search);
   }
 
   private Connection borrow() throws SQLException {
@@ -47,15 +68,20 @@ public final class StoreConnections implements AutoCloseable {
   private final class ReserveConnectionFactory implements ConnectionFactory {
     private final ConnectionReserve reserve;
     private final ConnectionPurpose purpose;
+    private final Supplier<@Nullable Duration> timeout;
 
-    ReserveConnectionFactory(ConnectionReserve reserve, ConnectionPurpose purpose) {
+    ReserveConnectionFactory(
+        ConnectionReserve reserve,
+        ConnectionPurpose purpose,
+        Supplier<@Nullable Duration> timeout) {
       this.reserve = reserve;
       this.purpose = purpose;
+      this.timeout = timeout;
     }
 
     @Override
     public Connection openConnection() throws SQLException {
-      return reserve.acquire(purpose, StoreConnections.this);
+      return reserve.acquire(purpose, StoreConnections.this, timeout.get());
     }
 
     @Override

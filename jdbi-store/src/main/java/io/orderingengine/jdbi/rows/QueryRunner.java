@@ -3,6 +3,7 @@ package io.orderingengine.jdbi.rows;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.HandleCallback;
 import org.jspecify.annotations.Nullable;
 
@@ -12,4 +13,12 @@ public interface QueryRunner {
 
   /** Runs key lookups in one round trip, with settings that make the database use its indexes. */
   void select(List<Select<?>> selects);
+
+  /**
+   * Runs queries whose cost grows with a table. In an open transaction they run at once: waiting
+   * for a turn would only keep its connection and its locks for longer.
+   */
+  default <R extends @Nullable Object> R asSearch(Supplier<R> queries) {
+    return queries.get();
+  }
 }

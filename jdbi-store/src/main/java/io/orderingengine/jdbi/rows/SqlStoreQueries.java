@@ -49,6 +49,7 @@ import io.orderingengine.spi.WriteOffRow;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -59,6 +60,7 @@ import org.jspecify.annotations.Nullable;
  * so that it sees one snapshot. Thread-safe.
  */
 public final class SqlStoreQueries implements StoreQueries {
+  private final QueryRunner connections;
   private final SelectRunner runner;
   private final SqlSyntax syntax;
   private final boolean probesStandbys;
@@ -79,6 +81,7 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   private SqlStoreQueries(QueryRunner runner, StoreTables tables, String lock) {
+    connections = runner;
     this.runner = new SelectRunner(runner, tables, lock);
     syntax = tables.syntax();
     probesStandbys = tables.database().probesStandbys();
@@ -158,7 +161,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<UserRow> users(String text, int limit) {
-    return searches.users(text, limit);
+    return connections.asSearch(() -> searches.users(text, limit));
   }
 
   @Override
@@ -180,7 +183,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public ProductSearchRows searchProducts(ProductQuery query) {
-    return products.search(query);
+    return connections.asSearch(() -> products.search(query));
   }
 
   @Override
@@ -251,37 +254,42 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<OrderRows> orders(OrderFilter filter, Keyset keyset) {
-    return orders.matching(filter, keyset);
+    return search(filter, () -> orders.matching(filter, keyset));
   }
 
   @Override
   public List<OrderRows> reversedOrders(OrderFilter filter, Keyset keyset) {
-    return orders.reversed(filter, keyset);
+    return search(filter, () -> orders.reversed(filter, keyset));
+  }
+
+  /** One user's orders are few, so that a customer's page does not wait among the searches. */
+  private List<OrderRows> search(OrderFilter filter, Supplier<List<OrderRows>> query) {
+    return filter.userId() == null ? connections.asSearch(query) : query.get();
   }
 
   @Override
   public List<OrderRows> openReversedOrders(Keyset keyset) {
-    return orders.openReversed(keyset);
+    return connections.asSearch(() -> orders.openReversed(keyset));
   }
 
   @Override
   public List<OrderRows> overRefundedOrders(Keyset keyset) {
-    return orders.overRefunded(keyset);
+    return connections.asSearch(() -> orders.overRefunded(keyset));
   }
 
   @Override
   public List<OrderRows> emptiedInvoices(Keyset keyset) {
-    return orders.emptiedInvoices(keyset);
+    return connections.asSearch(() -> orders.emptiedInvoices(keyset));
   }
 
   @Override
   public List<RefundRow> deductedRefunds(Instant from, Instant before) {
-    return reports.deductedRefunds(from, before);
+    return connections.asSearch(() -> reports.deductedRefunds(from, before));
   }
 
   @Override
   public List<OrderRows> refundedUnshippedOrders(Keyset keyset) {
-    return orders.refundedUnshipped(keyset);
+    return connections.asSearch(() -> orders.refundedUnshipped(keyset));
   }
 
   @Override
@@ -291,12 +299,12 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public @Nullable StockRows stock(long optionId) {
-    return stock.stock(optionId);
+    return connections.<@Nullable StockRows>asSearch(() -> stock.stock(optionId));
   }
 
   @Override
   public @Nullable StockMovements stockSince(long optionId, Instant since) {
-    return stock.since(optionId, since);
+    return connections.<@Nullable StockMovements>asSearch(() -> stock.since(optionId, since));
   }
 
   @Override
@@ -434,22 +442,22 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public RowIds writtenOffOrders(Instant from, Instant before) {
-    return reports.writtenOffOrders(from, before);
+    return connections.asSearch(() -> reports.writtenOffOrders(from, before));
   }
 
   @Override
   public List<PaidSums> paidSums(List<Instant> bounds) {
-    return reports.paidSums(bounds);
+    return connections.asSearch(() -> reports.paidSums(bounds));
   }
 
   @Override
   public List<ChargeSums> chargeSums(List<Instant> bounds) {
-    return reports.chargeSums(bounds);
+    return connections.asSearch(() -> reports.chargeSums(bounds));
   }
 
   @Override
   public RowIds refundedOrders(Instant from, Instant before) {
-    return reports.refundedOrders(from, before);
+    return connections.asSearch(() -> reports.refundedOrders(from, before));
   }
 
   @Override

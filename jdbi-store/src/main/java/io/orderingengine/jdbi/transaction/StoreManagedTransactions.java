@@ -25,12 +25,14 @@ import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.JdbiException;
@@ -45,7 +47,7 @@ public final class StoreManagedTransactions implements TransactionStrategy {
   private static final List<SqlStatement> ROLLBACK = List.of(SqlStatement.Simple.ROLLBACK);
 
   private final StoreSessionFactory sessions;
-  private final StoreSessionFactory queries;
+  private final PooledQueries queries;
   private final StoreSessionFactory reports;
   private final Database database;
   private final Timeouts timeouts;
@@ -61,7 +63,7 @@ public final class StoreManagedTransactions implements TransactionStrategy {
         purpose ->
             new StoreSessionFactory(connections.factoryFor(purpose), logger, database, timeouts);
     sessions = to.apply(ConnectionPurpose.COMMAND);
-    queries = to.apply(ConnectionPurpose.QUERY);
+    queries = new PooledQueries(connections, logger, database, timeouts);
     reports = to.apply(ConnectionPurpose.REPORT);
     reads =
         database.beginRead(timeouts).isEmpty()
@@ -112,7 +114,7 @@ public final class StoreManagedTransactions implements TransactionStrategy {
   @Override
   public void awaitStandbys(List<SqlStatement> barrier) {
     try {
-      queries.commit(barrier);
+      queries.sessions(ConnectionPurpose.QUERY).commit(barrier);
     } catch (StoreException e) {
       throw new OutcomeUnknownException(
           "an earlier call has committed, but the synchronous standbys have not confirmed it, so a"
@@ -238,15 +240,21 @@ public final class StoreManagedTransactions implements TransactionStrategy {
 
   @Override
   public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
-    return queries.inAutoCommit(query);
+    return queries.query(query);
   }
 
   @Override
   public void select(List<Select<?>> selects) {
-    queries.run(
-        session -> {
-          session.read(selects);
-          return selects;
-        });
+    queries.select(selects);
+  }
+
+  @Override
+  public <R extends @Nullable Object> R asSearch(Supplier<R> search) {
+    return queries.asSearch(search);
+  }
+
+  @Override
+  public <R extends @Nullable Object> R asCommand(Duration timeout, Supplier<R> calls) {
+    return queries.asCommand(timeout, calls);
   }
 }

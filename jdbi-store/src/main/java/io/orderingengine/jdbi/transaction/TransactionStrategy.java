@@ -47,6 +47,11 @@ public interface TransactionStrategy extends QueryRunner {
     return calls.get();
   }
 
+  /** Implements {@link io.orderingengine.spi.OrderingStore#asCommand}. */
+  default <R extends @Nullable Object> R asCommand(Duration timeout, Supplier<R> calls) {
+    return calls.get();
+  }
+
   /** Runs a replication barrier, so that the commit of its transaction waits for the standbys. */
   void awaitStandbys(List<SqlStatement> barrier);
 

@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
@@ -39,6 +40,16 @@ class MemberController {
   @PostMapping("/members/{id}/orders")
   Order order(@PathVariable Long id, @RequestBody List<CheckoutItem> cart) {
     Member member = members.findById(id).orElseThrow();
+    return engine.orders().checkout(cart(member, cart)).orElseThrow();
+  }
+
+  /** With open-in-view, the request keeps the member's connection during the search. */
+  @PostMapping("/members/{id}/orders-after-search")
+  Order searchAndOrder(@PathVariable Long id, @RequestBody List<CheckoutItem> cart) {
+    Member member = members.findById(id).orElseThrow();
+    if (engine.catalog().search(ProductQuery.all().containing("mug")).total() == 0) {
+      throw new IllegalStateException("the search has found no mug");
+    }
     return engine.orders().checkout(cart(member, cart)).orElseThrow();
   }
 

@@ -106,6 +106,12 @@ abstract class JpaShopSuite {
   }
 
   @Test
+  void concurrentSearchesOfRequestsThatHoldAConnectionAllSucceed() throws Exception {
+    orderConcurrently("/orders-after-search");
+    assertSold(CUSTOMERS * REQUESTS_PER_CLIENT);
+  }
+
+  @Test
   void customersQuoteOrderWithAnAddressAndPayWithoutATransaction() throws Exception {
     CouponId code =
         engine.coupons().create(NewCoupon.of(Money.of(4), CUSTOMERS)).orElseThrow().id();

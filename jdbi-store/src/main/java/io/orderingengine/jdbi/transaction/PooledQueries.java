@@ -1,0 +1,119 @@
+package io.orderingengine.jdbi.transaction;
+
+import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.pool.ConnectionPurpose;
+import io.orderingengine.jdbi.pool.StoreConnections;
+import io.orderingengine.jdbi.rows.QueryRunner;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jdbi.v3.core.HandleCallback;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jdbi.v3.core.statement.SqlStatements;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs each query on a connection from the pool, with the priority of what the calling thread is
+ * doing: a command, a search, or neither. Thread-safe.
+ */
+final class PooledQueries implements QueryRunner {
+  /** A query gets at least this time, which is also the granularity of JDBC's query timeout. */
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
+
+  /** A running command or search, whose deadline is a {@link System#nanoTime} value. */
+  private record Call(ConnectionPurpose purpose, long deadline) {}
+
+  @SuppressWarnings("ThreadLocalUsage") // each store has its own connections
+  private final ThreadLocal<@Nullable Call> current = new ThreadLocal<>();
+
+  private final Map<ConnectionPurpose, StoreSessionFactory> sessions =
+      new EnumMap<>(ConnectionPurpose.class);
+  private final StoreConnections connections;
+  private final Database database;
+  private final Timeouts timeouts;
+
+  PooledQueries(
+      StoreConnections connections, SqlLogger logger, Database database, Timeouts timeouts) {
+    this.connections = connections;
+    this.database = database;
+    this.timeouts = timeouts;
+    for (ConnectionPurpose purpose :
+        List.of(ConnectionPurpose.COMMAND, ConnectionPurpose.QUERY, ConnectionPurpose.SEARCH)) {
+      sessions.put(
+          purpose,
+          new StoreSessionFactory(
+              connections.factoryFor(purpose, this::timeLeft), logger, database, timeouts));
+    }
+  }
+
+  <R extends @Nullable Object> R asCommand(Duration timeout, Supplier<R> calls) {
+    return as(ConnectionPurpose.COMMAND, timeout, calls);
+  }
+
+  /** A command's search, such as the sums for a stock count, needs no turn. */
+  @Override
+  public <R extends @Nullable Object> R asSearch(Supplier<R> queries) {
+    return current.get() != null
+        ? queries.get()
+        : connections.inTurn(
+            timeouts.answer(), () -> as(ConnectionPurpose.SEARCH, timeouts.answer(), queries));
+  }
+
+  private <R extends @Nullable Object> R as(
+      ConnectionPurpose purpose, Duration timeout, Supplier<R> calls) {
+    Call outer = current.get();
+    try {
+      current.set(new Call(purpose, System.nanoTime() + timeout.toNanos()));
+      return calls.get();
+    } finally {
+      current.set(outer);
+    }
+  }
+
+  private ConnectionPurpose purpose() {
+    Call call = current.get();
+    return call == null ? ConnectionPurpose.QUERY : call.purpose();
+  }
+
+  private @Nullable Duration timeLeft() {
+    Call call = current.get();
+    return call == null
+        ? null
+        : Duration.ofNanos(Math.max(MIN_TIMEOUT.toNanos(), call.deadline() - System.nanoTime()));
+  }
+
+  StoreSessionFactory sessions(ConnectionPurpose purpose) {
+    return Objects.requireNonNull(sessions.get(purpose));
+  }
+
+  @Override
+  public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
+    return sessions(purpose())
+        .inAutoCommit(
+            handle -> {
+              if (purpose() == ConnectionPurpose.COMMAND && database.supportsQueryTimeout()) {
+                long seconds = Objects.requireNonNull(timeLeft()).plusMillis(999).toSeconds();
+                handle
+                    .getConfig(SqlStatements.class)
+                    .setQueryTimeout((int) Math.min(seconds, timeouts.answerSeconds()));
+              }
+              return query.withHandle(handle);
+            });
+  }
+
+  @Override
+  public void select(List<Select<?>> selects) {
+    sessions(purpose())
+        .run(
+            session -> {
+              session.read(selects);
+              return selects;
+            });
+  }
+}
