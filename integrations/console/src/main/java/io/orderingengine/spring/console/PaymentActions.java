@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Prepares the action that records a provider payment. */
 record PaymentActions(OrderingEngine engine) {
@@ -167,7 +168,12 @@ record PaymentActions(OrderingEngine engine) {
     PageContext context = form.context();
     Order order = form.order();
     Money amount = context.positiveAmount("amount");
-
+    if (Stream.of("reference", PageContext.KEY, ActionForm.SEEN)
+        .map(context::parameter)
+        .allMatch(String::isEmpty)) {
+      // Nothing would tell a repeated request from a second payment.
+      throw new InvalidInputException("reference", context.translate(Message.REFERENCE_MISSING));
+    }
     if (!isTracked && (order.status() != OrderStatus.PLACED || !amount.equals(order.toPay()))) {
       throw new InvalidInputException(context.translate(Message.EXACT_PAYMENT_ONLY));
     }

@@ -123,6 +123,26 @@ final class MoneyFormsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "note, cash, 400",
+    "reference, ' ', 400",
+    "reference, bank, 303",
+    "key, k, 303",
+    "seen, , 303"
+  })
+  void scriptMustIdentifyItsPayment(String field, String value, int status) throws Exception {
+    Order order = engine.orders().place(cart).orElseThrow();
+    String sent = field.equals("seen") ? "" + order.version() : value;
+    String[] request = {"do", "confirm", "id", "" + order.id(), "amount", "1250", field, sent};
+
+    assertThat(script(request)).isEqualTo(status);
+    console = ConsoleFixture.inDollars(store);
+    script(request);
+
+    assertThat(engine.payments().history(order.id())).hasSize(status == 400 ? 0 : 1);
+  }
+
   @Test
   void releasedScriptWaivesEverythingWithoutANote() throws Exception {
     Order order = engine.orders().place(cart).orElseThrow();
