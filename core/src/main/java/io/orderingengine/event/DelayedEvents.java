@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason the handler's last error, or null while the first attempt is running
  * @param retryAt when the next attempt is due, or null if the events are dead letters
  * @param createdAt when the events were first blocked
- * @param type the type of the first blocked event, or null if that event has since been delivered
+ * @param type the type of the first blocked event, or null if that event has since been delivered,
+ *     or if only a newer version can read it
  */
 public record DelayedEvents(
     long subjectId,

@@ -21,6 +21,7 @@ import io.orderingengine.support.Require;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -76,11 +77,9 @@ public final class EngineEvents implements Events {
 
   @Override
   public WaitingEvents waiting() {
-    List<EventRow> oldest =
-        gateway.read(queries -> queries.chunk(Table.EVENTS, 0, WaitingEvents.MAX_COUNT));
+    List<Instant> oldest = gateway.read(queries -> queries.eventTimes(WaitingEvents.MAX_COUNT));
     return new WaitingEvents(
-        oldest.size(),
-        oldest.stream().map(EventRow::createdAt).min(Comparator.naturalOrder()).orElse(null));
+        oldest.size(), oldest.stream().min(Comparator.naturalOrder()).orElse(null));
   }
 
   @Override
@@ -110,7 +109,7 @@ public final class EngineEvents implements Events {
 
   /**
    * An {@code event_delay} row, and the first event that the row holds back. The event is null if
-   * it has been delivered in the meantime.
+   * it has been delivered in the meantime, or if only a newer version can read it.
    */
   private record Delayed(EventDelayRow row, @Nullable EventRow event) {
     static List<Delayed> of(List<EventDelayRow> rows, StoreQueries queries) {

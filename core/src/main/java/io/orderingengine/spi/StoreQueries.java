@@ -418,6 +418,14 @@ public interface StoreQueries {
   List<EventRow> events(long fromBucket, int limit);
 
   /**
+   * Returns the creation times of the events with the lowest ids, including events whose type or
+   * subtype only a newer version can read. The default implementation reads the whole rows.
+   */
+  default List<Instant> eventTimes(int limit) {
+    return chunk(Table.EVENTS, 0, limit).stream().map(EventRow::createdAt).toList();
+  }
+
+  /**
    * Returns the event delays whose {@code retry_at} is at or before {@code time}, earliest first.
    */
   List<EventDelayRow> dueEventDelays(Instant time, int limit);

@@ -32,6 +32,7 @@ class ReplacingDuringUpgradeTest {
 
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
+  private final DataSource database = DatabaseKind.H2.newDatabase();
   private CardShopDriver older;
   private PaymentsApiShopDriver newer;
   private OrderingEngine engine;
@@ -50,7 +51,6 @@ class ReplacingDuringUpgradeTest {
 
   @BeforeEach
   void start() throws Exception {
-    DataSource database = DatabaseKind.H2.newDatabase();
     older = classes.start(PaymentsApiShopDriver.class, database, clock, true);
     placedByOlder = older.place();
     newer = new PaymentsApiShopDriver(database, clock, true);
@@ -101,6 +101,17 @@ class ReplacingDuringUpgradeTest {
     assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("REPLACED");
     clock.advance(Duration.ofMinutes(10));
     newer.deliverEvents();
+
+    assertThat(engine.events().waiting().since()).isNull();
+  }
+
+  @Test
+  void version10DeliversAllEventsAfterTheDocumentedRepair() throws IOException {
+    replace(placedByOlder, cart);
+    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("REPLACED");
+
+    DocumentedRepair.REPLACED_EVENTS.run(database);
+    older.deliverEvents();
 
     assertThat(engine.events().waiting().since()).isNull();
   }

@@ -175,6 +175,11 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
         .formatted(where, syntax.noCacheCondition(), orderOf("t"), syntax.limitClause());
   }
 
+  /** Returns this selection with a further condition, which has no parameters. */
+  RowSelection and(String condition) {
+    return new RowSelection(where + " AND " + condition, order, arguments);
+  }
+
   String orderOf(String alias) {
     return alias + "." + String.join(", " + alias + ".", order);
   }

@@ -63,6 +63,7 @@ public final class SqlStoreQueries implements StoreQueries {
   private final QueryRunner connections;
   private final SelectRunner runner;
   private final SqlSyntax syntax;
+  private final EventQueries events;
   private final boolean probesStandbys;
   private final OrderBatchReader batches;
   private final ProductQueries products;
@@ -88,6 +89,7 @@ public final class SqlStoreQueries implements StoreQueries {
     batches = new OrderBatchReader(runner, tables);
     products = new ProductQueries(this.runner);
     orders = new OrderQueries(this.runner);
+    events = new EventQueries(this.runner);
     stock = new StockQueries(this.runner);
     reports = new ReportQueries(this.runner);
     searches = new SearchQueries(this.runner);
@@ -122,7 +124,11 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public <R extends Row> List<R> find(Table<R> table, RowIds ids) {
-    return ids.isEmpty() ? List.of() : rows(table, RowSelection.byIds(ids));
+    if (ids.isEmpty()) {
+      return List.of();
+    }
+    RowSelection byIds = RowSelection.byIds(ids);
+    return rows(table, table.equals(Table.EVENTS) ? byIds.and(EventQueries.isKnown("t")) : byIds);
   }
 
   @Override
@@ -354,13 +360,17 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<EventRow> events(long fromBucket, int limit) {
-    String delays = runner.mapping(Table.EVENT_DELAYS).name;
-    return rows(Table.EVENTS, RowSelection.undelayed(delays, fromBucket, limit));
+    return events.undelayed(fromBucket, limit);
+  }
+
+  @Override
+  public List<Instant> eventTimes(int limit) {
+    return events.times(limit);
   }
 
   @Override
   public List<EventDelayRow> dueEventDelays(Instant time, int limit) {
-    return rows(Table.EVENT_DELAYS, RowSelection.due("retry_at", time, limit));
+    return events.dueDelays(time, limit);
   }
 
   @Override

@@ -132,9 +132,15 @@ final class TableMapping<R> {
     return Arrays.stream(type.getEnumConstants())
         .filter(constant -> constant.toString().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new StoreException(
-                    "unknown " + type.getSimpleName() + " in the database: " + name));
+        .orElseThrow(() -> new UnknownConstantException(type, name));
+  }
+
+  /** Thrown if a row holds an enum constant that this version lacks. */
+  static final class UnknownConstantException extends StoreException {
+    private static final long serialVersionUID = 1L;
+
+    UnknownConstantException(Class<?> type, String name) {
+      super("unknown " + type.getSimpleName() + " in the database: " + name);
+    }
   }
 }

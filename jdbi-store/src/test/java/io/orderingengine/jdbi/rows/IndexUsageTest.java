@@ -283,6 +283,7 @@ class IndexUsageTest {
       }
     }
     queries.events(7, 3);
+    queries.eventTimes(3);
     queries.dueEventDelays(START, 3);
     queries.orderChunk(id, 3);
     queries.keys(START, START.plusSeconds(1), 3);
