@@ -74,9 +74,12 @@ public record CommandContext(
     return new DecisionContext(rows, now, this, sold != null);
   }
 
-  /** Waits until the commit that a replay reports is durable. Other decisions do not wait. */
-  void awaitIfReplay(Decision<?> decision) {
-    if (decision instanceof Decision.Replay) {
+  /**
+   * Waits for durability if a final decision accepts its command without a commit, because it then
+   * reports the commit of an earlier call.
+   */
+  void awaitEarlierCommits(Decision<?> decision) {
+    if (decision.changes().isEmpty() && !(decision instanceof Decision.Reject)) {
       store.awaitDurability();
     }
   }

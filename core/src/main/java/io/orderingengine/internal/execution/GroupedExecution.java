@@ -96,7 +96,7 @@ public final class GroupedExecution implements ExecutionStrategy {
   }
 
   private <T> Outcome<T> outcome(Decision<T> decision) {
-    context.awaitIfReplay(decision);
+    context.awaitEarlierCommits(decision);
     return decision.outcome(this::readResult, context::now);
   }
 

@@ -114,6 +114,11 @@ public interface Database {
    */
   List<Simple> beginRead(Timeouts timeouts);
 
+  /** Returns the variant of {@link #beginRead} for a query, which may also run on a replica. */
+  default List<Simple> beginQuery(Timeouts timeouts) {
+    return beginRead(timeouts);
+  }
+
   /**
    * Returns the statements that begin a write transaction. The transaction has a lock timeout but
    * no statement timeout, because a statement timeout could fire after the server has committed.

@@ -131,7 +131,13 @@ public final class PostgreSql implements Database {
 
   @Override
   public List<Simple> beginRead(Timeouts timeouts) {
-    return begin("REPEATABLE READ", timeouts.answer(), timeouts);
+    return begin(
+        "REPEATABLE READ, READ WRITE", PostgreSqlSettings.set(timeouts.answer(), timeouts));
+  }
+
+  @Override
+  public List<Simple> beginQuery(Timeouts timeouts) {
+    return begin("REPEATABLE READ", PostgreSqlSettings.set(timeouts.answer(), timeouts));
   }
 
   /**
@@ -148,17 +154,15 @@ public final class PostgreSql implements Database {
 
   @Override
   public List<Simple> beginWrite(Timeouts timeouts) {
-    return begin("READ COMMITTED", Duration.ZERO, timeouts);
+    return begin("READ COMMITTED, READ WRITE", PostgreSqlSettings.setForCommit(timeouts));
   }
 
   /**
    * Returns the statements that begin a transaction and apply the store's settings to that
    * transaction only.
    */
-  private static List<Simple> begin(String isolation, Duration statement, Timeouts timeouts) {
-    return List.of(
-        new Simple("BEGIN ISOLATION LEVEL " + isolation + ", READ WRITE"),
-        PostgreSqlSettings.set(statement, timeouts));
+  private static List<Simple> begin(String modes, Simple settings) {
+    return List.of(new Simple("BEGIN ISOLATION LEVEL " + modes), settings);
   }
 
   @Override

@@ -13,6 +13,8 @@ final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
 
   private static final String DEPENDENT_OBJECTS = "2B";
 
+  private static final String PERMISSION_DENIED = "42501";
+
   private static final String LOCK_TIMEOUT = "55P03";
 
   /**
@@ -88,6 +90,11 @@ final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
   @Override
   public String message(SQLException e) {
     String message = SqlErrorClassifier.super.message(e);
+    if (PERMISSION_DENIED.equals(e.getSQLState()) && message.contains("pg_logical_emit_message")) {
+      return message
+          + ": to wait for synchronous standbys, the database user needs"
+          + " EXECUTE on pg_logical_emit_message; see docs/operations/scaling-out.md";
+    }
     return LOST_STATEMENT.contains(String.valueOf(e.getSQLState()))
         ? message
             + ": PgBouncer in transaction mode supports prepared statements from version 1.21 on, with"

@@ -72,6 +72,15 @@ final class PostgreSqlSettings {
             + PLANS);
   }
 
+  /**
+   * Returns the settings of a transaction that the store commits. They enable warnings, which
+   * {@link PostgreSqlStandbys#requireConfirmed} needs.
+   */
+  static Simple setForCommit(Timeouts timeouts) {
+    return new Simple(
+        set(Duration.ZERO, timeouts).sql() + ", " + local("client_min_messages", "warning"));
+  }
+
   static String local(String setting, String value) {
     return "set_config('" + setting + "', '" + value + "', true)";
   }

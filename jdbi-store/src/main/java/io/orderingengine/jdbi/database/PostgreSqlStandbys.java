@@ -20,9 +20,14 @@ import org.jdbi.v3.core.Handle;
  * the store reads the setting in the statement that sets its timeouts.
  */
 final class PostgreSqlStandbys {
-  /** A query for whether there are standbys. A statement may append further columns. */
+  /**
+   * A query for whether there are standbys. Returns null on a replica, where the setting has no
+   * effect. A statement may append further columns.
+   */
   static final Simple PROBE =
-      new Simple("SELECT current_setting('synchronous_standby_names') <> ''");
+      new Simple(
+          "SELECT CASE WHEN NOT pg_is_in_recovery()"
+              + " THEN current_setting('synchronous_standby_names') <> '' END");
 
   /**
    * Assigns a transaction id and writes to the log, without a row lock and also in a read-only
@@ -43,7 +48,7 @@ final class PostgreSqlStandbys {
   private volatile boolean exist;
 
   void inspect(Handle handle) {
-    exist = handle.createQuery(PROBE.sql()).mapTo(boolean.class).one();
+    exist = handle.createQuery(PROBE.sql()).mapTo(Boolean.class).findOne().orElse(false);
   }
 
   /** Reads the current result if it belongs to a {@link #PROBE}. */
@@ -68,10 +73,23 @@ final class PostgreSqlStandbys {
   void requireConfirmed(Statement commit) throws SQLException {
     SQLWarning warning = exist ? commit.getWarnings() : null;
     for (; warning != null; warning = warning.getNextWarning()) {
-      if (WARNING.equals(warning.getSQLState())) {
+      if (WARNING.equals(warning.getSQLState()) && !isFromFunction(warning)) {
         throw SqlErrorKind.connectionLost(
             "the synchronous standbys may not have confirmed the commit", warning);
       }
+    }
+  }
+
+  /**
+   * Returns whether a function, such as a trigger, has raised the warning. Only such a warning has
+   * a context. Uses reflection because pgjdbc is not a dependency, and returns false if in doubt.
+   */
+  private static boolean isFromFunction(SQLWarning warning) {
+    try {
+      Object fields = warning.getClass().getMethod("getServerErrorMessage").invoke(warning);
+      return fields != null && fields.getClass().getMethod("getWhere").invoke(fields) != null;
+    } catch (ReflectiveOperationException otherDriver) {
+      return false;
     }
   }
 }

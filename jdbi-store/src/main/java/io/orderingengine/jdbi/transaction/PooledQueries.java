@@ -112,7 +112,7 @@ final class PooledQueries implements QueryRunner {
     sessions(purpose())
         .run(
             session -> {
-              session.read(selects);
+              session.query(selects);
               return selects;
             });
   }

@@ -118,7 +118,8 @@ public final class StoreManagedTransactions implements TransactionStrategy {
     } catch (StoreException e) {
       throw new OutcomeUnknownException(
           "an earlier call has committed, but the synchronous standbys have not confirmed it, so a"
-              + " failover may lose it: retry with the same idempotency key",
+              + " failover may lose it: retry with the same idempotency key. The wait failed with: "
+              + e.getMessage(),
           e);
     }
   }

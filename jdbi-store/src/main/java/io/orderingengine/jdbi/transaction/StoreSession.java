@@ -64,9 +64,17 @@ final class StoreSession implements AutoCloseable {
     }
   }
 
-  /** Runs queries in one transaction. */
+  /** Reads a command's rows in one transaction. */
   void read(List<Select<?>> selects) throws SQLException {
-    List<Simple> begin = database.beginRead(timeouts);
+    select(database.beginRead(timeouts), selects);
+  }
+
+  /** Runs queries in one transaction, which a replica also accepts. */
+  void query(List<Select<?>> selects) throws SQLException {
+    select(database.beginQuery(timeouts), selects);
+  }
+
+  private void select(List<Simple> begin, List<Select<?>> selects) throws SQLException {
     if (begin.isEmpty()) {
       hasEnded = false;
       pipeline.send(selects);

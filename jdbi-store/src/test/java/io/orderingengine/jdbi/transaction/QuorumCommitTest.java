@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.jdbi.fixture.TransactionFramework;
 import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +35,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -47,6 +54,7 @@ class QuorumCommitTest {
 
   private final AtomicBoolean repeatsCommit = new AtomicBoolean();
   private final List<String> sent = new CopyOnWriteArrayList<>();
+  private final String prefix = TestDatabase.newPrefix();
   private HikariDataSource pool;
   private MugShopFixture shop;
 
@@ -62,7 +70,6 @@ class QuorumCommitTest {
 
   @BeforeEach
   void open() {
-    String prefix = TestDatabase.newPrefix();
     Schema.in(hanging.server.dataSource()).tablePrefix(prefix).createIfMissing();
     DataSource repeating =
         JdbcProxy.statements(
@@ -149,6 +156,30 @@ class QuorumCommitTest {
     return transactions.execute(status -> call.get());
   }
 
+  /** Restarts the shop as a new role, after running {@code setup} with the role's name. */
+  private void restartAsRole(String setup) {
+    String role = prefix + "clerk";
+    TestSql.execute(
+        pool,
+        "CREATE ROLE " + role + " LOGIN",
+        "GRANT ALL ON ALL TABLES IN SCHEMA public TO " + role,
+        setup.formatted(role));
+    String url = hanging.server.url().replace("user=postgres", "user=" + role);
+    shop.close();
+    shop = shop.restartedWith(JdbiStore.of(DatabaseKind.at(url)).tablePrefix(prefix).build());
+    shop.engine.balances().topUp(shop.user, Money.of(1)).orElseThrow(); // reserves ids and a marker
+  }
+
+  private void warnAboutEachOrder() {
+    TestSql.execute(
+        pool,
+        "CREATE OR REPLACE FUNCTION warn() RETURNS trigger LANGUAGE plpgsql"
+            + " AS $$ BEGIN RAISE WARNING 'an order'; RETURN NEW; END $$",
+        "CREATE CONSTRAINT TRIGGER warns AFTER INSERT ON "
+            + prefix
+            + "order INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION warn()");
+  }
+
   private Optional<Order> findByKey() {
     return shop.engine.orders().forUser(shop.user).findByKey(KEY);
   }
@@ -161,6 +192,68 @@ class QuorumCommitTest {
   @Test
   void checkoutWaitsAgainAfterItsWaitIsCancelled() throws Exception {
     assertSoldAfterStandbyReturns(buyAndEndWait(CANCEL));
+  }
+
+  @Test
+  void cancelledWaitIsNoticedIfTheRoleHidesWarnings() throws Exception {
+    restartAsRole("ALTER ROLE %s SET client_min_messages = error");
+    assertSoldAfterStandbyReturns(buyAndEndWait(CANCEL));
+  }
+
+  @Test
+  void cancelledWaitIsNoticedAfterATriggersWarning() throws Exception {
+    warnAboutEachOrder();
+    assertSoldAfterStandbyReturns(buyAndEndWait(CANCEL));
+  }
+
+  @Test
+  void triggersWarningIsNoCancelledWait() throws Exception {
+    warnAboutEachOrder();
+    hanging.hangCommits();
+    sent.clear();
+    assertThat(afterStandbyReturns(inBackground(shop::buy)).rejection()).isEmpty();
+    assertThat(sent).filteredOn(sql -> sql.contains("commit_marker")).hasSize(1);
+  }
+
+  @Test
+  void missingRightToWaitIsNamed() throws Exception {
+    restartAsRole(
+        "REVOKE EXECUTE ON FUNCTION pg_logical_emit_message(boolean, text, text, boolean) FROM PUBLIC, %s");
+    shop.buy(KEY).orElseThrow();
+    hanging.hangCommits();
+    assertThatThrownBy(() -> shop.buy(KEY))
+        .isInstanceOf(OutcomeUnknownException.class)
+        .hasMessageContaining("EXECUTE on pg_logical_emit_message");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"accept", "confirm", "report"})
+  @SuppressWarnings("deprecation")
+  void repeatedCommandWithoutAKeyWaits(String command) throws Exception {
+    try (var engine =
+        OrderingEngine.builder().store(shop.store).repayments(command.equals("report")).build()) {
+      Orders orders = engine.orders();
+      Order order = orders.place(Checkout.by(shop.user).item(shop.mug, 1)).orElseThrow();
+      Supplier<Outcome<Order>> call =
+          () ->
+              switch (command) {
+                case "accept" -> orders.acceptUnpaid(order.id());
+                case "confirm" -> orders.confirmPayment(order.id(), "pi_1", order.toPay());
+                default -> orders.reportPayment(order.id(), "pi_1", order.toPay());
+              };
+      leaveUnreplicated(call);
+      assertThat(afterStandbyReturns(inBackground(call)).rejection()).isEmpty();
+    }
+  }
+
+  @Test
+  void transactionWithRepeatedCommandWaitsAtItsCommit() throws Exception {
+    Orders orders = shop.engine.orders();
+    Order order = orders.place(Checkout.by(shop.user).item(shop.mug, 1)).orElseThrow();
+    Supplier<Outcome<Order>> call = () -> orders.acceptUnpaid(order.id());
+    leaveUnreplicated(call);
+    assertThat(afterStandbyReturns(inBackground(() -> inTransaction(false, call))).rejection())
+        .isEmpty();
   }
 
   @Test
@@ -224,9 +317,10 @@ class QuorumCommitTest {
   }
 
   @Test
-  void rejectionAndUnusedKeyDoNotWait() throws Exception {
+  void rejectionQuoteAndUnusedKeyDoNotWait() throws Exception {
     hanging.hangCommits();
     assertThat(shop.buyTooMany().rejection()).isPresent();
+    assertThat(shop.engine.orders().quote(Checkout.by(shop.user).item(shop.mug, 1))).isNotNull();
     assertThat(findByKey()).isEmpty();
   }
 
