@@ -1,9 +1,10 @@
 package io.orderingengine.jdbi.pool;
 
 import io.orderingengine.exception.StoreTimeoutException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
-import java.util.Map;
-import java.util.WeakHashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -18,15 +19,27 @@ final class SearchLimit {
   /** Assumed for a pool whose size cannot be read: HikariCP's default. */
   private static final int DEFAULT_POOL_SIZE = 10;
 
-  private static final Map<Object, SearchLimit> BY_POOL = new WeakHashMap<>();
+  /** Not a map, because a proxy of a data source need not support {@code hashCode}. */
+  private static final List<SearchLimit> ALL = new ArrayList<>();
 
+  private final WeakReference<Object> pool;
   private final Turns turns = new Turns();
 
-  private SearchLimit() {}
+  private SearchLimit(Object pool) {
+    this.pool = new WeakReference<>(pool);
+  }
 
   static SearchLimit of(PoolInfo pool) {
-    synchronized (BY_POOL) {
-      return BY_POOL.computeIfAbsent(pool.identity(), unknown -> new SearchLimit());
+    synchronized (ALL) {
+      ALL.removeIf(limit -> limit.pool.refersTo(null));
+      for (SearchLimit limit : ALL) {
+        if (limit.pool.refersTo(pool.identity())) {
+          return limit;
+        }
+      }
+      var created = new SearchLimit(pool.identity());
+      ALL.add(created);
+      return created;
     }
   }
 
