@@ -15,38 +15,47 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.HdrHistogram.Recorder;
 
 /**
- * Runs customers, event delivery, audits and maintenance tasks concurrently, and checks that
- * resource usage does not grow.
+ * Runs customers, double clicks in joined transactions, price changes, event delivery, audits and
+ * maintenance tasks concurrently, and checks that resource usage does not grow.
  */
 final class MixedLoadSoak {
   private static final int CUSTOMERS = 16;
+  private static final int DOUBLE_CLICKERS = 2;
   private static final int PRODUCTS = 200;
   private static final int SAMPLES = 40;
   private static final Duration UNPAID_FOR = Duration.ofSeconds(5);
   private static final Duration KEYS_KEPT = Duration.ofSeconds(10);
   private static final long MAINTENANCE_INTERVAL = Duration.ofSeconds(1).toNanos();
   private static final long AUDIT_INTERVAL = Duration.ofSeconds(20).toNanos();
+  private static final long CLICK_INTERVAL = Duration.ofMillis(250).toNanos();
   private static final long MAX_THINK_TIME = Duration.ofMillis(40).toNanos();
 
   private final OrderingEngine engine;
+  private final HikariDataSource pool;
+  private final ExecutorService secondClicks = Executors.newFixedThreadPool(DOUBLE_CLICKERS);
   private final ResourceUsageMonitor footprint;
   private final Recorder visits = new Recorder(3);
   private final AtomicLong visited = new AtomicLong();
+  private final AtomicLong doubleClicks = new AtomicLong();
   private final AtomicLong delivered = new AtomicLong();
   private final AtomicInteger audits = new AtomicInteger();
   private final AtomicInteger failures = new AtomicInteger();
   private volatile boolean isOpen = true;
 
-  private MixedLoadSoak(OrderingEngine engine, ResourceUsageMonitor footprint) {
+  private MixedLoadSoak(OrderingEngine engine, HikariDataSource pool) {
     this.engine = engine;
-    this.footprint = footprint;
+    this.pool = pool;
+    footprint = new ResourceUsageMonitor(pool);
   }
 
   static SoakResult run(ScriptedDatabaseServer server, int minutes) throws Exception {
@@ -54,14 +63,13 @@ final class MixedLoadSoak {
       SoakFixture.open(pool);
       try (OrderingEngine engine =
           OrderingEngine.builder()
-              .store(JdbiStore.of(pool).build())
+              .store(JdbiStore.of(pool).joining(DoubleClickingCustomer.TRANSACTIONS).build())
               .unpaidOrdersExpireAfter(UNPAID_FOR)
               .forgetKeysAfter(KEYS_KEPT)
               .events(true)
               .bestSellers(true)
               .build()) {
-        return new MixedLoadSoak(engine, new ResourceUsageMonitor(pool))
-            .run(Duration.ofMinutes(minutes));
+        return new MixedLoadSoak(engine, pool).run(Duration.ofMinutes(minutes));
       }
     }
   }
@@ -82,6 +90,7 @@ final class MixedLoadSoak {
         var thinkTimes = new Random(i);
         threads.add(repeat(() -> visit(customer), () -> thinkTimes.nextLong(MAX_THINK_TIME)));
       }
+      threads.addAll(startDoubleClicks());
       threads.add(repeat(this::runMaintenance, () -> MAINTENANCE_INTERVAL));
       threads.add(repeat(this::audit, () -> AUDIT_INTERVAL));
       try {
@@ -95,18 +104,49 @@ final class MixedLoadSoak {
       for (Thread thread : threads) {
         thread.join();
       }
+    } finally {
+      secondClicks.shutdown();
     }
     SoakResult growth = footprint.growth();
     return new SoakResult(
         growth.passed() && failures.get() == 0,
-        "%d minutes, %,d visits, %,d events delivered, %d audits, %d errors: %s"
+        "%d minutes, %,d visits, %,d double clicks, %,d events delivered, %d audits, %d errors: %s"
             .formatted(
                 time.toMinutes(),
                 visited.get(),
+                doubleClicks.get(),
                 delivered.get(),
                 audits.get(),
                 failures.get(),
                 growth.summary()));
+  }
+
+  /**
+   * Starts double clicks on an option whose price keeps changing, so that some guards fail. Only
+   * joined transactions use the option, because other commands time out on a row that is always
+   * locked.
+   */
+  private List<Thread> startDoubleClicks() {
+    NewProduct teapot = NewProduct.named("Teapot", Money.of(1), 1_000_000_000);
+    ProductOptionId option = engine.catalog().add(teapot).orElseThrow().onlyOption().id();
+    List<Thread> threads = new ArrayList<>();
+    for (int i = 0; i < DOUBLE_CLICKERS; i++) {
+      var customer = new DoubleClickingCustomer(engine, pool, secondClicks, option, i);
+      threads.add(repeat(() -> doubleClick(customer), () -> CLICK_INTERVAL));
+    }
+    var prices = new Random(0);
+    Supplier<?> changePrice =
+        () ->
+            engine.catalog().changePrice(option, Money.of(1L + prices.nextInt(100))).orElseThrow();
+    threads.add(
+        repeat(
+            () -> DoubleClickingCustomer.inTransaction(pool, changePrice), () -> CLICK_INTERVAL));
+    return threads;
+  }
+
+  private void doubleClick(DoubleClickingCustomer customer) {
+    customer.visit();
+    doubleClicks.incrementAndGet();
   }
 
   /** Starts a thread that repeats {@code work}, with pauses, until the run ends. */
