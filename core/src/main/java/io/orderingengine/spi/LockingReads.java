@@ -9,7 +9,8 @@ package io.orderingengine.spi;
 public interface LockingReads {
   /**
    * Locks and reads rows, acquiring the locks in the same order as a commit. Unlike with {@link
-   * OrderingStore#read}, requesting an issued coupon does not also read its parent coupon.
+   * OrderingStore#read}, requesting an issued coupon does not also read its parent coupon. A user
+   * who is requested by id needs only a shared lock.
    */
   Rows read(RowKeys keys);
 

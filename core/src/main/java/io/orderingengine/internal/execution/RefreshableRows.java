@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * whether any row has changed. Not thread-safe.
  *
  * <p>Commands rarely update users, settings or coupon campaigns, so these rows are locked only if
- * they are known to be stale. Locking them after a product option would reverse the lock order of
- * other transactions.
+ * they are known to be stale. See docs/reference/lock-order.md.
  */
 final class RefreshableRows implements Rows {
   private static final Set<Table<?>> READ_ONLY_TABLES = Set.of(Table.USERS, Table.SETTINGS);
@@ -128,6 +127,7 @@ final class RefreshableRows implements Rows {
     if (reads == null) {
       return false;
     }
+    lockUsersToChange(wanted, reads);
     Rows latest = reads.read(wanted);
     boolean hasChanged = false;
     for (Table<? extends Row> table : wanted.tables()) {
@@ -146,6 +146,18 @@ final class RefreshableRows implements Rows {
       refreshed.put(key, latest);
     }
     return hasChanged;
+  }
+
+  /**
+   * Locks the user exclusively if the command is about nothing else. {@link LockingReads#read} may
+   * take a shared lock, and two commands that both upgrade that lock would deadlock.
+   */
+  private void lockUsersToChange(RowKeys wanted, LockingReads reads) {
+    if (keys.tables().size() == 1) {
+      for (long id : wanted.ids(Table.USERS).toArray()) {
+        var unused = reads.queries().find(Table.USERS, id);
+      }
+    }
   }
 
   private boolean compare(Table<?> table, @Nullable Object stale, @Nullable Object latest) {

@@ -136,11 +136,6 @@ abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, M
         + sharedLockOfTarget();
   }
 
-  /** Returns the clause that takes shared locks on the rows of {@code t}. */
-  String sharedLockOfTarget() {
-    return shareLockClause();
-  }
-
   @Override
   public String nullSafeEquals(String one, String other) {
     return one + " <=> " + other;

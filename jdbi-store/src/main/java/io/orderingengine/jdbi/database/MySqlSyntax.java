@@ -43,7 +43,7 @@ final class MySqlSyntax extends InnoDbSyntax {
   }
 
   @Override
-  String sharedLockOfTarget() {
+  public String sharedLockOfTarget() {
     return " FOR SHARE OF t";
   }
 }

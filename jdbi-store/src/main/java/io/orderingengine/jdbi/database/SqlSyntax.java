@@ -148,6 +148,11 @@ public interface SqlSyntax {
     return lockClause();
   }
 
+  /** Returns the clause that takes shared locks on the rows of {@code t} in a join. */
+  default String sharedLockOfTarget() {
+    return shareLockClause();
+  }
+
   /**
    * Returns statements that fail like a guard if the same transaction has just run them with the
    * same number. Returns none if the database is not sent a text that could be repeated as a whole.

@@ -14,6 +14,7 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,11 +28,7 @@ import java.util.stream.Stream;
  * Builds the statements of a commit: one statement per table and operation, regardless of the
  * number of rows.
  *
- * <p>All transactions write in the same order, so that they cannot deadlock: tables in the model's
- * order, inserts sorted by unique key, and updates sorted by id. Orders come after the other tables
- * that a checkout changes, because the application's own rows may reference orders. Product options
- * come as late as possible, because they stay locked until the commit and many buyers may want the
- * same option.
+ * <p>The order of the statements determines the {@link LockOrder}.
  */
 public final class CommitStatements {
   /**
@@ -110,7 +107,7 @@ public final class CommitStatements {
     Predicate<Write> isContested = insert -> CONTESTED.contains(insert.table);
     guardsFirst =
         Stream.of(
-                updates.stream(),
+                updates.stream().sorted(Comparator.comparing(Write::table, LockOrder.USER_LAST)),
                 inserts.stream().filter(isContested),
                 inserts.stream()
                     .filter(isContested.negate())
@@ -240,9 +237,8 @@ public final class CommitStatements {
   }
 
   /**
-   * Returns whether a shared lock must be enough. A checkout's foreign key locks its user after the
-   * balance and the options. An exclusive lock, which is taken before them, would deadlock with the
-   * user's other checkouts.
+   * Returns whether a shared lock must be enough. An exclusive lock would deadlock with the shared
+   * locks that foreign keys take on the user.
    */
   private static <R extends Row> boolean onlyChecksUsers(Table<R> table, List<Update<R>> updates) {
     return table == Table.USERS
@@ -268,10 +264,11 @@ public final class CommitStatements {
   }
 
   /**
-   * Returns the statements that write the changes. Statements that can fail or block come first, so
-   * that no insert has to be rolled back. At REPEATABLE READ, MySQL keeps a gap lock for an insert
-   * that is rolled back to a savepoint. That lock would block all new orders until the
-   * application's transaction ends, and would deadlock two commands that retry.
+   * Returns the statements that write the changes in the application's transaction on InnoDB.
+   * Statements that can fail or block come first, so that no insert has to be rolled back. At
+   * REPEATABLE READ, MySQL keeps a gap lock for an insert that is rolled back to a savepoint. That
+   * lock would block all new orders until the application's transaction ends, and would deadlock
+   * two commands that retry.
    *
    * <p>The exception is a coupon that an existing order claims. The order's foreign key needs the
    * issued coupon to be inserted first.

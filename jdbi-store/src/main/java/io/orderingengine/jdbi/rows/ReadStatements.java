@@ -63,8 +63,8 @@ public final class ReadStatements {
   }
 
   /**
-   * Returns a variant that locks the rows that it reads by id. The variant does not join issued
-   * coupons to their coupons.
+   * Returns a variant that locks the rows that it reads by id, in the {@link LockOrder}. The
+   * variant does not join issued coupons to their coupons.
    */
   public static ReadStatements locking(StoreTables tables) {
     return new ReadStatements(tables, Isolation.LOCKS);
@@ -74,10 +74,9 @@ public final class ReadStatements {
     this.isolation = isolation;
     syntax = tables.syntax();
     mappings = TableMapping.all(tables);
-    String lock = isolation == Isolation.LOCKS ? syntax.lockClause() : "";
     byId =
         Table.WITH_ID.stream()
-            .collect(Collectors.toMap(table -> table, table -> byId(table, tables, lock)));
+            .collect(Collectors.toMap(table -> table, table -> byId(table, tables, lockOf(table))));
     byKey =
         Table.ALL.stream()
             .filter(table -> !table.keyColumns().isEmpty())
@@ -89,6 +88,13 @@ public final class ReadStatements {
             .filter(ReadStatements::isUpdatable)
             .collect(Collectors.toMap(table -> table, table -> ids(table, tables)));
     skipLocked = syntax.lockClause() + " SKIP LOCKED";
+  }
+
+  private String lockOf(Table<?> table) {
+    if (isolation != Isolation.LOCKS) {
+      return "";
+    }
+    return table == Table.USERS ? syntax.sharedLockOfTarget() : syntax.lockClause();
   }
 
   private static String ids(Table<?> table, StoreTables tables) {
@@ -186,7 +192,11 @@ public final class ReadStatements {
       return List.of(new CombinedRead(syntax, mappings, keys, found).select(combinedTexts));
     }
     List<Select<?>> selects = new ArrayList<>();
-    for (Table<?> table : keys.tables()) {
+    List<Table<?>> tables = new ArrayList<>(keys.tables());
+    if (isolation == Isolation.LOCKS) {
+      tables.sort(LockOrder.USER_LAST);
+    }
+    for (Table<?> table : tables) {
       selects.add(Objects.requireNonNull(byId.get(table)).of(keys, found));
     }
     CombinedRead.uniqueKeysByTable(keys)

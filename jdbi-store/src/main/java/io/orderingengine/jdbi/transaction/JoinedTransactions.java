@@ -264,7 +264,7 @@ public final class JoinedTransactions implements TransactionStrategy {
           }
           boolean locksGaps =
               database.hasLockingReads() && step.reads() == ReadVisibility.SNAPSHOT_UNLESS_LOCKING;
-          hotRows.watch(changes, hot -> step.write(statements(changes, locksGaps, hot)));
+          hotRows.watch(changes, hot -> step.write(statements(changes, hot)));
           if (locksGaps) {
             written.add(step.connection());
           }
@@ -286,9 +286,8 @@ public final class JoinedTransactions implements TransactionStrategy {
     }
   }
 
-  private List<SqlStatement> statements(
-      Changes changes, boolean locksGaps, @Nullable Long hotOption) {
-    if (locksGaps) {
+  private List<SqlStatement> statements(Changes changes, @Nullable Long hotOption) {
+    if (database.insertsLockReferencedRows()) {
       return writes.guardsFirst(changes);
     }
     return hotOption == null ? writes.of(changes) : writes.withHotOption(changes, hotOption);

@@ -1,0 +1,221 @@
+package io.orderingengine.jdbi.transaction;
+
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL_PLAIN_URL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.transaction.TransactionDefinition.ISOLATION_READ_COMMITTED;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.Waits;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+
+/** Steps through concurrent transactions of one user on InnoDB, none of which may deadlock. */
+class UserLockOrderTest {
+  /** InnoDB refreshes its list of transactions only if nobody has read the list for 100 ms. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(120);
+
+  private final DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
+  private final List<Transaction> transactions = new ArrayList<>();
+  private TransactionalShopFixture shop;
+  private UserId ada;
+  private ProductOptionId mug;
+
+  private void open(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
+    ada = shop.user(1_000);
+    mug = shop.option(10).id();
+  }
+
+  @AfterEach
+  void close() {
+    shop.close();
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void doubleClickPlacesAndThenChangesTheUser(DatabaseKind kind) {
+    open(kind);
+    changeUserAfterEach(place(cart(mug), "a"), place(cart(mug), "a"));
+    assertThat(shop.rows(Table.ORDERS)).hasSize(1);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void doubleClickPlacesAndThenChangesTheUserAtReadCommitted(DatabaseKind kind) {
+    open(kind);
+    definition.setIsolationLevel(ISOLATION_READ_COMMITTED);
+    changeUserAfterEach(place(cart(mug), "a"), place(cart(mug), "a"));
+    assertThat(shop.rows(Table.ORDERS)).hasSize(1);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void doubleClickChangesMetadataAndThenTheUser(DatabaseKind kind) {
+    open(kind);
+    OrderId id = shop.engine.orders().place(cart(mug)).orElseThrow().id();
+    Runnable wrap =
+        () -> shop.engine.orders().changeMetadata(id, Map.of("gift", "yes")).orElseThrow();
+    changeUserAfterEach(wrap, wrap);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void cartsWithACommonOptionThenChangeTheUser(DatabaseKind kind) {
+    open(kind);
+    changeUserAfterEach(place(cart(mug), "a"), place(cart(mug).item(shop.option(1).id(), 1), "b"));
+    assertThat(shop.rows(Table.ORDERS)).hasSize(2);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void cartsPaidFromTheBalanceThenChangeTheUser(DatabaseKind kind) {
+    open(kind);
+    Checkout other = cart(shop.option(1).id());
+    changeUserAfterEach(
+        () -> shop.engine.orders().checkout(cart(mug)).orElseThrow(),
+        () -> shop.engine.orders().checkout(other).orElseThrow());
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void doubleClickWaitsForAPriceChange(DatabaseKind kind) {
+    open(kind);
+    begin().run(() -> shop.engine.catalog().changePrice(mug, Money.of(90)).orElseThrow());
+    begin().run(place(cart(mug), "a"));
+    begin().run(place(cart(mug), "a"));
+
+    commitAll();
+
+    assertThat(shop.rows(Table.ORDERS)).hasSize(1);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void differentCartsWaitForAChangeOfTheUser(DatabaseKind kind) {
+    open(kind);
+    Checkout other = cart(shop.option(1).id());
+    begin().run(this::changeUser);
+    begin().run(place(cart(mug), "a"));
+    begin().run(place(other, "b"));
+
+    commitAll();
+
+    assertThat(shop.rows(Table.ORDERS)).hasSize(2);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void userWhoIsNewerThanTheSnapshotIsLockedAfterTheOption(DatabaseKind kind) {
+    open(kind);
+    Transaction stale = begin();
+    ada = shop.user(0);
+    Transaction current = begin();
+    current.run(() -> shop.engine.catalog().changePrice(mug, Money.of(90)).orElseThrow());
+    stale.run(place(cart(mug), "a"));
+    current.run(place(cart(mug), "b"));
+    current.run(this::changeUser);
+
+    commitAll();
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void doubleClickChangesAUserWhoIsNewerThanTheSnapshot(DatabaseKind kind) {
+    open(kind);
+    List<Transaction> clicks = List.of(begin(), begin());
+    ada = shop.user(0);
+    begin().run(place(cart(mug), "a"));
+    clicks.forEach(click -> click.run(this::changeUser));
+
+    commitAll();
+  }
+
+  private Checkout cart(ProductOptionId option) {
+    return Checkout.by(ada).item(option, 1).metadata("address", "1 Main Street");
+  }
+
+  private Runnable place(Checkout cart, String key) {
+    return () -> shop.engine.orders().place(cart, key).orElseThrow();
+  }
+
+  private void changeUser() {
+    shop.engine.users().change(ada, "Ada King", "ada@example.org").orElseThrow();
+  }
+
+  private void changeUserAfterEach(Runnable first, Runnable second) {
+    begin().run(first);
+    begin().run(second);
+    transactions.forEach(each -> each.run(this::changeUser));
+    commitAll();
+    assertThat(shop.engine.users().find(ada).orElseThrow().name()).isEqualTo("Ada King");
+  }
+
+  private Transaction begin() {
+    var transaction = new Transaction();
+    transactions.add(transaction);
+    transaction.run(transaction::takeSnapshot);
+    return transaction;
+  }
+
+  private void commitAll() {
+    var ends = transactions.stream().map(Transaction::end).toArray(CompletableFuture<?>[]::new);
+    assertThat(CompletableFuture.allOf(ends)).succeedsWithin(Duration.ofMinutes(2));
+  }
+
+  /** A transaction of the application, on its own thread. */
+  private final class Transaction {
+    private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final DataSourceTransactionManager manager =
+        new DataSourceTransactionManager(shop.tables.dataSource());
+    private CompletableFuture<Void> steps = CompletableFuture.completedFuture(null);
+    private TransactionStatus status;
+    private volatile long session = -1;
+
+    void takeSnapshot() {
+      status = manager.getTransaction(definition);
+      session = number("SELECT CONNECTION_ID()");
+      assertThat(shop.engine.users().find(ada)).isPresent();
+    }
+
+    /** Appends a step, and returns once it has ended or the transaction waits for a lock. */
+    void run(Runnable step) {
+      CompletableFuture<Void> all = steps.thenRunAsync(step, thread);
+      steps = all;
+      Waits.await("the step ends or waits for a lock")
+          .pollDelay(Duration.ofMillis(20))
+          .pollInterval(POLL_INTERVAL)
+          .until(() -> all.isDone() || isWaiting());
+    }
+
+    private boolean isWaiting() {
+      String waiting =
+          "SELECT COUNT(*) FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'";
+      return number(waiting + " AND trx_mysql_thread_id = " + session) > 0;
+    }
+
+    private long number(String query) {
+      return shop.jdbc.queryForList(query, Long.class).get(0);
+    }
+
+    CompletableFuture<Void> end() {
+      return steps.whenCompleteAsync(
+          (unused, failure) -> {
+            thread.shutdown();
+            if (failure == null) {
+              manager.commit(status);
+            } else {
+              manager.rollback(status);
+            }
+          },
+          thread);
+    }
+  }
+}
