@@ -161,7 +161,7 @@ public interface OrderingEngine extends AutoCloseable {
    * <p>The audit reads all rows from one snapshot. It uses a constant amount of memory, but can
    * take minutes. Commands keep running meanwhile, except on the in-memory store, which blocks
    * commits until the audit ends. On MySQL and MariaDB, a concurrent table rebuild can restart the
-   * audit and its progress.
+   * audit and its progress, up to four times.
    *
    * @throws UnsupportedOperationException if the calling thread has a transaction open
    */

@@ -18,6 +18,7 @@ import io.orderingengine.internal.audit.StoreAuditor;
 import io.orderingengine.internal.delivery.Outbox;
 import io.orderingengine.internal.execution.CommandContext;
 import io.orderingengine.internal.execution.CompositeListener;
+import io.orderingengine.internal.execution.DeclaringStore;
 import io.orderingengine.internal.execution.DirectExecution;
 import io.orderingengine.internal.execution.EngineLifecycle;
 import io.orderingengine.internal.execution.ExecutionStrategy;
@@ -91,7 +92,12 @@ final class ShopEngine implements OrderingEngine {
     gateway =
         gateway(
             new CommandContext(
-                store, clock, ids, settings.events, sold, ConcurrentHashMap.newKeySet()),
+                new DeclaringStore(store),
+                clock,
+                ids,
+                settings.events,
+                sold,
+                ConcurrentHashMap.newKeySet()),
             executor,
             settings);
     users = new EngineUsers(gateway);

@@ -5,6 +5,7 @@ import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.support.SqlStates;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -16,6 +17,10 @@ import java.util.function.Supplier;
  * as missing only if reading it fails repeatedly while reading the users works before and after. A
  * conflict, a timeout or an unavailable store never counts. Callers must not cache that a table is
  * missing, so that no failure has a lasting effect.
+ *
+ * <p>A store that declares any table present, even one that no version has, may be as old as
+ * version 10. Later tables are therefore probed. If such a probe fails with an SQLSTATE, only
+ * "undefined table" counts as missing.
  */
 public final class OptionalTables {
   private static final int PROBES = 3;
@@ -24,7 +29,7 @@ public final class OptionalTables {
 
   /** Returns whether the store has the table. Throws the store's failure during an outage. */
   public static boolean exists(Table<? extends Row> table, StoreQueries queries) {
-    if (presenceOf(table, queries) == TablePresence.ABSENT) {
+    if (declared(table, queries) == TablePresence.ABSENT) {
       return false;
     }
     for (int i = 0; i < PROBES; i++) {
@@ -45,7 +50,7 @@ public final class OptionalTables {
   public static <R extends Row> List<R> read(
       Table<R> table, StoreQueries queries, Supplier<List<R>> query) {
     try {
-      return presenceOf(table, queries) == TablePresence.ABSENT ? List.of() : query.get();
+      return declared(table, queries) == TablePresence.ABSENT ? List.of() : query.get();
     } catch (RuntimeException | AssertionError failure) {
       if (isError(failure, table, queries) || exists(table, queries)) {
         throw failure;
@@ -70,10 +75,19 @@ public final class OptionalTables {
     return keys.isEmpty() ? List.of() : read(table, queries, () -> queries.findByKeys(table, keys));
   }
 
-  /**
-   * Returns what the store declares. An older proxy may throw for a table that it does not know.
-   */
+  /** Returns what the store declares, or {@code UNKNOWN} if it may not know the table. */
   public static TablePresence presenceOf(Table<?> table, StoreQueries queries) {
+    TablePresence declared = declared(table, queries);
+    boolean isBlind =
+        declared == TablePresence.PRESENT
+            && table.ordinal() > Table.ORDER_METADATA.ordinal()
+            && table != Table.COMMAND_KEYS
+            && declared(Table.NONEXISTENT, queries) == TablePresence.PRESENT;
+    return isBlind ? TablePresence.UNKNOWN : declared;
+  }
+
+  /** An older proxy may throw for a table that it does not know. */
+  private static TablePresence declared(Table<?> table, StoreQueries queries) {
     try {
       return queries.presenceOf(table);
     } catch (RuntimeException | AssertionError olderProxy) {
@@ -82,12 +96,21 @@ public final class OptionalTables {
   }
 
   /**
-   * Returns whether a failure cannot mean that the table is missing. An older proxy may forward the
-   * declaration of the store behind it, and still throw its own exception for a newer table.
+   * An older proxy may forward the declaration of the store behind it, and still throw its own
+   * exception for a newer table. Inside a snapshot, an SQL error may not be translated yet.
    */
+  private static boolean isErrorOfDeclaredTable(
+      Throwable failure, Table<?> table, StoreQueries queries) {
+    boolean isSqlError = SqlStates.of(failure).isPresent();
+    return presenceOf(table, queries) == TablePresence.PRESENT
+        ? isSqlError || failure instanceof StoreException
+        : isSqlError && !SqlStates.isUndefinedTable(failure);
+  }
+
+  /** Returns whether a failure cannot mean that the table is missing. */
   private static boolean isError(Throwable failure, Table<?> table, StoreQueries queries) {
-    return (failure instanceof StoreException
-            && presenceOf(table, queries) == TablePresence.PRESENT)
+    return (declared(table, queries) == TablePresence.PRESENT
+            && isErrorOfDeclaredTable(failure, table, queries))
         || failure instanceof StoreUnavailableException
         || failure instanceof StoreTimeoutException
         || failure instanceof StoreConflictException

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface StoreQueries {
   /**
-   * Returns whether this store has a table. Does not query the database. The default implementation
-   * returns {@link TablePresence#UNKNOWN}.
+   * Returns whether this store has a table. Does not query the database. Return {@code ABSENT} for
+   * any table that the store does not know, also one outside {@link Table#ALL}. The default
+   * implementation returns {@link TablePresence#UNKNOWN}.
    */
   default TablePresence presenceOf(Table<?> table) {
     return TablePresence.UNKNOWN;

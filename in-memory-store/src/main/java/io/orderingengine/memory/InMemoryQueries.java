@@ -58,7 +58,7 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public TablePresence presenceOf(Table<?> table) {
-    return TablePresence.PRESENT;
+    return table.ordinal() < Table.ALL.size() ? TablePresence.PRESENT : TablePresence.ABSENT;
   }
 
   @Override

@@ -129,7 +129,8 @@ public final class Schema {
    * ordering_order} has your rows, then remove the copies with {@code DROP TABLE ... CASCADE}.
    *
    * @throws SchemaException if the upgrade would break one of your views, triggers or other
-   *     objects, or if the schema version is too new or unknown; nothing is changed in either case
+   *     objects, if one of your tables has the name of a new table, or if the schema version is too
+   *     new or unknown; nothing is changed in these cases
    */
   public void migrate() {
     StoreTables tables = tables();
@@ -151,8 +152,8 @@ public final class Schema {
 
   /**
    * Checks that the tables match the definitions that the store requires. Your own columns, indexes
-   * and check constraints are ignored. On PostgreSQL, an invalid index on these tables is logged as
-   * a warning.
+   * and check constraints are ignored, and so are tables of version 11 or later that are hidden
+   * from the database user. On PostgreSQL, an invalid index on these tables is logged as a warning.
    *
    * @throws SchemaException if anything is missing or different; the exception lists all
    *     differences
@@ -160,20 +161,31 @@ public final class Schema {
   public void validate() {
     StoreTables tables = tables();
     Database database = tables.database();
-    TableCatalog actual =
+    List<String> differences =
         sessions(database, LOCK_TIMEOUT)
             .inAutoCommit(
                 handle -> {
                   MigrationSupport.of(database).warnAboutInvalidIndexes(handle, prefix);
-                  return TableCatalog.read(handle, tables);
+                  return differences(handle, tables);
                 });
-    List<String> differences = TableCatalog.expected(database, foreignKeys).differences(actual);
     if (!differences.isEmpty()) {
       throw new SchemaException(
           "the tables with the prefix %s differ from what the store needs: %s"
               .formatted(prefix, String.join("; ", differences)),
           differences);
     }
+  }
+
+  /** MySQL hides a denied table, so only the schema version shows that the table exists. */
+  private List<String> differences(Handle handle, StoreTables tables) throws SQLException {
+    TableCatalog expected = TableCatalog.expected(tables.database(), foreignKeys);
+    TableCatalog actual = TableCatalog.read(handle, tables);
+    List<String> all = expected.differences(actual);
+    StoreTables granted = all.isEmpty() ? tables : TableGrants.probe(handle, tables);
+    var versions = new SchemaVersionTable(tables, scripts.apply(tables.database()));
+    return granted.denied().isEmpty() || versions.read(handle) < versions.newest()
+        ? all
+        : expected.usedBy(granted).differences(actual);
   }
 
   /**
@@ -183,7 +195,11 @@ public final class Schema {
   public void deleteAllRows() {
     List<Table<?>> childrenFirst = new ArrayList<>(Table.ALL);
     Collections.reverse(childrenFirst);
-    Database database = tables().database();
+    StoreTables tables = tables();
+    Database database = tables.database();
+    StoreTables granted =
+        sessions(database, LOCK_TIMEOUT).inAutoCommit(handle -> TableGrants.probe(handle, tables));
+    childrenFirst.removeIf(table -> !granted.has(table));
     sessions(database, LOCK_TIMEOUT)
         .inTransaction(
             handle -> {
@@ -200,7 +216,7 @@ public final class Schema {
   /** Checks the schema version and the database's settings, and returns the store's tables. */
   StoreTables check() {
     StoreTables found = tables();
-    Database checked =
+    StoreTables tables =
         sessions(found.database(), LOCK_TIMEOUT)
             .inAutoCommit(
                 handle -> {
@@ -208,9 +224,10 @@ public final class Schema {
                   database.warnAboutSettings(handle);
                   requireCurrent(handle, found);
                   MigrationSupport.of(database).warnAboutInvalidIndexes(handle, prefix);
-                  return database;
+                  return TableGrants.probe(handle, new StoreTables(database, prefix));
                 });
-    var tables = new StoreTables(checked, prefix);
+    TableGrants.warnIfDenied(tables);
+    Database checked = tables.database();
     if (checked.mayCountOnlyChangedRows()) {
       sessions(checked, LOCK_TIMEOUT).requireFoundRows(tables);
     }
@@ -221,7 +238,9 @@ public final class Schema {
   StoreTables withMultiQuerySwitch(StoreTables checked) {
     Database database = checked.database();
     return new StoreTables(
-        sessions(database, LOCK_TIMEOUT).inAutoCommit(database::withMultiQuerySwitch), prefix);
+        sessions(database, LOCK_TIMEOUT).inAutoCommit(database::withMultiQuerySwitch),
+        prefix,
+        checked.denied());
   }
 
   private void requireCurrent(Handle handle, StoreTables tables) throws SQLException {

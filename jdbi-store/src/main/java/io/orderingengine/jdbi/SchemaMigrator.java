@@ -118,6 +118,7 @@ final class SchemaMigrator {
    */
   private int createOrInspect(Handle handle, UndoStack undo) throws SQLException {
     int version = versions.readOrRestore(handle);
+    TableNameCheck.requireUnused(handle, tables, scripts, version);
     if (version == 0) {
       execute(handle, scripts.get(0).sql(tables.prefix(), foreignKeys));
     } else if (version < versions.newest()) {

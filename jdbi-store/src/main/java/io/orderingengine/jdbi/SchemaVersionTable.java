@@ -114,12 +114,15 @@ record SchemaVersionTable(StoreTables tables, List<MigrationScript> scripts) {
    * has columns that this version lacks, the tables must be empty, because only then can the
    * migration scripts safely run again.
    */
-  private int versionOf(Handle handle, Set<QualifiedColumn> found) {
+  private int versionOf(Handle handle, Set<QualifiedColumn> found) throws SQLException {
     int version = newest();
     while (version > 0 && !found.containsAll(columnsOf(version))) {
       version--;
     }
     boolean isCertain = columnsOf(Math.max(version, 1)).containsAll(found);
+    if (!isCertain && !hasTable(handle)) {
+      TableNameCheck.requireUnused(handle, tables, scripts, version);
+    }
     if (!isCertain && hasData(handle, found)) {
       Set<QualifiedColumn> expected = columnsOf(newest());
       throw new SchemaException(

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.TablePrefix;
+import io.orderingengine.spi.Table;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -101,6 +102,15 @@ record TableCatalog(SortedMap<String, String> entries) {
           }
         });
     return List.copyOf(differences);
+  }
+
+  /** Returns a copy without the tables that the store does not use. */
+  TableCatalog usedBy(StoreTables tables) {
+    Set<String> unused =
+        Table.ALL.stream().filter(table -> !tables.has(table)).map(Table::name).collect(toSet());
+    SortedMap<String, String> used = new TreeMap<>(entries);
+    used.keySet().removeIf(name -> unused.contains(table(name)));
+    return new TableCatalog(used);
   }
 
   private static String table(String name) {

@@ -59,12 +59,14 @@ abstract class SchemaSuite {
   }
 
   /**
-   * An unrelated table named {@code ordering_order} makes the installation fail, because foreign
-   * keys cannot reference it.
+   * A table with the columns of {@code ordering_order}, but without its key, makes the installation
+   * fail halfway, because foreign keys cannot reference it.
    */
   @Test
   void failedInstallationCanBeRetried() {
-    execute(dataSource, "CREATE TABLE ordering_order (number INT)");
+    execute(
+        dataSource,
+        "CREATE TABLE ordering_order (" + SchemaTestSupport.firstColumns("order") + ")");
     assertThatThrownBy(schema::createIfMissing).isInstanceOf(DatabaseException.class);
     execute(dataSource, "DROP TABLE ordering_order");
     schema.createIfMissing();

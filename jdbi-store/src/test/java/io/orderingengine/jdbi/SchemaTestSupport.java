@@ -11,6 +11,7 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
@@ -44,6 +45,16 @@ public final class SchemaTestSupport {
   public static List<String> versions(DataSource dataSource) {
     return query(
         dataSource, "SELECT ABS(version) FROM ordering_schema_version ORDER BY ABS(version)");
+  }
+
+  /** Returns integer columns with the names that a table has in version 1. */
+  static String firstColumns(String table) {
+    return MigrationScript.of(Dialect.H2.database())
+        .get(0)
+        .createdColumns()
+        .filter(column -> column.table().equals(table))
+        .map(column -> column.name() + " INT")
+        .collect(Collectors.joining(", "));
   }
 
   static TableCatalog catalog(DataSource dataSource) {

@@ -2,6 +2,7 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
+import io.orderingengine.internal.execution.MissingTables;
 import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
 import io.orderingengine.order.Exchange;
@@ -35,6 +36,9 @@ public final class StoreAuditor {
   private static final int ORDER_CHUNK_SIZE = 500;
 
   private static final int MAX_DRIFTS = 1_000;
+
+  /** The limit is low because each attempt may read the whole store. */
+  private static final int MAX_ATTEMPTS = 5;
 
   /** The number of table scans per pass. Order items and payments are read with their orders. */
   private static final int SCANS_PER_PASS = 20;
@@ -75,7 +79,7 @@ public final class StoreAuditor {
    * @param progress receives the completed fraction, from 0 to 1
    */
   public static AuditReport of(OrderingStore store, DoubleConsumer progress) {
-    return RetryPolicy.retryConflicts(() -> attempt(store, progress));
+    return RetryPolicy.retryConflicts(MAX_ATTEMPTS, () -> attempt(store, progress));
   }
 
   private static AuditReport attempt(OrderingStore store, DoubleConsumer progress) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -97,8 +98,14 @@ public final class RetryPolicy {
   }
 
   /** Runs work that may take longer than any timeout, and retries only conflicts. */
-  public static <R> R retryConflicts(Supplier<R> work) {
-    return run(Deadline.after(NO_TIMEOUT), StoreConflictException.class::isInstance, false, work);
+  public static <R> R retryConflicts(int maxAttempts, Supplier<R> work) {
+    var attempts = new AtomicInteger();
+    return run(
+        Deadline.after(NO_TIMEOUT),
+        failure ->
+            failure instanceof StoreConflictException && attempts.incrementAndGet() < maxAttempts,
+        false,
+        work);
   }
 
   static boolean isTransient(StoreException failure) {

@@ -1,5 +1,6 @@
 package io.orderingengine.explorer;
 
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
@@ -8,6 +9,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spi.UniqueKey;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -43,6 +45,9 @@ final class FixedTablesStore extends ForwardingStore {
    */
   boolean forwardsPresence;
 
+  /** If set, implements {@code presenceOf}, and unknown tables cause a {@link StoreException}. */
+  Function<Table<?>, TablePresence> presence;
+
   FixedTablesStore(int version) {
     super(InMemoryStore.create());
     this.version = version;
@@ -62,7 +67,8 @@ final class FixedTablesStore extends ForwardingStore {
     if (named instanceof Table<?> table
         && table != Table.COMMAND_KEYS
         && table.ordinal() > newest.ordinal()) {
-      throw new IllegalArgumentException("unknown table " + table);
+      String message = "unknown table " + table;
+      throw presence == null ? new IllegalArgumentException(message) : new StoreException(message);
     }
   }
 
@@ -111,6 +117,9 @@ final class FixedTablesStore extends ForwardingStore {
   public StoreQueries queries() {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
+          if (presence != null && method.getName().equals("presenceOf")) {
+            return presence.apply((Table<?>) arguments[0]);
+          }
           if (forwardsPresence && method.getName().equals("presenceOf")) {
             return method.invoke(super.queries(), arguments);
           }

@@ -13,6 +13,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponProducts;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
@@ -22,6 +23,7 @@ import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.report.Charges;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TablePresence;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -29,6 +31,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -201,6 +204,55 @@ class FixedTablesStoreTest {
         .extracting(Charges::refunded, Charges::unallocated)
         .containsExactly(Money.ZERO, amount);
     assertThat(shop.engine.audit().drifts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 11})
+  void olderStoreMayDeclareEveryTablePresent(int version) {
+    var store = new FixedTablesStore(version);
+    store.presence = table -> TablePresence.PRESENT;
+    var shop = new SmallShop(Cart.POINTS_AND_COUPON, store);
+    Stream.of(REMOVE_COUPON, PAY_BY_CARD, SHIP_REST, RETURN_ONE).forEach(shop::perform);
+
+    assertThat(shop.orders.refunds(shop.id).get(0).lines()).hasSize(version == 10 ? 0 : 1);
+    assertThat(history(shop)).contains(OrderHistoryType.COUPON_CHANGED);
+    assertThat(shop.engine.audit().drifts()).isEmpty();
+    assertThat(shop.brokenRules).isEmpty();
+  }
+
+  @Test
+  void failureOfTableThatStoreKnowsIsError() {
+    var store = new FixedTablesStore(11);
+    var shop = new SmallShop(Cart.CARD_ONLY, store);
+
+    store.presence = table -> TablePresence.PRESENT;
+    store.beforeQuery = failing(Table.ORDER_CHANGES, () -> new StoreException("damaged"));
+    assertThatThrownBy(() -> history(shop)).hasMessage("damaged");
+
+    store.presence = InMemoryStore.create().queries()::presenceOf;
+    store.beforeQuery = failing(Table.ORDER_REPLACEMENTS, () -> new StoreException("damaged"));
+    assertThatThrownBy(() -> history(shop)).hasMessage("damaged");
+  }
+
+  @Test
+  void auditGivesUpAfterFiveConflicts() {
+    var store = new FixedTablesStore(10);
+    var shop = new SmallShop(Cart.CARD_ONLY, store);
+    var attempts = new AtomicInteger();
+    store.beforeQuery =
+        failing(
+            Table.ORDERS,
+            () -> new StoreConflictException("attempt " + attempts.incrementAndGet(), null));
+
+    assertThatThrownBy(shop.engine::audit).hasMessage("attempt 5");
+  }
+
+  private static Consumer<List<Object>> failing(Table<?> table, Supplier<StoreException> failure) {
+    return arguments -> {
+      if (arguments.contains(table)) {
+        throw failure.get();
+      }
+    };
   }
 
   @Test

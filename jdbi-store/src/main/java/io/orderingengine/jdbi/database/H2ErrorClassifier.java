@@ -12,6 +12,8 @@ final class H2ErrorClassifier implements SqlErrorClassifier {
    */
   private static final String ALREADY_EXISTS = "object already exists";
 
+  private static final int ACCESS_DENIED = 90_096;
+
   private static final int TOO_LONG = 22_001;
 
   static final int LOCK_TIMEOUT = 50_200;
@@ -31,6 +33,11 @@ final class H2ErrorClassifier implements SqlErrorClassifier {
           // A lock wait timed out, or the statement was cancelled.
           SqlErrorKind.TIMEOUT,
           Set.of(LOCK_TIMEOUT, 57_014));
+
+  @Override
+  public boolean isAccessDenied(SQLException e) {
+    return e.getErrorCode() == ACCESS_DENIED;
+  }
 
   @Override
   public SqlErrorKind classify(SQLException e) {

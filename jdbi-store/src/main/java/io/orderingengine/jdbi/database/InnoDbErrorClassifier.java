@@ -55,6 +55,8 @@ record InnoDbErrorClassifier(
           // to a read-only server or transaction.
           Set.of(1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1290, 1792, 1836));
 
+  private static final int ACCESS_DENIED = 1142;
+
   /** The errors that quote a value: a duplicate key, and values that cannot be converted. */
   private static final Set<Integer> QUOTING =
       Set.of(1062, 1586, 1292, 1300, 1366, 1367, 1411, 1525, 3141, 3854);
@@ -74,6 +76,11 @@ record InnoDbErrorClassifier(
     return QUOTING.contains(e.getErrorCode())
         ? message.replaceFirst("(?s)'(.*'(?= for (key|column) )|.*)", "'...'")
         : message;
+  }
+
+  @Override
+  public boolean isAccessDenied(SQLException e) {
+    return e.getErrorCode() == ACCESS_DENIED;
   }
 
   @Override

@@ -45,6 +45,11 @@ final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
           Set.of(LOCK_TIMEOUT, "57014"));
 
   @Override
+  public boolean isAccessDenied(SQLException e) {
+    return PERMISSION_DENIED.equals(e.getSQLState());
+  }
+
+  @Override
   public SqlErrorKind classify(SQLException e) {
     return SqlErrorKind.of(e, String.valueOf(e.getSQLState()), ERROR_KINDS);
   }

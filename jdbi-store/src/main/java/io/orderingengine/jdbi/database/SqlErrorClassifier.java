@@ -25,6 +25,9 @@ public interface SqlErrorClassifier {
     return false;
   }
 
+  /** Returns whether the database user lacks a privilege on a table. */
+  boolean isAccessDenied(SQLException e);
+
   /** Returns the driver's message without the values of rows, which may be personal data. */
   String withoutValues(SQLException e);
 

@@ -62,6 +62,7 @@ import org.jspecify.annotations.Nullable;
 public final class SqlStoreQueries implements StoreQueries {
   private final QueryRunner connections;
   private final SelectRunner runner;
+  private final StoreTables tables;
   private final SqlSyntax syntax;
   private final EventQueries events;
   private final boolean probesStandbys;
@@ -84,6 +85,7 @@ public final class SqlStoreQueries implements StoreQueries {
   private SqlStoreQueries(QueryRunner runner, StoreTables tables, String lock) {
     connections = runner;
     this.runner = new SelectRunner(runner, tables, lock);
+    this.tables = tables;
     syntax = tables.syntax();
     probesStandbys = tables.database().probesStandbys();
     batches = new OrderBatchReader(runner, tables);
@@ -101,7 +103,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public TablePresence presenceOf(Table<?> table) {
-    return TablePresence.PRESENT;
+    return tables.has(table) ? TablePresence.PRESENT : TablePresence.ABSENT;
   }
 
   @Override

@@ -1,0 +1,79 @@
+package io.orderingengine.internal.execution;
+
+import io.orderingengine.spi.OptionalTables;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TablePresence;
+import io.orderingengine.support.SqlStates;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The tables that an older store lacks. They are found outside transactions, because on PostgreSQL
+ * a failed query aborts its transaction.
+ */
+public record MissingTables(Set<Table<?>> tables) {
+  public static boolean isOptional(Table<?> table) {
+    return table.ordinal() >= Table.OPEN_PAYMENTS.ordinal();
+  }
+
+  public static MissingTables of(StoreQueries queries) {
+    return new MissingTables(
+        Table.WITH_ID.stream()
+            .filter(MissingTables::isOptional)
+            .filter(table -> OptionalTables.presenceOf(table, queries) != TablePresence.PRESENT)
+            .filter(table -> !OptionalTables.exists(table, queries))
+            .collect(Collectors.toSet()));
+  }
+
+  /** Returns the tables that the store declares blindly, and that its database does not have. */
+  static MissingTables wronglyDeclared(StoreQueries queries) {
+    Table<?> newest = Table.WITH_ID.get(Table.WITH_ID.size() - 1);
+    if (!isDeclaredBlindly(newest, queries)) {
+      return new MissingTables(Set.of());
+    }
+    return new MissingTables(
+        Table.WITH_ID.stream()
+            .filter(table -> isDeclaredBlindly(table, queries) && isUndefined(table, queries))
+            .collect(Collectors.toSet()));
+  }
+
+  private static boolean isDeclaredBlindly(Table<?> table, StoreQueries queries) {
+    return queries.presenceOf(table) == TablePresence.PRESENT
+        && OptionalTables.presenceOf(table, queries) == TablePresence.UNKNOWN;
+  }
+
+  private static boolean isUndefined(Table<? extends Row> table, StoreQueries queries) {
+    try {
+      var unused = queries.chunk(table, 0, 1);
+      return false;
+    } catch (RuntimeException failure) {
+      var unused = queries.chunk(Table.USERS, 0, 1); // throws if no tables have been created yet
+      return SqlStates.isUndefinedTable(failure);
+    }
+  }
+
+  /** Returns queries that declare these tables as absent. */
+  public StoreQueries declaredBy(StoreQueries queries) {
+    if (tables.isEmpty()) {
+      return queries;
+    }
+    return (StoreQueries)
+        Proxy.newProxyInstance(
+            StoreQueries.class.getClassLoader(),
+            new Class<?>[] {StoreQueries.class},
+            (self, method, arguments) -> {
+              if (method.getName().equals("presenceOf") && tables.contains(arguments[0])) {
+                return TablePresence.ABSENT;
+              }
+              try {
+                return method.invoke(queries, arguments);
+              } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+              }
+            });
+  }
+}
