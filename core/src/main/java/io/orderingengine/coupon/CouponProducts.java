@@ -2,6 +2,7 @@ package io.orderingengine.coupon;
 
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.support.Require;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -16,17 +17,21 @@ public record CouponProducts(List<ProductId> ids, boolean excluded) {
   /** The highest number of products that a coupon can list. */
   public static final int MAX_IDS = 1_000;
 
+  private static final Comparator<ProductId> ASCENDING = Comparator.comparingLong(ProductId::value);
+
   /** The products of an ordinary coupon: all, except none. */
   public static final CouponProducts ALL = new CouponProducts(List.of(), true);
 
   /** Sorts the ids, and removes duplicates. */
   public CouponProducts {
     Require.present("products", ids).forEach(id -> Require.present("products", id));
-    ids = ids.stream().distinct().sorted(Comparator.comparingLong(ProductId::value)).toList();
+    ids = ids.stream().distinct().sorted(ASCENDING).toList();
   }
 
   /** Returns whether the coupon discounts this product. */
   public boolean includes(ProductId product) {
-    return ids.contains(Require.present("product", product)) != excluded;
+    boolean isListed =
+        Collections.binarySearch(ids, Require.present("product", product), ASCENDING) >= 0;
+    return isListed != excluded;
   }
 }

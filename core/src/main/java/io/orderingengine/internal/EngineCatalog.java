@@ -167,7 +167,7 @@ public final class EngineCatalog implements Catalog {
   @Override
   public Outcome<ProductOption> renameOption(ProductOptionId id, String value) {
     Require.present("id", id);
-    return gateway.run(new RenameOption(id, Require.text("value", value, Require.TEXT), null));
+    return gateway.run(new RenameOption(id, Require.text("value", value, Require.TEXT)));
   }
 
   @Override

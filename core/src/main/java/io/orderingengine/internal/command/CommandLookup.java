@@ -4,9 +4,8 @@ import io.orderingengine.spi.StoreQueries;
 
 /**
  * Queries the store to create a command whose row keys are not known in advance, such as the
- * options of an order. A call can start with a lookup, or a command can request a lookup with
- * {@link Decision.NeedsRows}. Lookups run outside group commits, so their queries do not delay
- * other commands.
+ * options of an order. The lookup is repeated if its command is {@linkplain Decision#outdated
+ * outdated}. Lookups run outside group commits, so their queries do not delay other commands.
  */
 @FunctionalInterface
 public interface CommandLookup<T> {

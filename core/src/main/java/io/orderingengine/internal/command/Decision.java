@@ -99,11 +99,12 @@ public sealed interface Decision<T> {
   }
 
   /**
-   * The command needs additional rows before it can decide.
+   * The command cannot decide yet.
    *
-   * @param lookup creates the follow-up command, which declares those rows
+   * @param isOutdated true if the call must repeat its {@link CommandLookup}, and false if it must
+   *     fetch its later reads
    */
-  record NeedsRows<T>(CommandLookup<T> lookup) implements Decision<T> {
+  record Undecided<T>(boolean isOutdated) implements Decision<T> {
     @Override
     public Outcome<T> outcome(
         Function<Function<StoreQueries, T>, T> read, Supplier<Instant> clock) {
@@ -120,12 +121,14 @@ public sealed interface Decision<T> {
     }
   }
 
-  /**
-   * Returns a decision to continue with a follow-up command, which declares the additional rows
-   * that it needs.
-   */
-  static <T> Decision<T> continueWith(Command<T> command) {
-    return new NeedsRows<>(queries -> command);
+  /** Ends a decision that has asked {@link DecisionContext#later} for something that is missing. */
+  static <T> Decision<T> needsRows() {
+    return new Undecided<>(false);
+  }
+
+  /** Ends a decision whose rows have changed since the command's {@link CommandLookup}. */
+  static <T> Decision<T> outdated() {
+    return new Undecided<>(true);
   }
 
   /**

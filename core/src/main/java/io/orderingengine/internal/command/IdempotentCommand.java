@@ -2,10 +2,7 @@ package io.orderingengine.internal.command;
 
 import io.orderingengine.spi.Rows;
 
-/**
- * A command that accepts an idempotency key; see {@link KeyedCommand}. Any follow-up command that
- * it requests with {@link Decision.NeedsRows} must also implement this interface.
- */
+/** A command that accepts an idempotency key; see {@link KeyedCommand}. */
 public interface IdempotentCommand<T> extends ReadBackCommand<T> {
   /** Returns the scope in which idempotency keys are unique: the user's id, or 0 for the shop. */
   default long scope() {

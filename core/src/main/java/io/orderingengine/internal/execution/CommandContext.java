@@ -1,5 +1,6 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IdGenerator;
@@ -70,8 +71,8 @@ public record CommandContext(
     return idAllocator.key(id);
   }
 
-  DecisionContext decision(Rows rows, Instant now) {
-    return new DecisionContext(rows, now, this, sold != null);
+  DecisionContext decision(CommandCall<?> call, Rows rows, Instant now) {
+    return new DecisionContext(rows, call.later(), now, this, sold != null);
   }
 
   /**

@@ -1,11 +1,8 @@
 package io.orderingengine.internal.execution;
 
-import io.orderingengine.internal.command.Command;
-import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
@@ -18,20 +15,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decorator that measures a command's waiting time, duration and attempts, and reports them to
- * the listeners and to Flight Recorder. The fields need no lock: only one thread at a time runs the
- * command, and its completion safely publishes them.
+ * Measures a command's waiting time, duration and attempts, and reports them to the listeners and
+ * to Flight Recorder. The call's completion safely publishes its counts.
  */
-public final class MonitoredCommand<T> implements Command<T> {
-  private final Command<T> command;
+public final class CommandMonitor<T> {
+  private final CommandCall<T> call;
   private final CompositeListener listeners;
   private final CommandJfrEvent event = new CommandJfrEvent();
   private final long startNanos = System.nanoTime();
-  private long waited = -1;
-  private int attempts;
 
-  public MonitoredCommand(Command<T> command, CompositeListener listeners) {
-    this.command = command;
+  public CommandMonitor(CommandCall<T> call, CompositeListener listeners) {
+    this.call = call;
     this.listeners = listeners;
     event.begin();
   }
@@ -39,7 +33,7 @@ public final class MonitoredCommand<T> implements Command<T> {
   /** Runs the command, and reports its outcome to the listeners. */
   public Outcome<T> run(ExecutionStrategy execution, Deadline deadline) {
     try {
-      Outcome<T> outcome = execution.run(this, deadline);
+      Outcome<T> outcome = execution.run(call, deadline);
       end(outcome.rejection().orElse(null), null);
       return outcome;
     } catch (RuntimeException | Error failure) {
@@ -51,7 +45,7 @@ public final class MonitoredCommand<T> implements Command<T> {
   /** Runs the command without blocking the caller, and reports its outcome to the listeners. */
   public CompletionStage<Outcome<T>> submit(ExecutionStrategy execution, Deadline deadline) {
     return execution
-        .submit(this, deadline)
+        .submit(call, deadline)
         .whenComplete(
             (outcome, failure) ->
                 end(
@@ -59,44 +53,16 @@ public final class MonitoredCommand<T> implements Command<T> {
                     failure instanceof CompletionException ? failure.getCause() : failure));
   }
 
-  @Override
-  public String kind() {
-    return command.kind();
-  }
-
-  @Override
-  public RowKeys keys() {
-    return command.keys();
-  }
-
-  @Override
-  public int estimatedRows(RowKeys keys) {
-    return command.estimatedRows(keys);
-  }
-
-  @Override
-  public boolean needsFreshRows() {
-    return command.needsFreshRows();
-  }
-
-  @Override
-  public Decision<T> decide(DecisionContext context) {
-    if (attempts++ == 0) {
-      waited = System.nanoTime() - startNanos;
-    }
-    return command.decide(context);
-  }
-
   private void end(@Nullable Rejection rejection, @Nullable Throwable failure) {
     long time = System.nanoTime() - startNanos;
     var ended =
         new EndedCommand(
-            kind(),
+            call.command().kind(),
             rejection,
             failure,
             Duration.ofNanos(time),
-            Duration.ofNanos(attempts == 0 ? time : waited),
-            attempts,
+            Duration.ofNanos(call.attempts() == 0 ? time : call.firstAttemptNanos() - startNanos),
+            call.attempts(),
             failure == null ? null : firstId(UserId::of, Table.USERS, Table.BALANCES),
             failure == null ? null : firstId(OrderId::of, Table.ORDERS));
     record(ended);
@@ -110,7 +76,7 @@ public final class MonitoredCommand<T> implements Command<T> {
    */
   private <I> @Nullable I firstId(LongFunction<I> type, Table<?>... tables) {
     return Stream.of(tables)
-        .map(command.keys()::ids)
+        .map(call.command().keys()::ids)
         .filter(ids -> !ids.isEmpty())
         .findFirst()
         .map(ids -> type.apply(ids.toArray()[0]))

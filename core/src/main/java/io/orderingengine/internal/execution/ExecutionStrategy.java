@@ -1,6 +1,6 @@
 package io.orderingengine.internal.execution;
 
-import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.Outcome;
 import java.util.concurrent.CompletionStage;
@@ -9,12 +9,12 @@ import java.util.function.Function;
 /** A strategy for running commands and queries. Thread-safe. */
 public interface ExecutionStrategy {
   /** Runs a command, and returns after its commit. */
-  <T> Outcome<T> run(Command<T> command, Deadline deadline);
+  <T> Outcome<T> run(CommandCall<T> call, Deadline deadline);
 
   /**
    * Runs a command without blocking the caller. The stage completes on the application's executor.
    */
-  <T> CompletionStage<Outcome<T>> submit(Command<T> command, Deadline deadline);
+  <T> CompletionStage<Outcome<T>> submit(CommandCall<T> call, Deadline deadline);
 
   /** Runs a query, and retries it until the deadline if the connection to the store is lost. */
   <R> R read(Function<StoreQueries, R> query, Deadline deadline);

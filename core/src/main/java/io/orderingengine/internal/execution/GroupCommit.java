@@ -198,7 +198,7 @@ final class GroupCommit {
       }
       Changes changes = decide(rows, context.now());
       if (changes.isEmpty()) {
-        return members.isEmpty() || members.get(0).needsAnotherLookup();
+        return members.isEmpty() || members.get(0).isUndecided();
       }
       try {
         context.commit(changes);
@@ -241,7 +241,7 @@ final class GroupCommit {
       List<QueuedCommand<?>> decided = new ArrayList<>(members.size());
       List<QueuedCommand<?>> deferred = new ArrayList<>(0);
       for (QueuedCommand<?> member : members) {
-        Changes changes = member.decide(context.decision(rows, now));
+        Changes changes = member.decide(context, rows, now);
         if (!changes.isEmpty() && locked.blocks(member)) {
           deferred.add(member);
         } else {

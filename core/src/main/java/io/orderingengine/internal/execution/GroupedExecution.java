@@ -1,6 +1,6 @@
 package io.orderingengine.internal.execution;
 
-import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.StoreQueries;
@@ -42,17 +42,19 @@ public final class GroupedExecution implements ExecutionStrategy {
   }
 
   @Override
-  public <T> Outcome<T> run(Command<T> command, Deadline deadline) {
-    Decision<T> decision = decide(command, deadline);
-    while (decision instanceof Decision.NeedsRows<T> more) {
-      decision = decide(lookUp(more.lookup()::command, deadline), deadline);
+  public <T> Outcome<T> run(CommandCall<T> call, Deadline deadline) {
+    anticipate(call);
+    Decision<T> decision = decide(call, deadline);
+    while (decision instanceof Decision.Undecided) {
+      fetch(call, deadline);
+      decision = decide(call, deadline);
     }
     return outcome(decision);
   }
 
-  private <T> Decision<T> decide(Command<T> command, Deadline deadline) {
+  private <T> Decision<T> decide(CommandCall<T> call, Deadline deadline) {
     Thread caller = Thread.currentThread();
-    var queued = new QueuedCommand<>(command, deadline, completed -> LockSupport.unpark(caller));
+    var queued = new QueuedCommand<>(call, deadline, completed -> LockSupport.unpark(caller));
     queue.enqueue(queued);
     await(queued);
     return queued.decisionForCaller();
@@ -77,22 +79,36 @@ public final class GroupedExecution implements ExecutionStrategy {
   }
 
   @Override
-  public <T> CompletionStage<Outcome<T>> submit(Command<T> command, Deadline deadline) {
+  public <T> CompletionStage<Outcome<T>> submit(CommandCall<T> call, Deadline deadline) {
+    anticipate(call);
     var decided = new CompletableFuture<Decision<T>>();
     CompletionStage<Outcome<T>> result =
         decided
-            .thenCompose(decision -> toOutcomeStage(decision, deadline))
+            .thenCompose(decision -> toOutcomeStage(call, decision, deadline))
             .minimalCompletionStage();
     queue.enqueue(
         new QueuedCommand<>(
-            command, deadline, completed -> decided.completeAsync(completed::decision, executor)));
+            call, deadline, completed -> decided.completeAsync(completed::decision, executor)));
     return result;
   }
 
-  private <T> CompletionStage<Outcome<T>> toOutcomeStage(Decision<T> decision, Deadline deadline) {
-    return decision instanceof Decision.NeedsRows<T> more
-        ? submit(lookUp(more.lookup()::command, deadline), deadline)
-        : CompletableFuture.completedStage(outcome(decision));
+  private <T> CompletionStage<Outcome<T>> toOutcomeStage(
+      CommandCall<T> call, Decision<T> decision, Deadline deadline) {
+    if (decision instanceof Decision.Undecided) {
+      fetch(call, deadline);
+      return submit(call, deadline);
+    }
+    return CompletableFuture.completedStage(outcome(decision));
+  }
+
+  private void anticipate(CommandCall<?> call) {
+    call.command().anticipate(rowCache, call.later());
+  }
+
+  /** The last read has filled the cache, which may now make a query unnecessary. */
+  private void fetch(CommandCall<?> call, Deadline deadline) {
+    anticipate(call);
+    lookUp(call::fetch, deadline);
   }
 
   private <T> Outcome<T> outcome(Decision<T> decision) {

@@ -2,8 +2,9 @@ package io.orderingengine.internal.execution;
 
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreConflictException;
-import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.NotFoundCommand;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.LockingReads;
 import io.orderingengine.spi.RowKeys;
@@ -40,21 +41,28 @@ public final class JoinedExecution extends DirectExecution {
   }
 
   @Override
-  public <T> Outcome<T> run(Command<T> command, Deadline deadline) {
-    readsLatest = command.needsFreshRows();
-    return call(deadline, () -> super.run(command, deadline));
+  public <T> Outcome<T> run(CommandCall<T> call, Deadline deadline) {
+    readsLatest = call.command().needsFreshRows();
+    return within(
+        deadline,
+        () -> {
+          if (call.command() instanceof NotFoundCommand) {
+            readLatest(call::fetch, deadline); // the row may be newer than the snapshot
+          }
+          return super.run(call, deadline);
+        });
   }
 
   @Override
   public <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
-    return call(deadline, () -> super.read(query, deadline));
+    return within(deadline, () -> super.read(query, deadline));
   }
 
   /**
    * Runs the work, and waits for locks only until the deadline. Aborts the application's
    * transaction if the work throws {@link HostTransactionLostException}.
    */
-  private <R> R call(Deadline deadline, Supplier<R> work) {
+  private <R> R within(Deadline deadline, Supplier<R> work) {
     try {
       return context.store().waitingAtMost(deadline.remaining(), work);
     } catch (HostTransactionLostException lost) {
@@ -76,7 +84,7 @@ public final class JoinedExecution extends DirectExecution {
   }
 
   @Override
-  <T> Decision<T> attempt(Command<T> command, RowKeys keys) {
+  <T> Decision<T> attempt(CommandCall<T> call, RowKeys keys) {
     readsLatest |= snapshot.isStale();
     RefreshableRows rows = new RefreshableRows(snapshot, keys);
     if (readsLatest) {
@@ -87,7 +95,7 @@ public final class JoinedExecution extends DirectExecution {
         rows.refreshKnown();
         rows.refreshUniqueKeys();
       }
-      Decision<T> decision = command.decide(context.decision(rows, context.now()));
+      Decision<T> decision = call.decide(context.decision(call, rows, context.now()));
       if (decision.changes().isEmpty() ? isConfirmed(decision, rows) : commit(decision, rows)) {
         return decision;
       }
@@ -102,7 +110,7 @@ public final class JoinedExecution extends DirectExecution {
    * duplicate also changes an existing row, which reveals that the snapshot is stale.
    */
   private boolean isConfirmed(Decision<?> decision, RefreshableRows rows) {
-    if (decision instanceof Decision.NeedsRows && !readsLatest) {
+    if (decision instanceof Decision.Undecided && !readsLatest) {
       return true;
     }
     if (rows.refreshKnown() || (snapshot.mayBeStale() && rows.refreshUniqueKeys())) {

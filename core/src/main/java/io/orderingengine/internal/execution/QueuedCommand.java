@@ -3,13 +3,14 @@ package io.orderingengine.internal.execution;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
-import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
 import io.orderingengine.support.ExponentialBackoff;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -24,7 +25,7 @@ final class QueuedCommand<T> {
   private static final ExponentialBackoff BACKOFF =
       new ExponentialBackoff(Duration.ofMillis(250), Duration.ofSeconds(2));
 
-  private final Command<T> command;
+  private final CommandCall<T> call;
   private final RowKeys keys;
   private final Deadline deadline;
   private final int rows;
@@ -48,12 +49,12 @@ final class QueuedCommand<T> {
    *
    * @param onComplete called on completion; must be fast and must not throw
    */
-  QueuedCommand(Command<T> command, Deadline deadline, Consumer<QueuedCommand<T>> onComplete) {
-    this.command = command;
+  QueuedCommand(CommandCall<T> call, Deadline deadline, Consumer<QueuedCommand<T>> onComplete) {
+    this.call = call;
     this.deadline = deadline;
     this.onComplete = onComplete;
-    keys = command.keys();
-    rows = command.estimatedRows(keys);
+    keys = call.keys();
+    rows = call.command().estimatedRows(keys);
   }
 
   RowKeys keys() {
@@ -79,11 +80,11 @@ final class QueuedCommand<T> {
    * <p>The one exception that is rethrown is {@link StoreException}. It means that ids could not be
    * reserved, which affects the whole group.
    */
-  Changes decide(DecisionContext context) {
+  Changes decide(CommandContext context, Rows read, Instant now) {
     decision = null;
     failure = null;
     try {
-      decision = command.decide(context);
+      decision = call.decide(context.decision(call, read, now));
       return decision.changes();
     } catch (StoreException noIds) {
       throw noIds;
@@ -96,12 +97,11 @@ final class QueuedCommand<T> {
 
   /** Returns whether the command must bypass the row cache. */
   boolean needsFreshRows() {
-    return command.needsFreshRows();
+    return call.command().needsFreshRows();
   }
 
-  /** Returns whether the command needs more rows, which a follow-up command will read. */
-  boolean needsAnotherLookup() {
-    return decision instanceof Decision.NeedsRows;
+  boolean isUndecided() {
+    return decision instanceof Decision.Undecided;
   }
 
   /**

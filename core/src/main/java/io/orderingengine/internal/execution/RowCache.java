@@ -1,5 +1,7 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.internal.rows.CachedRows;
+import io.orderingengine.internal.rows.CouponProductRows;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CouponRow;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * no caching. If the commit fails or the command is rejected, the command is decided again on fresh
  * rows.
  */
-final class RowCache {
+final class RowCache implements CachedRows {
   private static final List<Table<? extends Row>> CACHED_TABLES =
       List.of(Table.USERS, Table.COUPONS, Table.ISSUED_COUPONS, Table.PRODUCT_OPTIONS);
 
@@ -39,9 +42,24 @@ final class RowCache {
    */
   private static final long ASSUMED_BALANCE = Long.MAX_VALUE / 4;
 
+  /** A list takes up to 30 kB. All lists are evicted when this number is reached. */
+  private static final int MAX_PRODUCT_LISTS = 200;
+
   private final Map<Table<?>, BoundedRowMap> tables =
       CACHED_TABLES.stream()
           .collect(Collectors.toMap(Function.identity(), table -> new BoundedRowMap()));
+
+  private final Map<Long, CouponProductRows.Listed> productLists = new ConcurrentHashMap<>();
+
+  @Override
+  public <R extends Row> @Nullable R find(Table<R> table, long id) {
+    return table.rowType().cast(get(table, id));
+  }
+
+  @Override
+  public CouponProductRows.@Nullable Listed productsOf(long couponId) {
+    return productLists.get(couponId);
+  }
 
   /** Returns the cached rows for {@code keys}, or null if any row is missing. */
   @Nullable Rows find(RowKeys keys) {
@@ -96,6 +114,11 @@ final class RowCache {
       all.forEach(this::addResult);
     } else if (result instanceof ProductRows product) {
       product.options().forEach(this::addResult);
+    } else if (result instanceof CouponProductRows.Listed list) {
+      if (productLists.size() >= MAX_PRODUCT_LISTS) {
+        productLists.clear();
+      }
+      productLists.put(list.witness().couponId(), list.cached());
     } else if (result instanceof Row row) {
       CACHED_TABLES.stream()
           .filter(table -> table.rowType().isInstance(row))

@@ -3,18 +3,17 @@ package io.orderingengine.internal.gateway;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.internal.command.ChangeExternalId;
 import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.internal.command.CommandLookup;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.command.KeyedCommand;
-import io.orderingengine.internal.command.NotFoundCommand;
-import io.orderingengine.internal.command.RepeatLookupCommand;
 import io.orderingengine.internal.execution.CommandContext;
+import io.orderingengine.internal.execution.CommandMonitor;
 import io.orderingengine.internal.execution.CompositeListener;
 import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.execution.EngineLifecycle;
 import io.orderingengine.internal.execution.ExecutionStrategy;
 import io.orderingengine.internal.execution.GroupedExecution;
-import io.orderingengine.internal.execution.MonitoredCommand;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OptionalTables;
@@ -98,18 +97,20 @@ public final class CommandGateway {
   }
 
   public <T> Outcome<T> run(Command<T> command, Deadline deadline) {
+    return run(new CommandCall<>(command), deadline);
+  }
+
+  public <T> Outcome<T> run(CommandCall<T> call, Deadline deadline) {
     return lifecycle.track(
         () ->
             listeners.isEnabled()
-                ? new MonitoredCommand<>(command, listeners).run(execution(), deadline)
-                : execution().run(command, deadline));
+                ? new CommandMonitor<>(call, listeners).run(execution(), deadline)
+                : execution().run(call, deadline));
   }
 
   public <T> Outcome<T> run(CommandLookup<T> lookup) {
     Deadline deadline = deadline();
-    Command<T> command = read(lookup::command, deadline);
-    boolean mayBeNewer = command instanceof NotFoundCommand && isJoined();
-    return run(mayBeNewer ? new RepeatLookupCommand<>(command.kind(), lookup) : command, deadline);
+    return run(new CommandCall<>(read(lookup::command, deadline), lookup), deadline);
   }
 
   /**
@@ -149,21 +150,21 @@ public final class CommandGateway {
   }
 
   public <T> CompletionStage<Outcome<T>> submit(Command<T> command) {
-    return submit(command, deadline());
+    return submit(new CommandCall<>(command), deadline());
   }
 
   /**
    * Runs a command without blocking the calling thread. If the command cannot be submitted, returns
    * a failed stage.
    */
-  private <T> CompletionStage<Outcome<T>> submit(Command<T> command, Deadline deadline) {
+  private <T> CompletionStage<Outcome<T>> submit(CommandCall<T> call, Deadline deadline) {
     requireNoTransaction();
     try {
       return lifecycle.trackAsync(
           () ->
               listeners.isEnabled()
-                  ? new MonitoredCommand<>(command, listeners).submit(ownExecution, deadline)
-                  : ownExecution.submit(command, deadline));
+                  ? new CommandMonitor<>(call, listeners).submit(ownExecution, deadline)
+                  : ownExecution.submit(call, deadline));
     } catch (RuntimeException refused) {
       return CompletableFuture.failedStage(refused);
     }
@@ -182,7 +183,7 @@ public final class CommandGateway {
     return CompletableFuture.supplyAsync(
             () -> {
               Deadline deadline = deadline();
-              return submit(read(lookup::command, deadline), deadline);
+              return submit(new CommandCall<>(read(lookup::command, deadline), lookup), deadline);
             },
             executor)
         .thenCompose(outcome -> outcome);
@@ -328,7 +329,7 @@ public final class CommandGateway {
   /** Lets a command decide on one read of its rows, without locks, and discards its changes. */
   public <T> Outcome<T> dryRun(CommandLookup<T> lookup) {
     OrderingStore store = Objects.requireNonNullElse(context.store().joined(), context.store());
-    return read(queries -> DryRun.of(lookup.command(queries), store::read, queries, now()));
+    return read(queries -> DryRun.of(lookup, store::read, queries, now()));
   }
 
   /** Waits until the rows that were read are durable; see {@link OrderingStore#awaitDurability}. */

@@ -1,7 +1,8 @@
 package io.orderingengine.internal.gateway;
 
 import io.orderingengine.exception.StoreConflictException;
-import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.CommandCall;
+import io.orderingengine.internal.command.CommandLookup;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IdGenerator;
@@ -22,16 +23,17 @@ final class DryRun {
   private DryRun() {}
 
   static <T> Outcome<T> of(
-      Command<T> first, Function<RowKeys, Rows> read, StoreQueries queries, Instant now) {
-    Command<T> command = first;
+      CommandLookup<T> lookup, Function<RowKeys, Rows> read, StoreQueries queries, Instant now) {
+    var call = new CommandCall<>(lookup.command(queries), lookup);
     for (int i = 0; i < MAX_LOOKUPS; i++) {
       Decision<T> decision =
-          command.decide(
-              new DecisionContext(read.apply(command.keys()), now, new UnusedIds(), false));
-      if (!(decision instanceof Decision.NeedsRows<T> more)) {
+          call.decide(
+              new DecisionContext(
+                  read.apply(call.keys()), call.later(), now, new UnusedIds(), false));
+      if (!(decision instanceof Decision.Undecided)) {
         return decision.outcome(query -> query.apply(queries), () -> now);
       }
-      command = more.lookup().command(queries);
+      call.fetch(queries);
     }
     throw new StoreConflictException("the rows changed while they were read");
   }

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.job;
 
+import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.internal.command.order.ExpireOrders;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
@@ -128,12 +129,20 @@ public final class OrderExpiry {
     for (int done = 0; done < orders.size(); ) {
       List<PrefetchedOrder> batch = firstCommitBatch(orders.subList(done, orders.size()));
       done += batch.size();
-      ExpireOrders.Result result =
-          gateway.run(new ExpireOrders(batch, calls.tracking(), period)).orElseThrow();
+      var call =
+          new CommandCall<>(
+              new ExpireOrders(batch, calls.tracking(), period),
+              queries -> new ExpireOrders(readAgain(batch, queries), calls.tracking(), period));
+      ExpireOrders.Result result = gateway.run(call, gateway.deadline()).orElseThrow();
       expired += result.expired();
       failedIds.addAll(result.broken());
     }
     return expired;
+  }
+
+  private static List<PrefetchedOrder> readAgain(
+      List<PrefetchedOrder> orders, StoreQueries queries) {
+    return orders.stream().map(order -> order.readAgain(queries).withClaim(queries)).toList();
   }
 
   /** Pages through the overdue orders with open payments, to update or end their grace period. */

@@ -5,15 +5,19 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.CommandCall;
+import io.orderingengine.internal.command.CommandLookup;
+import io.orderingengine.internal.command.NotFoundCommand;
 import io.orderingengine.internal.command.catalog.RecordStockCount;
 import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.spi.StockMovements;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,12 +57,17 @@ public record StockCountRunner(CommandGateway gateway, @Nullable String reason) 
 
   private Outcome<StockLevel> run(
       ProductOptionId id, long units, @Nullable Instant countedAt, Instant since) {
+    CommandLookup<StockLevel> lookup =
+        queries -> {
+          StockMovements known = queries.stockSince(id.value(), since);
+          return known == null
+              ? new NotFoundCommand<>(RecordStockCount.KIND, new ProductOptionNotFound(id), null)
+              : new RecordStockCount(known, since, units, countedAt, reason);
+        };
     Deadline deadline = gateway.deadline();
-    return gateway
-        .readLatest(queries -> Optional.ofNullable(queries.stockSince(id.value(), since)), deadline)
-        .map(
-            known ->
-                gateway.run(new RecordStockCount(known, since, units, countedAt, reason), deadline))
-        .orElseGet(() -> Outcome.rejected(new ProductOptionNotFound(id)));
+    Command<StockLevel> first = gateway.readLatest(lookup::command, deadline);
+    return first instanceof NotFoundCommand<StockLevel> missing
+        ? Outcome.rejected(missing.reason())
+        : gateway.run(new CommandCall<>(first, lookup), deadline);
   }
 }

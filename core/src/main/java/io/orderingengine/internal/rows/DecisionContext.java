@@ -30,6 +30,7 @@ public final class DecisionContext implements Rows {
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
   private final Rows rows;
+  private final LaterReads later;
   private final Instant clockTime;
   private Instant now;
   private final IdGenerator ids;
@@ -42,7 +43,9 @@ public final class DecisionContext implements Rows {
    * @param rows the rows that the command has named; they are not locked, so they may become stale
    * @param now the current time, taken after the rows were read
    */
-  public DecisionContext(Rows rows, Instant now, IdGenerator ids, boolean countsSales) {
+  public DecisionContext(
+      Rows rows, LaterReads later, Instant now, IdGenerator ids, boolean countsSales) {
+    this.later = later;
     this.rows = rows;
     this.clockTime = now;
     this.now = now;
@@ -84,6 +87,11 @@ public final class DecisionContext implements Rows {
         follow(changedAt.apply(row));
       }
     }
+  }
+
+  /** Returns the way to read what the command's keys could not name. */
+  public LaterReads later() {
+    return later;
   }
 
   public long nextId() {
@@ -180,7 +188,7 @@ public final class DecisionContext implements Rows {
   public DecisionContext after(Changes first) {
     var overlay = new UncommittedRowOverlay(rows);
     overlay.apply(first);
-    var next = new DecisionContext(overlay, clockTime, ids, countsSales);
+    var next = new DecisionContext(overlay, later, clockTime, ids, countsSales);
     next.now = now;
     next.changes.add(first);
     return next;

@@ -31,11 +31,23 @@ import org.jspecify.annotations.Nullable;
 public record PurchaseLimits(
     long user, List<CheckoutItem> items, List<ProductOptionRow> options, DecisionContext context) {
 
-  /** Adds the key of the user's row for an option's counter, which is null if it has no limit. */
-  public static void addKeys(long user, @Nullable Long counter, RowKeys.Builder keys) {
+  /** Returns whether the user's counter for this option, if any, was read. If not, asks for it. */
+  public static boolean isRead(long user, @Nullable ProductOptionRow option, LaterReads later) {
+    RowKeys counter = counterKey(user, option);
+    return counter == null || later.has(counter);
+  }
+
+  /** Adds the user's counter to the next read, if the cached option has a limit. */
+  public static void anticipate(long user, ProductOptionId id, CachedRows cache, LaterReads later) {
+    RowKeys counter = counterKey(user, cache.find(Table.PRODUCT_OPTIONS, id.value()));
     if (counter != null) {
-      keys.row(key(user, counter));
+      later.add(counter);
     }
+  }
+
+  private static @Nullable RowKeys counterKey(long user, @Nullable ProductOptionRow option) {
+    Long counter = option == null ? null : option.limitCounterId();
+    return counter == null ? null : RowKeys.builder().row(key(user, counter)).build();
   }
 
   private static UniqueKey<CustomerLimitRow> key(long user, long counter) {

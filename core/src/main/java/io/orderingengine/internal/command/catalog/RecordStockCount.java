@@ -43,13 +43,15 @@ public record RecordStockCount(
    */
   public static final Duration MAX_AGE = Duration.ofDays(7);
 
+  public static final String KIND = "count-stock";
+
   private ProductOptionRow snapshotRow() {
     return snapshot.stock().option();
   }
 
   @Override
   public String kind() {
-    return "count-stock";
+    return KIND;
   }
 
   @Override
@@ -68,14 +70,7 @@ public record RecordStockCount(
     ProductOptionRow row = stock.row();
     if (!Objects.equals(row.countedAt(), snapshotRow().countedAt())
         || !Objects.equals(row.countVersion(), snapshotRow().countVersion())) {
-      return new Decision.NeedsRows<>(
-          queries ->
-              new RecordStockCount(
-                  requireVisible(queries.stockSince(row.id(), since)),
-                  since,
-                  units,
-                  countedAt,
-                  reason));
+      return Decision.outdated();
     }
     if (countedAt == null) {
       // If a shipment has the same timestamp as this stock count, date the count one microsecond

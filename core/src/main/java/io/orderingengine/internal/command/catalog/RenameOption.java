@@ -14,14 +14,9 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Renames an option, and updates the item name that new orders copy.
- *
- * @param productId the id of the option's product, or null until the option has been read
- */
-public record RenameOption(ProductOptionId id, String value, @Nullable Long productId)
+/** Renames an option, and updates the item name that new orders copy. */
+public record RenameOption(ProductOptionId id, String value)
     implements ReadBackCommand<ProductOption> {
   @Override
   public String kind() {
@@ -30,8 +25,7 @@ public record RenameOption(ProductOptionId id, String value, @Nullable Long prod
 
   @Override
   public RowKeys keys() {
-    RowKeys.Builder keys = RowKeys.builder().row(Table.PRODUCT_OPTIONS, id.value());
-    return (productId == null ? keys : keys.row(Table.PRODUCTS, productId)).build();
+    return RowKeys.builder().row(Table.PRODUCT_OPTIONS, id.value()).build();
   }
 
   @Override
@@ -40,10 +34,10 @@ public record RenameOption(ProductOptionId id, String value, @Nullable Long prod
     if (option == null) {
       return Decision.reject(new ProductOptionNotFound(id));
     }
-    if (productId == null) {
-      return Decision.continueWith(new RenameOption(id, value, option.productId()));
+    if (!context.later().has(RowKeys.builder().row(Table.PRODUCTS, option.productId()).build())) {
+      return Decision.needsRows();
     }
-    ProductRow product = context.get(Table.PRODUCTS, productId);
+    ProductRow product = context.get(Table.PRODUCTS, option.productId());
     // The option stores a copy of the product's name, so the product must not change concurrently.
     context.guard(Table.PRODUCTS, product);
     if (option.optionValue().equals(value)) {

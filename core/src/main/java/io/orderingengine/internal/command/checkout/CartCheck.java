@@ -19,11 +19,8 @@ import io.orderingengine.order.QuoteLine;
 import io.orderingengine.order.RemainderUnpaid;
 import io.orderingengine.order.TotalChanged;
 import io.orderingengine.spi.BalanceRow;
-import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.ProductOptionRow;
-import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.UserRow;
 import io.orderingengine.user.UserErased;
 import io.orderingengine.user.UserNotFound;
@@ -100,27 +97,29 @@ final class CartCheck {
         : null;
   }
 
-  /** Returns the keys that only the first read can tell: purchase limits, and an earlier claim. */
-  RowKeys laterKeys() {
-    UniqueKey<CouponClaimRow> claim = command.coupon().claimKey(userId(), context);
-    RowKeys.Builder keys = claim == null ? null : RowKeys.builder().row(claim);
+  /**
+   * Checks the purchase limits, the coupon and the amounts. Returns false if that needs later
+   * reads.
+   */
+  boolean checkTerms() {
+    boolean hasLimits = true;
     for (ProductOptionRow option : options) {
-      if (option.perCustomer() != null) {
-        keys = keys == null ? RowKeys.builder() : keys;
-        PurchaseLimits.addKeys(userId(), option.limitCounterId(), keys);
-      }
+      hasLimits &= PurchaseLimits.isRead(userId(), option, context.later());
     }
-    return keys == null ? PlaceOrder.NO_KEYS : keys.build();
+    coupon = ChosenCoupon.find(command.coupon(), userId(), () -> options, context);
+    if (!hasLimits || coupon == null) {
+      return false;
+    }
+    checkTerms(coupon);
+    return true;
   }
 
-  /** Checks the purchase limits and the amounts. The rows must include the {@link #laterKeys}. */
-  void checkTerms() {
+  private void checkTerms(ChosenCoupon chosen) {
     problems.addAll(new PurchaseLimits(userId(), items, options, context).check());
     priceItems();
     boolean isWhole = items.size() == checkout.items().size();
     report(isWhole ? checkExpectedTotal() : null);
-    coupon = new ChosenCoupon(command.coupon(), userId(), context);
-    Rejection unusable = coupon.applyTo(price);
+    Rejection unusable = chosen.applyTo(price);
     // An amount that lacks an item or the coupon says nothing about what the customer expects.
     boolean dependsOnItems =
         unusable instanceof BelowMinimumOrder || unusable instanceof CouponNotApplicable;
@@ -202,10 +201,6 @@ final class CartCheck {
         Money.of(fromBalance),
         Money.of(price.payment() - fromBalance),
         problems);
-  }
-
-  List<ProductOptionRow> options() {
-    return options;
   }
 
   List<Rejection> problems() {

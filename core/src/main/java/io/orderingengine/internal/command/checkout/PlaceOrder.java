@@ -12,16 +12,16 @@ import io.orderingengine.internal.order.mapper.NewOrderWriter;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.mapper.StoredOrder;
+import io.orderingengine.internal.rows.CachedRows;
 import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.LaterReads;
+import io.orderingengine.internal.rows.PurchaseLimits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Quote;
-import io.orderingengine.spi.CouponRow;
-import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
@@ -29,7 +29,6 @@ import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,33 +36,17 @@ import org.jspecify.annotations.Nullable;
  * Places an order, and either pays it immediately or leaves the payment pending. Both variants have
  * the same {@link #kind}, so that one idempotency key cannot create both a paid and an unpaid
  * order.
- *
- * @param laterKeys the keys of the customer's purchase limit counters and coupon claim; empty until
- *     the options are read
  */
-public record PlaceOrder(
-    Checkout checkout,
-    NewOrderWriter.Terms terms,
-    RefundTrackingMode tracking,
-    ChosenCoupon.Choice coupon,
-    RowKeys laterKeys)
+public record PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTrackingMode tracking)
     implements IdempotentCommand<Order> {
   /** The command kind, which is stored with idempotency keys. */
   public static final String KIND = "order";
 
-  static final RowKeys NO_KEYS = RowKeys.builder().build();
-
   private static final Comparator<CheckoutItem> BY_OPTION =
       Comparator.comparingLong(item -> item.optionId().value());
 
-  /** Creates the initial command, without later keys. */
-  public PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTrackingMode tracking) {
-    this(
-        checkout,
-        terms,
-        tracking,
-        new ChosenCoupon.Choice(checkout.issuedCouponId(), checkout.claimedCouponId()),
-        NO_KEYS);
+  ChosenCoupon.Choice coupon() {
+    return new ChosenCoupon.Choice(checkout.issuedCouponId(), checkout.claimedCouponId());
   }
 
   @Override
@@ -161,10 +144,17 @@ public record PlaceOrder(
     if (readsUser()) {
       keys.row(Table.USERS, userId());
     }
-    coupon.addKeys(userId(), keys);
+    coupon().addKeys(userId(), keys);
     keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(checkout.items(), item -> item.optionId().value()));
-    RowKeys own = assignedIds().addKeys(keys).build();
-    return laterKeys.size() == 0 ? own : RowKeys.union(List.of(own, laterKeys));
+    return assignedIds().addKeys(keys).build();
+  }
+
+  @Override
+  public void anticipate(CachedRows cache, LaterReads later) {
+    coupon().anticipate(cache, later);
+    checkout
+        .items()
+        .forEach(item -> PurchaseLimits.anticipate(userId(), item.optionId(), cache, later));
   }
 
   AssignedIds assignedIds() {
@@ -177,12 +167,8 @@ public record PlaceOrder(
     // accepted must stay replayable, even if it is invalid under the current rules.
     checkout.validate();
     var cart = new CartCheck(this, context);
-    if (cart.problems().isEmpty()) {
-      Function<StoreQueries, PlaceOrder> next = followUp(cart, context);
-      if (next != null) {
-        return new Decision.NeedsRows<>(next::apply);
-      }
-      cart.checkTerms();
+    if (cart.problems().isEmpty() && !cart.checkTerms()) {
+      return Decision.needsRows();
     }
     if (!cart.problems().isEmpty()) {
       return Decision.reject(cart.problems().get(0));
@@ -190,26 +176,6 @@ public record PlaceOrder(
     StoredOrder order = cart.writer().write(terms);
     return Decision.accept(
         context, OrderConverter.order(order, /* hidesToReturn= */ false), order.id());
-  }
-
-  /**
-   * Returns the lookup of the command that has what only the first read can tell: the later keys
-   * and the coupon's scope. Returns null if this command has both.
-   */
-  private @Nullable Function<StoreQueries, PlaceOrder> followUp(CartCheck cart, Rows rows) {
-    RowKeys needed = cart.laterKeys();
-    CouponRow unread = coupon.withUnreadScope(rows);
-    if (unread == null && needed.uniqueKeys().equals(laterKeys.uniqueKeys())) {
-      return null;
-    }
-    List<ProductOptionRow> options = cart.options();
-    return queries ->
-        new PlaceOrder(
-            checkout,
-            terms,
-            tracking,
-            unread == null ? coupon : coupon.withScope(unread, options, queries),
-            needed);
   }
 
   /**
@@ -221,7 +187,8 @@ public record PlaceOrder(
     return new QuoteCart(this, firstProblem);
   }
 
-  record QuoteCart(PlaceOrder order, @Nullable Rejection firstProblem) implements Command<Quote> {
+  private record QuoteCart(PlaceOrder order, @Nullable Rejection firstProblem)
+      implements Command<Quote> {
     @Override
     public String kind() {
       return "quote";
@@ -236,11 +203,9 @@ public record PlaceOrder(
     public Decision<Quote> decide(DecisionContext context) {
       order.checkout.validate();
       var cart = new CartCheck(order, context);
-      Function<StoreQueries, PlaceOrder> next = order.followUp(cart, context);
-      if (next != null) {
-        return new Decision.NeedsRows<>(queries -> next.apply(queries).quote(firstProblem));
+      if (!cart.checkTerms()) {
+        return Decision.needsRows();
       }
-      cart.checkTerms();
       if (firstProblem != null) {
         cart.problems().add(0, firstProblem);
       }

@@ -6,7 +6,9 @@ import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.NotFoundCommand;
+import io.orderingengine.internal.rows.CachedRows;
 import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.LaterReads;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -103,6 +105,11 @@ public final class ReplaceOrder implements IdempotentCommand<Order> {
   }
 
   @Override
+  public void anticipate(CachedRows cache, LaterReads later) {
+    next.anticipate(cache, later);
+  }
+
+  @Override
   public int estimatedRows(RowKeys keys) {
     return next.estimatedRows(keys);
   }
@@ -113,15 +120,12 @@ public final class ReplaceOrder implements IdempotentCommand<Order> {
     if (cancelled instanceof Decision.Reject<?> rejected) {
       return Decision.reject(rejected.reason());
     }
-    if (cancelled instanceof Decision.NeedsRows) {
-      return new Decision.NeedsRows<>(queries -> of(next, null, queries));
+    if (cancelled instanceof Decision.Undecided) {
+      return Decision.outdated();
     }
     DecisionContext after = context.after(cancelled.changes());
     Decision<Order> placed = next.decide(after);
-    if (placed instanceof Decision.NeedsRows<Order> more) {
-      return new Decision.NeedsRows<>(
-          queries -> new ReplaceOrder(old, (PlaceOrder) more.lookup().command(queries)));
-    }
+
     if (placed instanceof Decision.Accept<Order> accepted && !cancelled.changes().isEmpty()) {
       old.passOn(accepted.value(), after);
     }
@@ -148,18 +152,12 @@ public final class ReplaceOrder implements IdempotentCommand<Order> {
     @Override
     public Decision<Quote> decide(DecisionContext context) {
       Decision<?> cancelled = old.cancel(next.paysNow(), context);
-      if (cancelled instanceof Decision.NeedsRows) {
-        return new Decision.NeedsRows<>(queries -> quote(next, queries));
+      if (cancelled instanceof Decision.Undecided) {
+        return Decision.outdated();
       }
       Rejection problem =
           cancelled instanceof Decision.Reject<?> rejected ? rejected.reason() : null;
-      Decision<Quote> quoted = next.quote(problem).decide(context.after(cancelled.changes()));
-      return quoted instanceof Decision.NeedsRows<Quote> more
-          ? new Decision.NeedsRows<>(
-              queries ->
-                  new QuoteReplacement(
-                      old, ((PlaceOrder.QuoteCart) more.lookup().command(queries)).order()))
-          : quoted;
+      return next.quote(problem).decide(context.after(cancelled.changes()));
     }
   }
 }

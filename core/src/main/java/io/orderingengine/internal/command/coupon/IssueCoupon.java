@@ -22,19 +22,10 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Issues a coupon to a user. Each user can hold a coupon only once.
- *
- * @param claimId the claim of the user's used coupon: empty if it has none, and null until it is
- *     looked up
- */
-public record IssueCoupon(CouponId couponId, UserId userId, @Nullable RowIds claimId)
+/** Issues a coupon to a user. Each user can hold a coupon only once. */
+public record IssueCoupon(CouponId couponId, UserId userId)
     implements IdempotentCommand<IssuedCoupon> {
-  public IssueCoupon(CouponId couponId, UserId userId) {
-    this(couponId, userId, null);
-  }
 
   @Override
   public String kind() {
@@ -53,11 +44,8 @@ public record IssueCoupon(CouponId couponId, UserId userId, @Nullable RowIds cla
 
   @Override
   public RowKeys keys() {
-    RowKeys.Builder keys = RowKeys.builder();
-    if (claimId != null && !claimId.isEmpty()) {
-      keys.rows(Table.COUPON_CLAIMS, claimId);
-    }
-    return keys.row(Table.COUPONS, couponId.value())
+    return RowKeys.builder()
+        .row(Table.COUPONS, couponId.value())
         .row(Table.USERS, userId.value())
         .row(issuedCouponKey())
         .build();
@@ -78,18 +66,27 @@ public record IssueCoupon(CouponId couponId, UserId userId, @Nullable RowIds cla
       return Decision.reject(new UserNotFound(userId));
     }
     IssuedCouponRow earlier = context.find(issuedCouponKey());
-    if (claimId == null && earlier != null && CouponIssuer.mayBeReleased(earlier)) {
-      return new Decision.NeedsRows<>(queries -> with(CouponIssuer.claimOf(earlier.id(), queries)));
+    CouponClaimRow claim = null;
+    if (earlier != null && CouponIssuer.mayBeReleased(earlier)) {
+      RowIds found =
+          context
+              .later()
+              .lookUp(
+                  "claim",
+                  queries -> claimOf(earlier, queries),
+                  ids -> RowKeys.builder().rows(Table.COUPON_CLAIMS, ids).build());
+      if (found == null) {
+        return Decision.needsRows();
+      }
+      claim = found.isEmpty() ? null : context.find(Table.COUPON_CLAIMS, found.get(0));
     }
-    CouponClaimRow claim =
-        claimId == null || claimId.isEmpty()
-            ? null
-            : context.find(Table.COUPON_CLAIMS, claimId.toArray()[0]);
     return issue(new CouponIssuer(coupon, userId.value(), earlier, claim, context), context);
   }
 
-  private IssueCoupon with(@Nullable CouponClaimRow claim) {
-    return new IssueCoupon(couponId, userId, claim == null ? RowIds.of() : RowIds.of(claim.id()));
+  /** Finds the claim with a query instead of its key, because an older store may lack the table. */
+  private static RowIds claimOf(IssuedCouponRow issued, StoreQueries queries) {
+    CouponClaimRow claim = CouponIssuer.claimOf(issued.id(), queries);
+    return claim == null ? RowIds.of() : RowIds.of(claim.id());
   }
 
   private static Decision<IssuedCoupon> issue(CouponIssuer issuer, DecisionContext context) {

@@ -1,18 +1,13 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.mapper.OrderResults;
 import io.orderingengine.internal.order.model.CustomerCoupon;
-import io.orderingengine.internal.order.model.Line;
 import io.orderingengine.internal.order.model.SalesOrder;
-import io.orderingengine.internal.rows.CouponProductRows;
 import io.orderingengine.order.Order;
-import io.orderingengine.spi.CouponClaimRow;
-import io.orderingengine.spi.CouponRow;
-import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.value.Rejection;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -41,49 +36,32 @@ public final class CouponOperations {
       new Use("pay", SalesOrder::checkPayable, SalesOrder::payWithCoupon);
 
   public static OrderOperation<Order> apply(ChosenCoupon.Choice choice) {
-    return of(APPLY, choice, null);
+    return of(APPLY, choice);
   }
 
   public static OrderOperation<Order> pay(ChosenCoupon.Choice choice) {
-    return of(PAY, choice, null);
+    return of(PAY, choice);
   }
 
-  /**
-   * Only the user's issued coupon tells the key of an earlier claim, and only the coupon tells
-   * whether it lists products, so both take a second read.
-   */
-  private static OrderOperation<Order> of(
-      Use use, ChosenCoupon.Choice choice, @Nullable UniqueKey<CouponClaimRow> claim) {
+  private static OrderOperation<Order> of(Use use, ChosenCoupon.Choice choice) {
     return OrderOperation.<Order>deciding(
             use.kind,
             (order, keys) -> {
-              OrderKeys.addRepricingKeys(order, claim == null ? keys : keys.row(claim));
+              OrderKeys.addRepricingKeys(order, keys);
               choice.addKeys(order.order().userId(), keys);
             },
             update -> {
-              UniqueKey<CouponClaimRow> needed =
-                  choice.claimKey(update.order().facts().userId(), update.context());
-              CouponRow unread = choice.withUnreadScope(update.context());
-              if (unread == null && (needed == null || needed.equals(claim))) {
-                return update.decide(call(use, choice, update));
-              }
-              RowIds options = RowIds.of(update.order().facts().goods().lines(), Line::optionId);
-              return update.continueWith(
-                  queries ->
-                      of(
-                          use,
-                          unread == null
-                              ? choice
-                              : choice.withScope(
-                                  unread, CouponProductRows.options(options, queries), queries),
-                          needed));
+              ChosenCoupon coupon = update.coupons().choose(choice, update.order().facts());
+              return coupon == null
+                  ? Decision.needsRows()
+                  : update.decide(call(use, coupon, update));
             })
         .keyed(fingerprint -> describe(choice, fingerprint), OrderResults::readOrder);
   }
 
-  private static @Nullable Rejection call(Use use, ChosenCoupon.Choice choice, OrderUpdate update) {
+  private static @Nullable Rejection call(Use use, ChosenCoupon coupon, OrderUpdate update) {
     SalesOrder order = update.order();
-    ChosenCoupon coupon = update.coupons().choose(choice, order.facts().userId());
+
     IssuedCouponId id = coupon.id();
     if (id != null) {
       return use.verb.apply(order, id, update.coupons());

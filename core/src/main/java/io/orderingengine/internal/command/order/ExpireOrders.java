@@ -47,20 +47,13 @@ public record ExpireOrders(
   @Override
   public Decision<Result> decide(DecisionContext context) {
     if (!orders.stream().allMatch(prefetched -> prefetched.isCurrent(context))) {
-      return new Decision.NeedsRows<>(
-          queries ->
-              new ExpireOrders(
-                  orders.stream()
-                      .map(prefetched -> prefetched.readAgain(queries).withClaim(queries))
-                      .toList(),
-                  tracking,
-                  grace));
+      return Decision.outdated();
     }
     context.followRows(keys());
     int expired = 0;
     List<Long> broken = new ArrayList<>();
     for (PrefetchedOrder prefetched : orders) {
-      var update = new OrderUpdate(prefetched, tracking, OrderChangeOptions.NONE, 0, context);
+      var update = new OrderUpdate(prefetched, tracking, OrderChangeOptions.NONE, context);
       SalesOrder order = update.order();
       if (!order.isOverdue()) {
         continue;

@@ -7,6 +7,7 @@ import io.orderingengine.internal.order.model.ChangeType;
 import io.orderingengine.internal.order.model.Metadata;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
 import io.orderingengine.user.UserErased;
@@ -39,18 +40,15 @@ public final class MetadataOperation {
 
   private Decision<Order> readRows(OrderUpdate update) {
     OrderRow order = update.writer().rows().order();
-    return update.continueWith(
-        queries -> on(MetadataRows.read(order.id(), queries), order.version()));
-  }
-
-  private OrderOperation<Order> on(MetadataRows read, long version) {
-    return OrderOperation.deciding(
-        KIND,
-        (order, keys) -> read.addKeys(keys.row(Table.USERS, order.order().userId())),
-        update ->
-            update.writer().rows().order().version() == version
-                ? change(read.current(update.context()), update)
-                : readRows(update));
+    MetadataRows read =
+        update
+            .context()
+            .later()
+            .lookUp(
+                "metadata of version " + order.version(),
+                queries -> MetadataRows.read(order.id(), queries),
+                rows -> rows.addKeys(RowKeys.builder().row(Table.USERS, order.userId())).build());
+    return read == null ? Decision.needsRows() : change(read.current(update.context()), update);
   }
 
   private Decision<Order> change(MetadataRows rows, OrderUpdate update) {

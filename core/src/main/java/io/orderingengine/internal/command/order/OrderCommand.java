@@ -60,14 +60,7 @@ public record OrderCommand<T>(
     RowKeys keys = keys();
     context.followRows(keys);
     if (!prefetched.isCurrent(context) || hasUnknownPayment(keys, context)) {
-      return new Decision.NeedsRows<>(
-          queries ->
-              new OrderCommand<>(
-                  operation.withClaim(prefetched.readAgain(queries), queries),
-                  operation,
-                  scope,
-                  tracking,
-                  options));
+      return Decision.outdated();
     }
     OrderRow row = context.get(Table.ORDERS, prefetched.rows().order().id());
     if (options.version() != null && options.version() != row.version()) {
@@ -75,7 +68,7 @@ public record OrderCommand<T>(
           new OrderChanged(OrderId.of(row.id()), options.version(), row.version()));
     }
     try {
-      return operation.body().apply(new OrderUpdate(prefetched, tracking, options, scope, context));
+      return operation.body().apply(new OrderUpdate(prefetched, tracking, options, context));
     } catch (ArithmeticException beyond64Bits) {
       return Decision.reject(new AmountOutOfRange("money of the order", Money.of(Long.MAX_VALUE)));
     }

@@ -132,14 +132,16 @@ public record OrderOperation<T>(
         OrderKeys::addCancellationKeys,
         update -> {
           OrderFacts order = update.order().facts();
-          return order.status() == OrderStatus.PAID && order.refunds().deducted() > 0
-              ? update.continueWith(
-                  queries ->
-                      of(
-                          CANCEL,
-                          OrderKeys::addCancellationKeys,
-                          verb.apply(history.read(order.id(), queries))))
-              : update.decide(verb.apply(PaidBy.CUSTOMER).apply(update.order(), update));
+          PaidBy paidBy =
+              order.status() == OrderStatus.PAID && order.refunds().deducted() > 0
+                  ? update
+                      .context()
+                      .later()
+                      .lookUp("paid by", queries -> history.read(order.id(), queries))
+                  : PaidBy.CUSTOMER;
+          return paidBy == null
+              ? Decision.needsRows()
+              : update.decide(verb.apply(paidBy).apply(update.order(), update));
         });
   }
 
@@ -247,29 +249,21 @@ public record OrderOperation<T>(
   }
 
   public static OrderOperation<Order> exchange(ReturnedItem returned, ProductOptionId replacement) {
-    return exchange(returned, replacement, null);
-  }
 
-  /** Only the replacement's row tells which purchase limit applies, so that takes a second read. */
-  private static OrderOperation<Order> exchange(
-      ReturnedItem returned, ProductOptionId replacement, @Nullable Long limitCounter) {
     List<ReturnedItem> items = List.of(returned);
     return OrderOperation.<Order>deciding(
             "exchange",
             (order, keys) ->
-                PurchaseLimits.addKeys(
-                    order.order().userId(),
-                    limitCounter,
-                    OrderKeys.addStockKeys(
-                        order, items, keys.row(Table.PRODUCT_OPTIONS, replacement.value()))),
+                OrderKeys.addStockKeys(
+                    order, items, keys.row(Table.PRODUCT_OPTIONS, replacement.value())),
             update -> {
               ProductOptionRow option =
                   update.context().find(Table.PRODUCT_OPTIONS, replacement.value());
-              Long counter = option == null ? null : option.limitCounterId();
-              return counter == null || counter.equals(limitCounter)
+              return PurchaseLimits.isRead(
+                      update.order().facts().userId(), option, update.context().later())
                   ? update.decide(
                       update.order().exchange(returned, replacement, update.context()::nextId))
-                  : update.continueWith(queries -> exchange(returned, replacement, counter));
+                  : Decision.needsRows();
             })
         .keyed(
             fingerprint ->

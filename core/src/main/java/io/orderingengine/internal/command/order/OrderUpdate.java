@@ -24,10 +24,8 @@ import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.SettingRow;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +38,7 @@ public final class OrderUpdate {
   private final PrefetchedOrder prefetched;
   private final RefundTrackingMode tracking;
   private final OrderChangeOptions options;
-  private final long scope;
+
   private final DecisionContext context;
   private final OrderWriter writer;
   private final SalesOrder order;
@@ -50,9 +48,8 @@ public final class OrderUpdate {
       PrefetchedOrder prefetched,
       RefundTrackingMode tracking,
       OrderChangeOptions options,
-      long scope,
       DecisionContext context) {
-    this.scope = scope;
+
     this.prefetched = prefetched;
     this.tracking = tracking;
     this.options = options;
@@ -188,12 +185,6 @@ public final class OrderUpdate {
 
   private <T> Decision<T> accepted(T result) {
     return Decision.accept(context, result, order.facts().id().value());
-  }
-
-  /** Decides again with another operation, which may need more rows or a query. */
-  <T> Decision<T> continueWith(Function<StoreQueries, OrderOperation<T>> next) {
-    return new Decision.NeedsRows<>(
-        queries -> new OrderCommand<>(prefetched, next.apply(queries), scope, tracking, options));
   }
 
   /**

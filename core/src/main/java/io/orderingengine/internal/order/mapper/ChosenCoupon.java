@@ -2,26 +2,28 @@ package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
+import io.orderingengine.coupon.CouponProducts;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.internal.order.model.CartPrice;
 import io.orderingengine.internal.order.model.CustomerCoupon;
+import io.orderingengine.internal.rows.CachedRows;
 import io.orderingengine.internal.rows.CouponIssuer;
 import io.orderingengine.internal.rows.CouponProductRows;
 import io.orderingengine.internal.rows.CouponTermsEncoding;
 import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.LaterReads;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.value.Rejection;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,26 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChosenCoupon {
 
-  /**
-   * What the caller has named: an issued coupon, a coupon to claim, or neither.
-   *
-   * @param scope the options that a coupon for certain products discounts; null until it is read,
-   *     and for an ordinary coupon
-   */
-  public record Choice(
-      @Nullable IssuedCouponId held,
-      @Nullable CouponId claimed,
-      CustomerCoupon.@Nullable Scope scope) {
-    public Choice(@Nullable IssuedCouponId held, @Nullable CouponId claimed) {
-      this(held, claimed, null);
-    }
-
-    /** Returns the coupon if the decision first needs {@link #withScope}, or null. */
-    public @Nullable CouponRow withUnreadScope(Rows rows) {
-      CouponRow coupon = scope == null ? coupon(rows) : null;
-      return coupon != null && CouponTermsEncoding.listsProducts(coupon) ? coupon : null;
-    }
-
+  /** What the caller has named: an issued coupon, a coupon to claim, or neither. */
+  public record Choice(@Nullable IssuedCouponId held, @Nullable CouponId claimed) {
     private @Nullable CouponRow coupon(Rows rows) {
       if (held == null) {
         return claimed == null ? null : rows.find(Table.COUPONS, claimed.value());
@@ -58,13 +42,13 @@ public final class ChosenCoupon {
       return issued == null ? null : rows.find(Table.COUPONS, issued.couponId());
     }
 
-    /** Reads which of these options the coupon discounts. */
-    public Choice withScope(
-        CouponRow coupon, List<ProductOptionRow> options, StoreQueries queries) {
-      Set<Long> eligible =
-          CouponProductRows.eligible(CouponProductRows.read(coupon, queries), options);
-      return new Choice(
-          held, claimed, new CustomerCoupon.Scope(CouponId.of(coupon.id()), eligible));
+    public void anticipate(CachedRows cache, LaterReads later) {
+      IssuedCouponRow issued = held == null ? null : cache.find(Table.ISSUED_COUPONS, held.value());
+      if (issued != null) {
+        CouponProductRows.anticipate(issued.couponId(), cache, later);
+      } else if (claimed != null) {
+        CouponProductRows.anticipate(claimed.value(), cache, later);
+      }
     }
 
     public void addKeys(long userId, RowKeys.Builder keys) {
@@ -76,7 +60,7 @@ public final class ChosenCoupon {
     }
 
     /** Returns the key of the user's earlier claim if the decision needs that row, or null. */
-    public @Nullable UniqueKey<CouponClaimRow> claimKey(long userId, Rows rows) {
+    private @Nullable UniqueKey<CouponClaimRow> claimKey(long userId, Rows rows) {
       IssuedCouponRow earlier = claimed == null ? null : rows.find(issuedKey(userId, claimed));
       return earlier != null && CouponIssuer.mayBeReleased(earlier)
           ? Table.COUPON_CLAIMS.key(earlier.id())
@@ -90,6 +74,7 @@ public final class ChosenCoupon {
 
   private final long userId;
   private final @Nullable CouponId typed;
+  private final CustomerCoupon.@Nullable Scope scope;
   private final DecisionContext context;
   private @Nullable IssuedCouponId id;
   private @Nullable IssuedCouponRow issued;
@@ -100,10 +85,37 @@ public final class ChosenCoupon {
   private @Nullable CouponIssuer issuer;
 
   /**
-   * Finds the coupon. The command's keys must include the choice's keys and its claim key, and the
-   * choice must have its scope.
+   * Finds the coupon, or returns null if that needs later reads: the user's earlier claim, or the
+   * coupon's products. The command's keys must include the choice's keys.
+   *
+   * @param options returns the order's options, or null if they need a later read. Only a coupon
+   *     for certain products calls it
    */
-  public ChosenCoupon(Choice choice, long userId, DecisionContext context) {
+  public static @Nullable ChosenCoupon find(
+      Choice choice,
+      long userId,
+      Supplier<@Nullable List<ProductOptionRow>> options,
+      DecisionContext context) {
+    UniqueKey<CouponClaimRow> claim = choice.claimKey(userId, context);
+    boolean hasClaim = claim == null || context.later().has(RowKeys.builder().row(claim).build());
+    CouponRow row = choice.coupon(context);
+    CustomerCoupon.Scope scope = null;
+    if (row != null && CouponTermsEncoding.listsProducts(row)) {
+      List<ProductOptionRow> ordered = options.get();
+      CouponProducts products = CouponProductRows.lookUp(row.id(), context);
+      if (ordered == null || products == null) {
+        return null;
+      }
+      scope =
+          new CustomerCoupon.Scope(
+              CouponId.of(row.id()), CouponProductRows.eligible(products, ordered));
+    }
+    return hasClaim ? new ChosenCoupon(choice, userId, scope, context) : null;
+  }
+
+  private ChosenCoupon(
+      Choice choice, long userId, CustomerCoupon.@Nullable Scope scope, DecisionContext context) {
+    this.scope = scope;
     this.userId = userId;
     typed = choice.claimed;
     this.context = context;
@@ -113,8 +125,7 @@ public final class ChosenCoupon {
       coupon =
           issued == null
               ? null
-              : OrderCoupons.decode(
-                  issued, context.get(Table.COUPONS, issued.couponId()), choice.scope);
+              : OrderCoupons.decode(issued, context.get(Table.COUPONS, issued.couponId()), scope);
     } else if (choice.claimed != null) {
       unavailable = claim(choice.claimed, choice);
     }
@@ -143,7 +154,7 @@ public final class ChosenCoupon {
       issued = source.draft();
     }
     id = IssuedCouponId.of(issued.id());
-    coupon = OrderCoupons.decode(issued, row, choice.scope);
+    coupon = OrderCoupons.decode(issued, row, scope);
     return null;
   }
 

@@ -47,8 +47,8 @@ public record MetadataRows(long orderId, List<OrderMetadataRow> rows) {
     return new OrderMetadataRow(row.id(), row.orderId(), key, value, row.createdAt());
   }
 
-  public void addKeys(RowKeys.Builder keys) {
-    keys.rows(Table.ORDER_METADATA, RowIds.of(rows, OrderMetadataRow::id));
+  public RowKeys.Builder addKeys(RowKeys.Builder keys) {
+    return keys.rows(Table.ORDER_METADATA, RowIds.of(rows, OrderMetadataRow::id));
   }
 
   /** Returns these rows as the command has read them. */

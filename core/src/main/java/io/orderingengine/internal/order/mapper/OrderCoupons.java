@@ -4,8 +4,10 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.internal.order.model.CustomerCoupon;
 import io.orderingengine.internal.order.model.Effects;
+import io.orderingengine.internal.order.model.Line;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.rows.CouponIssuer;
+import io.orderingengine.internal.rows.CouponProductRows;
 import io.orderingengine.internal.rows.CouponTermsEncoding;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.RowConverter;
@@ -13,8 +15,13 @@ import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the model its issued coupons, and writes an order's effects on them. Not thread-safe. */
@@ -36,9 +43,14 @@ public final class OrderCoupons implements CustomerCoupon.Lookup {
         scope);
   }
 
-  /** Finds the coupon that the order is to use next. */
-  public ChosenCoupon choose(ChosenCoupon.Choice choice, long userId) {
-    chosen = new ChosenCoupon(choice, userId, context);
+  /** Finds the coupon that the order is to use next, or returns null if that needs later reads. */
+  public @Nullable ChosenCoupon choose(ChosenCoupon.Choice choice, OrderFacts order) {
+    RowIds ids = RowIds.of(order.goods().lines(), Line::optionId);
+    Function<StoreQueries, List<ProductOptionRow>> options =
+        queries -> CouponProductRows.options(ids, queries);
+    chosen =
+        ChosenCoupon.find(
+            choice, order.userId(), () -> context.later().lookUp("options", options), context);
     return chosen;
   }
 

@@ -16,6 +16,7 @@ import io.orderingengine.internal.order.model.Shipments;
 import io.orderingengine.internal.order.model.WriteOffs;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IdGenerator;
+import io.orderingengine.internal.rows.LaterReads;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
@@ -145,7 +146,7 @@ final class TestRows {
   }
 
   private void writeGoods(SalesOrder change, List<ShipmentItemRow> shipped) {
-    var context = new DecisionContext(new OnlyCups(), NOW, ids, false);
+    var context = new DecisionContext(new OnlyCups(), new LaterReads(), NOW, ids, false);
     items = new GoodsWriter(rows(), change, context).write(shipped, item -> null);
     Changes changes = Decision.accept(context, "written", 0).changes();
     exchangeRows.addAll(changes.inserts(Table.ITEM_EXCHANGES));
