@@ -1,6 +1,5 @@
 package io.orderingengine.internal.execution;
 
-import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.Table;

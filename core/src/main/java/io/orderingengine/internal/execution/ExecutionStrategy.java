@@ -1,6 +1,5 @@
 package io.orderingengine.internal.execution;
 
-import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.Outcome;
 import java.util.concurrent.CompletionStage;

@@ -2,7 +2,6 @@ package io.orderingengine.internal.execution;
 
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreConflictException;
-import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.NotFoundCommand;
 import io.orderingengine.spi.Changes;

@@ -3,7 +3,6 @@ package io.orderingengine.internal.execution;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
-import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.RowKeys;

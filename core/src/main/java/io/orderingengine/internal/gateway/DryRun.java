@@ -1,9 +1,9 @@
 package io.orderingengine.internal.gateway;
 
 import io.orderingengine.exception.StoreConflictException;
-import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.internal.command.CommandLookup;
 import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IdGenerator;
 import io.orderingengine.spi.RowKeys;

@@ -1,7 +1,7 @@
 package io.orderingengine.internal.job;
 
-import io.orderingengine.internal.command.CommandCall;
 import io.orderingengine.internal.command.order.ExpireOrders;
+import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.order.mapper.GracePeriodEncoding;

@@ -1,5 +1,8 @@
-package io.orderingengine.internal.command;
+package io.orderingengine.internal.execution;
 
+import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.CommandLookup;
+import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.LaterReads;
 import io.orderingengine.spi.RowKeys;
