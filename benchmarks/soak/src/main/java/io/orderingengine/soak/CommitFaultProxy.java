@@ -1,5 +1,6 @@
 package io.orderingengine.soak;
 
+import io.orderingengine.soak.CommitDetector.Request;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -8,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -15,15 +17,6 @@ import java.util.function.Supplier;
 final class CommitFaultProxy implements AutoCloseable {
   private static final long FROZEN = TimeUnit.SECONDS.toNanos(2);
   private static final int BUFFER = 1 << 16;
-
-  /** A column name that identifies commit requests, because every commit writes this column. */
-  private static final String COMMIT = "transaction_number";
-
-  /**
-   * An SQL fragment that identifies the query with which the store checks whether a commit
-   * succeeded. No fault is injected into that query.
-   */
-  private static final String OUTCOME = COMMIT + " <";
 
   /** The fault to inject into a commit. */
   enum Fault {
@@ -49,6 +42,7 @@ final class CommitFaultProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final int server;
   private final Supplier<Fault> faults;
+  private final AtomicInteger preparedFaults = new AtomicInteger();
 
   /**
    * Starts a proxy on a free loopback port. The proxy calls {@code faults} once per commit to
@@ -63,6 +57,11 @@ final class CommitFaultProxy implements AutoCloseable {
 
   int port() {
     return listener.getLocalPort();
+  }
+
+  /** Returns the number of faults in commits that were sent without their SQL text. */
+  int preparedFaults() {
+    return preparedFaults.get();
   }
 
   private void accept() {
@@ -91,6 +90,7 @@ final class CommitFaultProxy implements AutoCloseable {
   private final class Link {
     private final Socket client;
     private final Socket toServer;
+    private final CommitDetector commits = new CommitDetector();
     private volatile Fault fault = Fault.NONE;
 
     Link(Socket client, Socket toServer) throws IOException {
@@ -121,9 +121,13 @@ final class CommitFaultProxy implements AutoCloseable {
     }
 
     private boolean request(byte[] bytes, int size, OutputStream out) throws IOException {
-      String text = new String(bytes, 0, size, StandardCharsets.ISO_8859_1);
-      if (text.contains(COMMIT) && !text.contains(OUTCOME)) {
+      Request request = commits.classify(new String(bytes, 0, size, StandardCharsets.ISO_8859_1));
+      // A long commit can arrive in several parts, and keeps its first fault.
+      if (request != Request.OTHER && fault == Fault.NONE) {
         fault = faults.get();
+        if (request == Request.PREPARED_COMMIT && fault != Fault.NONE) {
+          preparedFaults.incrementAndGet();
+        }
       }
       if (fault == Fault.CUT_BEFORE) {
         return false;

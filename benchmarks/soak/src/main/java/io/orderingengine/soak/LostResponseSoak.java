@@ -73,19 +73,24 @@ final class LostResponseSoak {
         var proxy = new CommitFaultProxy(Integer.parseInt(port.group()), this::fault)) {
       SoakFixture shop = SoakFixture.open(direct);
       String url = port.replaceFirst("" + proxy.port());
-      runConcurrently(ENGINES, i -> sell(url, shop, "e" + i));
+      // Few connections survive the five executions after which pgjdbc prepares by default.
+      boolean prepares = url.startsWith("jdbc:postgresql:");
+      String eager = prepares ? url + "&prepareThreshold=1" : url;
+      runConcurrently(ENGINES, i -> sell(i % 2 == 0 ? eager : url, shop, "e" + i));
       SoakResult found = shop.compare(JdbiStore.of(direct).build());
       Duration waited = Duration.ofNanos(longest.get());
       return new SoakResult(
           found.passed()
               && shop.acknowledgedCount() > 0
               && left.get() <= 0
+              && (!prepares || proxy.preparedFaults() > 0)
               && unexpected.get() == 0
               && waited.compareTo(MAX_CALL_DURATION) <= 0,
-          "%,d responses lost, %,d connections cut, frozen or half-closed: %s; %d outcomes unknown, %d unexpected errors; the longest call took %.1f s of %.1f"
+          "%,d responses lost, %,d connections cut, frozen or half-closed, %,d faults in prepared commits: %s; %d outcomes unknown, %d unexpected errors; the longest call took %.1f s of %.1f"
               .formatted(
                   responsesToDrop - left.get(),
                   others.get(),
+                  proxy.preparedFaults(),
                   found.summary(),
                   unknown.get(),
                   unexpected.get(),
