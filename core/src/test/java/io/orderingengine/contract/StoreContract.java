@@ -40,11 +40,15 @@ import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Base class for contract tests. Opens an engine on an empty store before each test. After each
  * test, reopens the store and checks that its rows are consistent.
+ *
+ * <p>In a suite with the tag {@code rules-in-ci}, only the {@code storage} tests reopen the store,
+ * and compare all rows around a refused call. {@code -Dtests.full} restores both checks.
  */
 @ExtendWith(LogOnFailureExtension.class)
 public abstract class StoreContract {
@@ -55,9 +59,18 @@ public abstract class StoreContract {
   StoreFixture fixture;
   OrderingStore store;
   OrderingEngine engine;
+  private boolean checksStorage = true;
 
   /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
+
+  @BeforeEach
+  final void chooseStorageChecks(TestInfo test) {
+    checksStorage =
+        !test.getTags().contains("rules-in-ci")
+            || test.getTags().contains("storage")
+            || Boolean.getBoolean("tests.full");
+  }
 
   @BeforeEach
   void open() {
@@ -67,9 +80,15 @@ public abstract class StoreContract {
 
   @AfterEach
   void verifyAndClose() {
-    reopen();
-    StoreInvariants.assertHolds(store);
-    engine.close();
+    if (checksStorage) {
+      reopen();
+      StoreInvariants.assertHolds(store);
+      engine.close();
+    } else {
+      engine.close();
+      StoreInvariants.assertHolds(store); // a closed JdbiStore connects again
+      store.close();
+    }
     fixture.close();
   }
 
@@ -182,9 +201,9 @@ public abstract class StoreContract {
 
   /** Asserts that the command is rejected with {@code reason}, and that it changes no row. */
   final void assertRejected(Supplier<? extends Outcome<?>> command, Rejection reason) {
-    List<Row> before = rows();
-    assertThat(command.get()).isEqualTo(Outcome.rejected(reason));
-    assertThat(rows()).as("rows after the rejection").isEqualTo(before);
+    assertChangesNoRow(
+        "rows after the rejection",
+        () -> assertThat(command.get()).isEqualTo(Outcome.rejected(reason)));
   }
 
   /**
@@ -192,11 +211,23 @@ public abstract class StoreContract {
    * message contains all {@code words}, and that it changes no row.
    */
   final void assertBadArgument(ThrowingCallable call, String field, String... words) {
+    assertChangesNoRow(
+        "rows after the bad argument",
+        () ->
+            assertThatThrownBy(call)
+                .hasMessageContainingAll(words)
+                .isInstanceOfSatisfying(
+                    InvalidArgumentException.class,
+                    bad -> assertThat(bad.field()).isEqualTo(field)));
+  }
+
+  private void assertChangesNoRow(String description, Runnable call) {
+    if (!checksStorage) {
+      call.run();
+      return;
+    }
     List<Row> before = rows();
-    assertThatThrownBy(call)
-        .hasMessageContainingAll(words)
-        .isInstanceOfSatisfying(
-            InvalidArgumentException.class, bad -> assertThat(bad.field()).isEqualTo(field));
-    assertThat(rows()).as("rows after the bad argument").isEqualTo(before);
+    call.run();
+    assertThat(rows()).as(description).isEqualTo(before);
   }
 }

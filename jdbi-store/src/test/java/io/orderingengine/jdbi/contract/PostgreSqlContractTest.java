@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Runs the storage tests on PostgreSQL. {@code .ci/soak contract} runs the whole contract. */
+/** Runs the storage tests on PostgreSQL. {@code .ci/run} runs the whole contract. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("selection-in-ci")
+@Tag("rules-in-ci")
 class PostgreSqlContractTest extends StoreContractSuite {
   static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();
 
