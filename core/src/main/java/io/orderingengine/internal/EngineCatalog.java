@@ -6,8 +6,6 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
-import io.orderingengine.catalog.ProductMatch;
-import io.orderingengine.catalog.ProductNotFound;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductPage;
@@ -25,29 +23,16 @@ import io.orderingengine.internal.command.catalog.ChangeOptionExternalId;
 import io.orderingengine.internal.command.catalog.ChangePrice;
 import io.orderingengine.internal.command.catalog.ChangeProductExternalId;
 import io.orderingengine.internal.command.catalog.RenameOption;
-import io.orderingengine.internal.command.catalog.RenameProduct;
 import io.orderingengine.internal.command.catalog.SetForSale;
 import io.orderingengine.internal.command.catalog.SetPurchaseLimit;
-import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.job.BestSellerService;
+import io.orderingengine.internal.job.ProductRenamer;
 import io.orderingengine.internal.job.StockCountRunner;
-import io.orderingengine.internal.rows.RowConverter;
-import io.orderingengine.internal.rows.StockEditor;
+import io.orderingengine.internal.query.ProductOptionReader;
+import io.orderingengine.internal.query.ProductReader;
+import io.orderingengine.internal.query.StockReader;
 import io.orderingengine.internal.sales.SalesLedger;
-import io.orderingengine.spi.OrderItemRow;
-import io.orderingengine.spi.ProductOptionRow;
-import io.orderingengine.spi.ProductRow;
-import io.orderingengine.spi.ProductRows;
-import io.orderingengine.spi.ProductSearchRows;
-import io.orderingengine.spi.Row;
-import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.Rows;
-import io.orderingengine.spi.StockAdjustmentRow;
-import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.spi.Table;
-import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -56,24 +41,23 @@ import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/** Validates the catalog's arguments, and passes each call to a command, a job or a reader. */
 public final class EngineCatalog implements Catalog {
   private static final int MAX_BEST_SELLERS = 100;
   private static final int MAX_OPTIONS = 1_000;
   private static final Duration SHORTEST_WINDOW = Duration.ofHours(1);
 
   private final CommandGateway gateway;
+  private final ProductReader products;
+  private final ProductOptionReader productOptions;
+  private final StockReader stock;
   private final @Nullable BestSellerService bestSellers;
   private final @Nullable String reason;
 
@@ -86,6 +70,9 @@ public final class EngineCatalog implements Catalog {
     this.gateway = gateway;
     this.bestSellers = bestSellers;
     this.reason = reason;
+    products = new ProductReader(gateway);
+    productOptions = new ProductOptionReader(gateway);
+    stock = new StockReader(gateway);
   }
 
   @Override
@@ -110,35 +97,14 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Outcome<Product> rename(ProductId id, String name) {
-    return changeNameOrBrand(id, Require.text("name", name, Require.TEXT), null);
+    String valid = Require.text("name", name, Require.TEXT);
+    return new ProductRenamer(gateway).rename(Require.present("id", id), valid, /* brand= */ null);
   }
 
   @Override
   public Outcome<Product> changeBrand(ProductId id, String brand) {
-    return changeNameOrBrand(id, null, Require.text("brand", brand, Require.TEXT));
-  }
-
-  /**
-   * Changes a product's name or brand. If an option is added concurrently, it might copy the old
-   * name, so the change is then applied a second time. Options that are added later get the new
-   * name.
-   */
-  private Outcome<Product> changeNameOrBrand(
-      ProductId id, @Nullable String name, @Nullable String brand) {
-    Require.present("id", id);
-    Deadline deadline = gateway.deadline();
-    Function<StoreQueries, Optional<ProductRows>> product =
-        queries -> Optional.ofNullable(queries.product(id.value()));
-    ProductRows known = gateway.read(product, deadline).orElse(null);
-    if (known == null) {
-      return Outcome.rejected(new ProductNotFound(id));
-    }
-    Outcome<Product> renamed = gateway.run(new RenameProduct(known, name, brand), deadline);
-    if (renamed.orElseThrow().options().size() == known.options().size()) {
-      return renamed;
-    }
-    ProductRows complete = gateway.readLatest(product, deadline).orElseThrow();
-    return gateway.run(new RenameProduct(complete, name, brand), deadline);
+    String valid = Require.text("brand", brand, Require.TEXT);
+    return new ProductRenamer(gateway).rename(Require.present("id", id), /* name= */ null, valid);
   }
 
   @Override
@@ -277,8 +243,7 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Optional<StockLevel> stockLevel(ProductOptionId id) {
-    Require.present("id", id);
-    return gateway.find(queries -> queries.stock(id.value()), StockEditor::level);
+    return stock.level(Require.present("id", id));
   }
 
   private AdjustStock setStockCommand(ProductOptionId id, long units, @Nullable Long expected) {
@@ -289,26 +254,7 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Page<StockEntry> stockHistory(ProductOptionId id, PageRequest request) {
-    Require.present("id", id);
-    return gateway.pageOf(
-        request,
-        (queries, keyset) ->
-            keyset.page(
-                Stream.concat(
-                    queries.stockAdjustments(id.value(), keyset).stream(),
-                    queries.orderItems(id.value(), keyset).stream())),
-        CommandGateway::position,
-        rows ->
-            rows.stream()
-                .filter(row -> !StockEditor.isOnlyWriteOff(row))
-                .map(EngineCatalog::stockEntry)
-                .toList());
-  }
-
-  private static StockEntry stockEntry(Row row) {
-    return row instanceof OrderItemRow item
-        ? RowConverter.stockEntry(item)
-        : RowConverter.stockEntry((StockAdjustmentRow) row);
+    return stock.history(Require.present("id", id), request);
   }
 
   @Override
@@ -324,108 +270,56 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Optional<Product> find(ProductId id) {
-    Require.present("id", id);
-    return gateway.find(queries -> queries.product(id.value()), RowConverter::product);
+    return products.find(Require.present("id", id));
   }
 
   @Override
   public Optional<ProductOption> findOption(ProductOptionId id) {
-    Require.present("id", id);
-    return gateway.find(
-        queries -> queries.find(Table.PRODUCT_OPTIONS, id.value()), RowConverter::productOption);
+    return productOptions.find(Require.present("id", id));
   }
 
   @Override
   public Map<ProductOptionId, ProductOption> findOptions(Collection<ProductOptionId> ids) {
     Require.within(0, MAX_OPTIONS, "ids", Require.present("ids", ids).size());
-    RowIds wanted = RowIds.of(ids, id -> Require.present("ids", id).value());
-    Map<ProductOptionId, ProductOption> found = new LinkedHashMap<>();
-    Map<Long, ProductOptionRow> rows =
-        gateway.read(queries -> queries.find(Table.PRODUCT_OPTIONS, wanted)).stream()
-            .collect(Collectors.toMap(ProductOptionRow::id, Function.identity()));
-    for (ProductOptionId id : ids) {
-      ProductOptionRow row = rows.get(id.value());
-      if (row != null) {
-        found.put(id, RowConverter.productOption(row));
-      }
-    }
-    return Collections.unmodifiableMap(found);
+    return productOptions.findAll(ids);
   }
 
   @Override
   public List<Product> searchByExternalId(String text) {
-    return gateway
-        .searchByExternalId(Table.PRODUCTS, text)
-        .flatMap(row -> find(ProductId.of(row.id())).stream())
-        .toList();
+    return products.searchByExternalId(text);
   }
 
   @Override
   public Optional<Product> findByExternalId(String externalId) {
-    Optional<ProductRow> row = gateway.findByExternalId(Table.PRODUCTS, externalId, found -> found);
-    // The external id can change between the two queries.
-    return row.flatMap(found -> find(ProductId.of(found.id())))
-        .filter(product -> Objects.equals(product.externalId(), row.orElseThrow().externalId()));
+    return products.findByExternalId(externalId);
   }
 
   @Override
   public List<ProductOption> searchOptionsByExternalId(String text) {
-    return gateway
-        .searchByExternalId(Table.PRODUCT_OPTIONS, text)
-        .map(RowConverter::productOption)
-        .toList();
+    return productOptions.searchByExternalId(text);
   }
 
   @Override
   public Optional<ProductOption> findOptionByExternalId(String externalId) {
-    return gateway.findByExternalId(Table.PRODUCT_OPTIONS, externalId, RowConverter::productOption);
+    return productOptions.findByExternalId(externalId);
   }
 
   @Override
   public Map<String, ProductOption> findOptionsByExternalId(Collection<String> externalIds) {
     Require.within(
         0, MAX_OPTIONS, "externalIds", Require.present("externalIds", externalIds).size());
-    Map<String, UniqueKey<ProductOptionRow>> keys = new LinkedHashMap<>();
-    for (String id : externalIds) {
-      keys.put(id, Table.PRODUCT_OPTIONS.key(Require.text("externalIds", id, Require.TEXT)));
-    }
-    if (keys.isEmpty()) {
-      return Map.of();
-    }
-    RowKeys.Builder wanted = RowKeys.builder();
-    keys.values().forEach(wanted::row);
-    Rows rows = gateway.readRows(wanted.build());
-    Map<String, ProductOption> found = new LinkedHashMap<>();
-    keys.forEach(
-        (id, key) ->
-            Optional.ofNullable(rows.find(key))
-                .ifPresent(row -> found.put(id, RowConverter.productOption(row))));
-    return Collections.unmodifiableMap(found);
+    return productOptions.findAllByExternalId(externalIds);
   }
 
   @Override
   public ProductPage search(ProductQuery query) {
     Require.present("query", query);
-    return gateway
-        .find(queries -> queries.searchProducts(query), rows -> productPage(query, rows))
-        .orElseGet(() -> Catalog.super.search(query));
-  }
-
-  private static ProductPage productPage(ProductQuery query, ProductSearchRows rows) {
-    List<ProductMatch> matches =
-        rows.page().stream()
-            .flatMap(product -> query.match(RowConverter.product(product)).stream())
-            .toList();
-    return new ProductPage(matches, query.pageNumber(), query.pageSize(), rows.total());
+    return products.search(query).orElseGet(() -> Catalog.super.search(query));
   }
 
   @Override
   public Page<Product> page(PageRequest request) {
-    return gateway.page(
-        request,
-        StoreQueries::products,
-        rows -> CommandGateway.position(rows.product()),
-        RowConverter::product);
+    return products.page(request);
   }
 
   @Override

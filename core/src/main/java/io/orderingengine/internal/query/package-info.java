@@ -1,4 +1,4 @@
-/** The queries that combine several reads of the store. */
+/** The queries that combine and convert reads of the store. */
 @NullMarked
 package io.orderingengine.internal.query;
 

@@ -1,0 +1,44 @@
+package io.orderingengine.internal.job;
+
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductNotFound;
+import io.orderingengine.internal.command.catalog.RenameProduct;
+import io.orderingengine.internal.execution.Deadline;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.value.Outcome;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes a product's name or brand. If an option is added concurrently, it might copy the old
+ * name, so the change is then applied a second time. Options that are added later get the new name.
+ * Thread-safe.
+ */
+public final class ProductRenamer {
+  private final CommandGateway gateway;
+
+  public ProductRenamer(CommandGateway gateway) {
+    this.gateway = gateway;
+  }
+
+  /** Sets the values that are not null. */
+  public Outcome<Product> rename(ProductId id, @Nullable String name, @Nullable String brand) {
+    Deadline deadline = gateway.deadline();
+    Function<StoreQueries, Optional<ProductRows>> product =
+        queries -> Optional.ofNullable(queries.product(id.value()));
+    ProductRows known = gateway.read(product, deadline).orElse(null);
+    if (known == null) {
+      return Outcome.rejected(new ProductNotFound(id));
+    }
+    Outcome<Product> renamed = gateway.run(new RenameProduct(known, name, brand), deadline);
+    if (renamed.orElseThrow().options().size() == known.options().size()) {
+      return renamed;
+    }
+    ProductRows complete = gateway.readLatest(product, deadline).orElseThrow();
+    return gateway.run(new RenameProduct(complete, name, brand), deadline);
+  }
+}

@@ -1,0 +1,83 @@
+package io.orderingengine.internal.query;
+
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.support.Require;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Finds options by id or external id. Several options take one read, and keep the caller's order.
+ * Thread-safe.
+ */
+public final class ProductOptionReader {
+  private final CommandGateway gateway;
+
+  public ProductOptionReader(CommandGateway gateway) {
+    this.gateway = gateway;
+  }
+
+  public Optional<ProductOption> find(ProductOptionId id) {
+    return gateway.find(
+        queries -> queries.find(Table.PRODUCT_OPTIONS, id.value()), RowConverter::productOption);
+  }
+
+  public Map<ProductOptionId, ProductOption> findAll(Collection<ProductOptionId> ids) {
+    RowIds wanted = RowIds.of(ids, id -> Require.present("ids", id).value());
+    Map<ProductOptionId, ProductOption> found = new LinkedHashMap<>();
+    Map<Long, ProductOptionRow> rows =
+        gateway.read(queries -> queries.find(Table.PRODUCT_OPTIONS, wanted)).stream()
+            .collect(Collectors.toMap(ProductOptionRow::id, Function.identity()));
+    for (ProductOptionId id : ids) {
+      ProductOptionRow row = rows.get(id.value());
+      if (row != null) {
+        found.put(id, RowConverter.productOption(row));
+      }
+    }
+    return Collections.unmodifiableMap(found);
+  }
+
+  public List<ProductOption> searchByExternalId(String text) {
+    return gateway
+        .searchByExternalId(Table.PRODUCT_OPTIONS, text)
+        .map(RowConverter::productOption)
+        .toList();
+  }
+
+  public Optional<ProductOption> findByExternalId(String externalId) {
+    return gateway.findByExternalId(Table.PRODUCT_OPTIONS, externalId, RowConverter::productOption);
+  }
+
+  public Map<String, ProductOption> findAllByExternalId(Collection<String> externalIds) {
+    Map<String, UniqueKey<ProductOptionRow>> keys = new LinkedHashMap<>();
+    for (String id : externalIds) {
+      keys.put(id, Table.PRODUCT_OPTIONS.key(Require.text("externalIds", id, Require.TEXT)));
+    }
+    if (keys.isEmpty()) {
+      return Map.of();
+    }
+    RowKeys.Builder wanted = RowKeys.builder();
+    keys.values().forEach(wanted::row);
+    Rows rows = gateway.readRows(wanted.build());
+    Map<String, ProductOption> found = new LinkedHashMap<>();
+    keys.forEach(
+        (id, key) ->
+            Optional.ofNullable(rows.find(key))
+                .ifPresent(row -> found.put(id, RowConverter.productOption(row))));
+    return Collections.unmodifiableMap(found);
+  }
+}

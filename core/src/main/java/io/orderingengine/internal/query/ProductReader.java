@@ -1,0 +1,66 @@
+package io.orderingengine.internal.query;
+
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductMatch;
+import io.orderingengine.catalog.ProductPage;
+import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.spi.ProductRow;
+import io.orderingengine.spi.ProductSearchRows;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Finds and searches products, each with its options. Thread-safe. */
+public final class ProductReader {
+  private final CommandGateway gateway;
+
+  public ProductReader(CommandGateway gateway) {
+    this.gateway = gateway;
+  }
+
+  public Optional<Product> find(ProductId id) {
+    return gateway.find(queries -> queries.product(id.value()), RowConverter::product);
+  }
+
+  public List<Product> searchByExternalId(String text) {
+    return gateway
+        .searchByExternalId(Table.PRODUCTS, text)
+        .flatMap(row -> find(ProductId.of(row.id())).stream())
+        .toList();
+  }
+
+  public Optional<Product> findByExternalId(String externalId) {
+    Optional<ProductRow> row = gateway.findByExternalId(Table.PRODUCTS, externalId, found -> found);
+    // The external id can change between the two queries.
+    return row.flatMap(found -> find(ProductId.of(found.id())))
+        .filter(product -> Objects.equals(product.externalId(), row.orElseThrow().externalId()));
+  }
+
+  /** Returns the matches, or nothing if the store has no product search. */
+  public Optional<ProductPage> search(ProductQuery query) {
+    return gateway.find(queries -> queries.searchProducts(query), rows -> productPage(query, rows));
+  }
+
+  private static ProductPage productPage(ProductQuery query, ProductSearchRows rows) {
+    List<ProductMatch> matches =
+        rows.page().stream()
+            .flatMap(product -> query.match(RowConverter.product(product)).stream())
+            .toList();
+    return new ProductPage(matches, query.pageNumber(), query.pageSize(), rows.total());
+  }
+
+  public Page<Product> page(PageRequest request) {
+    return gateway.page(
+        request,
+        StoreQueries::products,
+        rows -> CommandGateway.position(rows.product()),
+        RowConverter::product);
+  }
+}
