@@ -22,6 +22,17 @@ import java.util.function.DoubleConsumer;
  * The ordering logic of one shop with one currency, backed by one store. Create one engine, share
  * it among all threads, and close it when the application shuts down. Thread-safe.
  *
+ * <pre>{@code
+ * try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
+ *   User ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
+ *   engine.balances().topUp(ada.id(), Money.of(10_000)).orElseThrow();
+ *   Product mug = engine.catalog().add(NewProduct.named("Mug", Money.of(1_900), 3)).orElseThrow();
+ *
+ *   Checkout cart = Checkout.by(ada.id()).item(mug.onlyOption().id(), 2);
+ *   Order order = engine.orders().checkout(cart, "cart-17").orElseThrow(); // pays 3,800
+ * }
+ * }</pre>
+ *
  * <h2>Results</h2>
  *
  * <p>A command (a method that changes data) returns an {@link Outcome}: the command was either
@@ -50,7 +61,9 @@ import java.util.function.DoubleConsumer;
  * <ul>
  *   <li>Commands that set a value, such as {@code rename} or {@code ship(orderId)}. They are
  *       already idempotent. Shipping a {@code NewShipment} adds a parcel, so it requires a key.
- *   <li>The commands of {@link Payments}. They detect retries by the payment id or refund id.
+ *   <li>The commands of {@link Payments}, except {@code collect} and {@link
+ *       Payments#settleAsStoreCredit settleAsStoreCredit}, which change a balance. The others
+ *       detect retries by the stored state, such as a payment id or refund id.
  *   <li>{@link Orders#returnUnpaid} and conditional commands, such as {@link
  *       Catalog#compareAndSetPrice}. Their retries may be rejected.
  * </ul>
@@ -61,9 +74,9 @@ import java.util.function.DoubleConsumer;
  * set, so {@code orders().pay(id, key)} is not a retry of {@code orders().forUser(user).pay(id,
  * key)}.
  *
- * <p>Different commands may use the same key, except {@code checkout} and {@code place}, which both
- * create an order. Keys are kept forever unless {@link OrderingEngineBuilder#forgetKeysAfter} is
- * set.
+ * <p>Different commands may use the same key, with two exceptions: {@code checkout} shares its keys
+ * with {@code place}, and {@code pay} with {@code payWithCoupon}. Keys are kept forever unless
+ * {@link OrderingEngineBuilder#forgetKeysAfter} is set.
  */
 public interface OrderingEngine extends AutoCloseable {
   /** Returns a new builder. */

@@ -32,6 +32,16 @@ import org.jspecify.annotations.Nullable;
  * A request to create an order: the user, the items, and any coupon, discounts, charges and fees.
  * Immutable: each method that changes a value returns a modified copy.
  *
+ * <pre>{@code
+ * Checkout cart =
+ *     Checkout.by(userId)
+ *         .item(optionId, 2)
+ *         .coupon(issuedCouponId)
+ *         .addFee(Money.of(500))
+ *         .metadata("address", "1 Main Street");
+ * Order order = engine.orders().place(cart, "cart-17").orElseThrow();
+ * }</pre>
+ *
  * <p>Items, discounts, charges and fees accumulate across calls. Other settings, such as {@link
  * #coupon} and {@link #fromBalance}, keep only the last value.
  *

@@ -52,6 +52,14 @@ import org.jspecify.annotations.Nullable;
  *     <td>{@link #checkout(Checkout, String) checkout}</td></tr>
  *   <tr><td>Order, and pay later or by card</td>
  *     <td>{@link #place(Checkout, String) place}</td></tr>
+ *   <tr><td>Pay a placed order from the balance</td>
+ *     <td>{@link #pay(OrderId, String) pay},
+ *       {@link #payWithCoupon(OrderId, IssuedCouponId, String) payWithCoupon},
+ *       {@link #payFromBalance}</td></tr>
+ *   <tr><td>Replace an order with another cart</td>
+ *     <td>{@link Checkout#replacing(OrderId) Checkout.replacing}, then
+ *       {@link #place(Checkout, String) place} or
+ *       {@link #checkout(Checkout, String) checkout}</td></tr>
  *   <tr><td>Change an unpaid order</td>
  *     <td>{@link #applyCoupon},
  *       {@link #claimCoupon},
