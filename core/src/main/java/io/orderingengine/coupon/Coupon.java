@@ -1,5 +1,6 @@
 package io.orderingengine.coupon;
 
+import io.orderingengine.support.CouponEndEncoding;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public record Coupon(
 
   /** Returns whether {@link Coupons#stopIssuing} has ended the issuing for good. */
   public boolean hasStoppedIssuing() {
-    return Instant.EPOCH.equals(issueUntil) && !Instant.EPOCH.equals(usableUntil);
+    return CouponEndEncoding.hasStoppedIssuing(issueUntil, usableUntil);
   }
 
   /**

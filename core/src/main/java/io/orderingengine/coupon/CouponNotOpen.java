@@ -1,5 +1,6 @@
 package io.orderingengine.coupon;
 
+import io.orderingengine.support.CouponEndEncoding;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ public record CouponNotOpen(
 
   @Override
   public String message() {
-    if (Instant.EPOCH.equals(issueUntil)) {
+    if (CouponEndEncoding.isClosed(issueUntil)) {
       return "Coupon %s is no longer issued; order without it.".formatted(couponId);
     }
     String from = issueFrom == null ? "" : " from " + issueFrom;

@@ -2,6 +2,7 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.internal.order.mapper.ClosedMarkEncoding;
 import io.orderingengine.internal.order.mapper.OrderOutline;
 import io.orderingengine.internal.order.mapper.PaymentStatusEncoding;
 import io.orderingengine.order.Exchange;
@@ -159,7 +160,7 @@ final class AuditRules {
       uses.expected(order.issuedCouponId(), 1);
     }
     payment(rows, PaymentStatusEncoding.expected(rows, exchanges));
-    openPayments.actual(id, Objects.requireNonNullElse(order.openPayments(), 0L));
+    openPayments.actual(id, ClosedMarkEncoding.openPayments(order));
     ownDiscounts(rows);
   }
 

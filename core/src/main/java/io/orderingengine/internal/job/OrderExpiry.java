@@ -4,6 +4,7 @@ import io.orderingengine.internal.command.order.ExpireOrders;
 import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.order.mapper.ClosedMarkEncoding;
 import io.orderingengine.internal.order.mapper.GracePeriodEncoding;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.model.GracePeriod;
@@ -174,7 +175,7 @@ public final class OrderExpiry {
       List<OrderRows> page, GracePeriod period, StoreQueries queries) {
     Instant now = gateway.now();
     List<OrderRows> waiting =
-        page.stream().filter(rows -> rows.order().openPayments() != null).toList();
+        page.stream().filter(rows -> ClosedMarkEncoding.openPayments(rows.order()) > 0).toList();
     List<OpenPaymentRow> payments =
         waiting.isEmpty()
             ? List.of()

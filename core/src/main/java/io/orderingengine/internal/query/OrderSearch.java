@@ -4,6 +4,7 @@ import static io.orderingengine.order.OrderStatus.CANCELLED;
 import static io.orderingengine.order.OrderStatus.PAID;
 import static io.orderingengine.order.OrderStatus.PLACED;
 
+import io.orderingengine.internal.order.mapper.ClosedMarkEncoding;
 import io.orderingengine.internal.order.mapper.GracePeriodEncoding;
 import io.orderingengine.internal.order.mapper.OrderOutline;
 import io.orderingengine.internal.order.mapper.OrderVersions;
@@ -112,7 +113,8 @@ public record OrderSearch(OrderQuery query) {
           Map<Long, Instant> waiting = new HashMap<>();
           for (OrderRows each : rows) {
             Instant deadline = Objects.requireNonNull(each.order().expiresAt());
-            if (each.order().openPayments() != null && deadline.isAfter(withOpenPayments)) {
+            if (ClosedMarkEncoding.openPayments(each.order()) > 0
+                && deadline.isAfter(withOpenPayments)) {
               waiting.put(each.order().id(), deadline);
             }
           }

@@ -24,6 +24,11 @@ public final class ClosedMarkEncoding {
     return MARK.equals(order.openPayments());
   }
 
+  /** Returns the number of open payments, which is 0 for a marked order. */
+  public static long openPayments(OrderRow order) {
+    return NullableAmounts.zeroIfNull(order.openPayments());
+  }
+
   /**
    * Returns whether a mark hides no work. Version 9 marked the orders that were refunded twice, so
    * {@link StoreQueries#overRefundedOrders} ignores the mark.

@@ -142,7 +142,7 @@ public final class OrderWriter {
             || hasMoneyChanged();
     if (!isVisible && ledgerChange == LedgerPersistence.Change.NONE) {
       // The number changes without a new version, but still conflicts with a concurrent expiry.
-      if (openPayments != NullableAmounts.zeroIfNull(stored.order().openPayments())) {
+      if (openPayments != ClosedMarkEncoding.openPayments(stored.order())) {
         context.update(
             Table.ORDERS,
             stored.order(),
@@ -223,7 +223,7 @@ public final class OrderWriter {
                 context.insert(
                     Table.OPEN_PAYMENTS,
                     GracePeriodEncoding.encode(context.nextId(), orderId, added)));
-    return NullableAmounts.zeroIfNull(stored.order().openPayments()) + all.size() - openRows.size();
+    return ClosedMarkEncoding.openPayments(stored.order()) + all.size() - openRows.size();
   }
 
   /**

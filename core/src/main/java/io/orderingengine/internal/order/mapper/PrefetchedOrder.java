@@ -128,7 +128,7 @@ public record PrefetchedOrder(
 
   /** Returns an order's open payments, oldest first. */
   public static List<OpenPaymentRow> openPayments(OrderRow order, StoreQueries queries) {
-    return NullableAmounts.zeroIfNull(order.openPayments()) == 0
+    return ClosedMarkEncoding.openPayments(order) == 0
         ? List.of()
         : queries.openPayments(order.id()).stream()
             .filter(row -> row.checkAt() != null)
@@ -195,8 +195,8 @@ public record PrefetchedOrder(
     boolean hasOtherRows = hasLedger || hasProviderPayments(now) || now.hasShipmentItems();
     Long coupon = now.order().issuedCouponId();
     return (coupon == null || coupon.equals(rows.order().issuedCouponId()))
-        && NullableAmounts.zeroIfNull(now.order().openPayments())
-            == NullableAmounts.zeroIfNull(rows.order().openPayments())
+        && ClosedMarkEncoding.openPayments(now.order())
+            == ClosedMarkEncoding.openPayments(rows.order())
         && openPayments.stream()
             .allMatch(row -> context.get(Table.OPEN_PAYMENTS, row.id()).checkAt() != null)
         && (!hasOtherRows || isUnchanged(now, context));

@@ -42,9 +42,7 @@ record CreditActions(OrderingEngine engine) {
     return tag(
         "p",
         Map.of("class", "actions"),
-        customer.name().isEmpty()
-            ? null
-            : html.actionLink("add-credit", Message.ADD_CREDIT, fields),
+        isErased(customer) ? null : html.actionLink("add-credit", Message.ADD_CREDIT, fields),
         balance.isPositive() ? html.actionLink("take-credit", Message.TAKE_CREDIT, fields) : null);
   }
 
@@ -72,7 +70,7 @@ record CreditActions(OrderingEngine engine) {
             html.requiredNote());
     return new PreparedAction(target(html, user), inputs, () -> change(context, user.id(), type))
         .offeredIf(
-            type == ActionResultType.CREDIT_TAKEN || !user.name().isEmpty(),
+            type == ActionResultType.CREDIT_TAKEN || !isErased(user),
             context.translate(Message.CUSTOMER_ERASED));
   }
 
@@ -105,5 +103,10 @@ record CreditActions(OrderingEngine engine) {
             ? balances.topUp(user, amount, key)
             : balances.withdraw(user, amount, key),
         balance -> ActionResult.of(type, amount.amount()));
+  }
+
+  /** Returns whether the customer was erased. Only an erasure leaves a user without a name. */
+  static boolean isErased(User customer) {
+    return customer.name().isEmpty();
   }
 }

@@ -169,9 +169,14 @@ record OrderDetails(
    * name has been erased.
    */
   static Html customer(OrderingEngine engine, Order order) {
-    String name = engine.users().find(order.userId()).map(User::name).orElse("");
-    return LocalizedHtml.link(
-        EntityType.CUSTOMER, order.userId().value(), name.isEmpty() ? "" + order.userId() : name);
+    String name =
+        engine
+            .users()
+            .find(order.userId())
+            .filter(user -> !CreditActions.isErased(user))
+            .map(User::name)
+            .orElse("" + order.userId());
+    return LocalizedHtml.link(EntityType.CUSTOMER, order.userId().value(), name);
   }
 
   /**

@@ -90,7 +90,7 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
 
   /** Returns whether the customer's data was erased, so that nobody could spend store credit. */
   boolean isCustomerErased() {
-    return engine.users().find(order.userId()).filter(user -> user.name().isEmpty()).isPresent();
+    return engine.users().find(order.userId()).filter(CreditActions::isErased).isPresent();
   }
 
   /** Refuses store credit in a form that was opened before the customer was erased. */

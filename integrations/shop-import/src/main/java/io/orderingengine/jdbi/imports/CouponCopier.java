@@ -4,6 +4,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.imports.StatusVocabulary.Discount;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.CouponEndEncoding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,8 +85,9 @@ record CouponCopier(
     boolean isFixed = percent == 0 && minimum == 0;
     long highest = percent == 0 ? discount : coupon.amount("highest_discount");
     long days = validDays(coupon);
-    Instant end = coupon.isDeleted() ? Instant.EPOCH : coupon.time("usable_until");
-    Instant lastIssue = statuses.isForSale(coupon) ? coupon.time("issue_until") : Instant.EPOCH;
+    Instant end = coupon.isDeleted() ? CouponEndEncoding.CLOSED : coupon.time("usable_until");
+    Instant lastIssue =
+        statuses.isForSale(coupon) ? coupon.time("issue_until") : CouponEndEncoding.CLOSED;
     return new CouponRow(
             id,
             isFixed ? discount : 0,
