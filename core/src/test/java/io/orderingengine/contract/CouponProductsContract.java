@@ -121,6 +121,32 @@ public abstract class CouponProductsContract extends StoreContract {
     assertThat(order.paymentAmount()).isEqualTo(Money.of(470));
   }
 
+  /** Rounding each discount separately would give both to the shoes. */
+  @Test
+  void discountsAreRoundedTogetherIfOnlyFreeLinesAreExcluded() {
+    ProductOptionId gift = option(300, 1);
+    NewCoupon five = NewCoupon.of(Money.of(5), 1).exceptProducts(List.of(product(gift)));
+    CouponId coupon = engine.coupons().create(five).orElseThrow().id();
+    Checkout cart = both().itemAtPrice(gift, 1, Money.ZERO).addDiscount(Money.of(5));
+
+    assertThat(shares(engine.orders().checkout(cart.claimCoupon(coupon)).orElseThrow()))
+        .containsExactly(9L, 1L, 0L);
+  }
+
+  @Test
+  void sharesOfHugeAmountsAreExact() {
+    long unit = 1_000_000_000_000_000L;
+    Checkout cart =
+        Checkout.by(ada)
+            .itemAtPrice(shoes, 3, Money.of(100 * unit))
+            .itemAtPrice(socks, 1, Money.of(100 * unit))
+            .addDiscount(Money.of(40 * unit + 4))
+            .claimCoupon(forShoes(NewCoupon.percent(50, 1)));
+
+    assertThat(shares(engine.orders().place(cart).orElseThrow()))
+        .containsExactly(165 * unit + 1, 10 * unit + 1);
+  }
+
   @Test
   void minimumOrderCountsAllGoods() {
     IssuedCouponId coupon = held(forShoes(NewCoupon.percent(20, 1).minimumOrder(Money.of(5_500))));

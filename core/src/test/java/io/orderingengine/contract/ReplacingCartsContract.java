@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.CustomerLimitReached;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.contract.support.StoreInvariants;
@@ -203,6 +205,15 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
     clock.advance(Duration.ofMinutes(2));
 
     assertThat(replace().discountAmount()).isEqualTo(Money.of(200));
+  }
+
+  @Test
+  void anotherCodeReleasesTheFirstCode() {
+    Order next = place(withMug().claimCoupon(coupon(250, 1)).replacing(order)).orElseThrow();
+
+    assertThat(next.discountAmount()).isEqualTo(Money.of(250));
+    assertThat(codesLeft()).isOne();
+    assertThat(engine.coupons().findIssued(code, ada)).isEmpty();
   }
 
   @Test
@@ -412,6 +423,44 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
   }
 
   @Test
+  void usedKeyExcusesAWrongOwnerOnlyForItsOwnOrder() {
+    Checkout bobs = cart(user(0), mug, 1);
+    engine.orders().place(bobs.replacingOrderOf(ada, order), "k").orElseThrow();
+    OrderId other = place(bobs).orElseThrow().id();
+
+    assertRejected(
+        () -> engine.orders().place(bobs.replacingOrderOf(ada, other), "k"),
+        new OrderNotFound(other));
+  }
+
+  @Test
+  void historiesAndReportsCountOnlyTheNewOrder() {
+    Checkout bobs = cart(user(2_900), pot, 1).claimCoupon(code).replacingOrderOf(ada, order);
+
+    OrderId next = engine.orders().checkout(bobs).orElseThrow().id();
+
+    assertThat(balanceChanges(order)).containsExactly(300L, -300L);
+    assertThat(balanceChanges(next)).containsExactly(2_900L);
+    assertThat(engine.orders().account(order).orElseThrow().sales()).isEqualTo(Money.ZERO);
+    assertThat(totals().sales().total()).isEqualTo(Money.of(2_900));
+    assertThat(totals().refunds().total()).isEqualTo(Money.ZERO);
+    assertThat(engine.catalog().stockHistory(pot, PAGE).items())
+        .extracting(StockEntry::units)
+        .containsExactlyInAnyOrder(1L, -1L, 1L, -1L);
+    assertThat(engine.catalog().bestSellers(Duration.ofDays(1), 9))
+        .extracting(BestSeller::units)
+        .as("the base class's two mugs, and the pot")
+        .containsExactly(2L, 1L);
+  }
+
+  private List<Long> balanceChanges(OrderId id) {
+    return engine.orders().history(id).stream()
+        .map(entry -> entry.balanceChange().amount())
+        .filter(amount -> amount != 0)
+        .toList();
+  }
+
+  @Test
   void codeOfAnEndedCampaignPassesOnlyToItsOwnUser() {
     engine.coupons().stopIssuing(code).orElseThrow();
     Checkout bobs = cart(user(0), pot, 1).replacingOrderOf(ada, order);
@@ -492,6 +541,16 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
     engine.balances().topUp(ada, Money.of(2_700)).orElseThrow();
     OrderId paid = engine.orders().checkout(cart(ada, pot, 1).replacing(order)).orElseThrow().id();
     assertThat(liveOrders()).containsExactly(paid);
+  }
+
+  @Test
+  void paymentIsReportedBeforeTheNumberOfReplacements() {
+    for (int i = 0; i < Checkout.MAX_REPLACEMENTS; i++) {
+      order = replace().id();
+    }
+    received("c", 1);
+
+    assertNotReplaceable(OrderState.AWAITING_PAYMENT);
   }
 
   @Test

@@ -303,8 +303,16 @@ sealed interface Call {
     }
   }
 
-  /** The order that a cart replaces. */
-  record Replacing(long order, boolean evenIfPaid) {}
+  /** The order that a cart replaces. {@code owner} is null unless the cart names an owner. */
+  record Replacing(long order, boolean evenIfPaid, Long owner) {
+    static Replacing own(long order, boolean evenIfPaid) {
+      return new Replacing(order, evenIfPaid, null);
+    }
+
+    static Replacing orderOf(Long owner, long order) {
+      return new Replacing(order, false, owner);
+    }
+  }
 
   /** Calls {@code quote} if the cart's order pays now, and {@code quotePlace} otherwise. */
   record Quote(Cart cart) implements OnCheckout {}

@@ -39,7 +39,7 @@ final class CheckoutSequenceGenerator {
 
   List<Call> sequence() {
     openShop();
-    long third = oneIn(10) ? replaceOften() : 3;
+    long third = oneIn(10) ? replaceOften() : oneIn(3) ? logIn() : 3;
     for (int steps = 15 + random.nextInt(30); steps > 0; steps--) {
       calls.add(
           step(
@@ -53,10 +53,29 @@ final class CheckoutSequenceGenerator {
     var order = new Call.Order(false, 1, List.of(line(1)), null, 0, null, null, null, 3, 0, null);
     long last = 1;
     for (long left = ReplacementRules.MAX_REPLACEMENTS - oneOf(0, 1); left > 0; left--) {
-      calls.add(new Call.Cart(order, null, Map.of(), new Call.Replacing(last, false)));
+      calls.add(new Call.Cart(order, null, Map.of(), Call.Replacing.own(last, false)));
       last = Math.max(3, last + 1);
     }
     return last;
+  }
+
+  /**
+   * Lets the first user replace the second user's order and ask for its code, with a double click.
+   * Returns the number of the next order.
+   */
+  private long logIn() {
+    calls.add(new Call.ClaimCoupon(null, 2, 3));
+    if (random.nextBoolean()) {
+      calls.add(oneOf(List.of(new Call.StopIssuing(3), new Call.Erase(2), interruption(2))));
+    }
+    var order =
+        new Call.Order(oneIn(3), 1, List.of(line(2)), null, 0, null, null, null, 3, 0, key());
+    for (long named : List.of(2L, oneOf(1, 2, 3, 3))) {
+      var cart = new Call.Cart(order, 3L, Map.of(), Call.Replacing.orderOf(2L, named));
+      calls.add(new Call.Quote(cart));
+      calls.add(withKey(cart));
+    }
+    return 3;
   }
 
   /** Sets up the shop. Each user gets an order, and the issued coupon with the user's number. */
@@ -156,7 +175,10 @@ final class CheckoutSequenceGenerator {
       return c.replacing() == null
           ? new Call.Cart(c.order(), c.claim(), metadata())
           : new Call.Cart(
-              c.order(), c.claim(), c.metadata(), new Call.Replacing(oneOf(1, 2, 3, 4), false));
+              c.order(),
+              c.claim(),
+              c.metadata(),
+              Call.Replacing.orderOf(c.replacing().owner(), oneOf(1, 2, 3, 4)));
     }
     var c = (Call.PayWithCoupon) call;
     return random.nextBoolean()
@@ -164,10 +186,14 @@ final class CheckoutSequenceGenerator {
         : new Call.PayWithCoupon(c.user(), c.order(), coupon(), c.isClaim(), c.key());
   }
 
-  /** Returns a cart of the user who usually owns the order. */
+  /** Returns a cart of the user who usually owns the order, or a cart that names that user. */
   private Call.Cart replacing(long order) {
-    Call.Cart c = cart(order > 2 || oneIn(8) ? user() : order);
-    return new Call.Cart(c.order(), c.claim(), c.metadata(), new Call.Replacing(order, oneIn(3)));
+    long owner = order > 2 || oneIn(8) ? user() : order;
+    boolean namesOwner = oneIn(3);
+    Call.Cart c = cart(namesOwner ? user() : owner);
+    Call.Replacing old =
+        namesOwner ? Call.Replacing.orderOf(owner, order) : Call.Replacing.own(order, oneIn(3));
+    return new Call.Cart(c.order(), c.claim(), c.metadata(), old);
   }
 
   private Call.Cart cart() {

@@ -38,12 +38,19 @@ final class OrderDriver {
       cart = cart.metadata(entry.getKey(), entry.getValue());
     }
     if (c.replacing() != null) {
-      OrderId old = id(c.replacing().order());
-      cart = c.replacing().evenIfPaid() ? cart.replacingEvenIfPaid(old) : cart.replacing(old);
+      cart = replacing(cart, c.replacing());
     }
     return c.claim() == null
         ? cart
         : cart.claimCoupon(CouponId.of(numbers.id(Kind.COUPON, c.claim())));
+  }
+
+  private Checkout replacing(Checkout cart, Call.Replacing c) {
+    OrderId old = id(c.order());
+    if (c.owner() != null) {
+      return cart.replacingOrderOf(UserId.of(numbers.id(Kind.USER, c.owner())), old);
+    }
+    return c.evenIfPaid() ? cart.replacingEvenIfPaid(old) : cart.replacing(old);
   }
 
   Outcome<Order> claim(Call.Claim c) {

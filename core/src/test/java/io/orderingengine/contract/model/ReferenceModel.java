@@ -224,6 +224,12 @@ class ReferenceModel {
     return result;
   }
 
+  /** Returns whether a user's idempotency key, which may be null, has created an order. */
+  final boolean hasCreated(long user, String key, long order) {
+    KeyUse used = key == null ? null : keys.get(List.<Object>of("order", user, key));
+    return used != null && used.result().equals(ResultFormat.line("order", order));
+  }
+
   final ReplacementRules replacementRules(Call.Cart cart) {
     return new ReplacementRules(this, orderRules, refundRules, unpaidRules, cart);
   }

@@ -22,13 +22,14 @@ record ReplacementRules(
    * @param check returns the cart's first problem, or null
    */
   String order(Object content, Supplier<String> check, Supplier<String> place) {
-    Order old = old();
+    long user = cart.order().user();
+    String key = cart.order().key();
+    long named = cart.replacing().order();
+    Order old = model.hasCreated(user, key, named) ? model.rows.orders.get(named) : old();
     if (old == null) {
       return checkOld();
     }
-    String key = cart.order().key();
-    String result =
-        model.keyed("order", old.user.id, key, content, () -> orderOnce(old, check, place));
+    String result = model.keyed("order", user, key, content, () -> orderOnce(old, check, place));
     boolean namesAnotherOrder =
         !old.is("CANCELLED") && !result.equals(ResultFormat.line("order", old.id));
     return ResultFormat.isAccepted(result) && namesAnotherOrder
@@ -44,10 +45,11 @@ record ReplacementRules(
         : asIfCancelled(old(), () -> quote.apply(null));
   }
 
-  /** Returns the order that the cart names, or null unless the cart's user has it. */
+  /** Returns the order that the cart names, or null unless the expected owner has it. */
   private Order old() {
     Order old = model.rows.orders.get(cart.replacing().order());
-    return old != null && model.isVisible(old, cart.order().user()) ? old : null;
+    long owner = Objects.requireNonNullElse(cart.replacing().owner(), cart.order().user());
+    return old != null && model.isVisible(old, owner) ? old : null;
   }
 
   private String checkOld() {
@@ -99,10 +101,14 @@ record ReplacementRules(
     return result;
   }
 
-  /** Returns whether the cart uses a code that the old order has claimed and not paid for. */
+  /**
+   * Returns whether the cart uses a code that the old order has claimed and not paid for. Another
+   * user must claim the code again.
+   */
   private boolean passesClaim(Order old) {
     Issued code = old.issued;
     return code != null
+        && old.user.id == cart.order().user()
         && code.claimedBy == old
         && old.is("PLACED")
         && (Objects.equals(cart.claim(), code.coupon.id)

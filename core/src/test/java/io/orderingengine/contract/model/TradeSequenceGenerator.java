@@ -20,9 +20,17 @@ record TradeSequenceGenerator(Random random) {
     calls.add(new Call.Register("Bob", null, 5, null));
     calls.add(new Call.AddProduct(null, List.of(new Call.NewOption(7, 9, null, null)), null));
     calls.add(new Call.AddProduct(null, List.of(new Call.NewOption(10, 5, null, null)), null));
+    Call.Scope scope = random.nextInt(3) == 0 ? new Call.Scope(1, false) : null;
     calls.add(
         new Call.CreateCoupon(
-            new Call.Terms(33, true, null, 0), oneOf(1, 2), 9_999, null, 3_000L, null, null, null));
+            new Call.Terms(33, true, null, 0, scope),
+            oneOf(1, 2),
+            9_999,
+            null,
+            3_000L,
+            null,
+            null,
+            null));
     boolean isLimited = random.nextInt(3) == 0;
     if (isLimited) {
       calls.add(new Call.Limit(List.of(1L, 2L), 9L));

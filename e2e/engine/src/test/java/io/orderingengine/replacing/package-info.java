@@ -1,2 +1,0 @@
-/** Random trade with carts that replace orders, checked against independent books. */
-package io.orderingengine.replacing;
