@@ -8,6 +8,7 @@ import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Refund;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
  * order that costs 1,000.
  */
 abstract class AbstractLedgerContract extends StoreContract {
-  final FakeRefundProvider provider = new FakeRefundProvider();
+  final FakeProvider provider = new FakeProvider();
   UserId ada;
   ProductOptionId mug;
   OrderId order;

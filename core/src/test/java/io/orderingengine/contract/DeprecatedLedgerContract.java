@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Refund;
@@ -90,7 +91,7 @@ abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
     refund(300);
     cancel();
     assertThat(engine.payments().sendRefunds(provider, 1)).isOne();
-    provider.isDown = true;
+    provider.response = Response.FAILS;
     assertThat(engine.payments().sendRefunds(provider, 9)).isOne();
     assertThat(engine.payments().sendRefunds(provider, 9)).isZero();
     assertThat(provider.refunds()).containsExactly("c 300");

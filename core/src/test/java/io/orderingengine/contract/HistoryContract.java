@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests an order's history, with an advancing clock and with a frozen clock. */
 public abstract class HistoryContract extends StoreContract {
-  private final FakeRefundProvider provider = new FakeRefundProvider();
+  private final FakeProvider provider = new FakeProvider();
   private Duration pause = Duration.ofMinutes(1);
   private UserId ada;
   private ProductOptionId mug;

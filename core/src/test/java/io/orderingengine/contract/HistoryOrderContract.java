@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
+import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
@@ -40,7 +41,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   private void sendRefunds() {
-    MaintenanceSettings.of(engine.maintenance()).refundHandler(new FakeRefundProvider());
+    MaintenanceSettings.of(engine.maintenance()).refundHandler(new FakeProvider());
     engine.maintenance().runOnce(MaintenanceTask.REFUNDS).orElseThrow();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.order.Order;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundHandler;
@@ -109,7 +110,7 @@ public abstract class LateCreditContract extends AbstractInvoiceContract {
   @ValueSource(booleans = {true, false})
   void operatorWhoHasCheckedTheProviderEndsAnUnknownOutcome(boolean supportsListing) {
     provider.supportsListing = supportsListing;
-    provider.isDown = true;
+    provider.response = Response.FAILS;
     sendRefundsFor(Duration.ofHours(12));
     assertThat(pending().get(0).status()).isEqualTo(PendingRefund.Status.NEEDS_OPERATOR);
     assertRejected(() -> credit(refundId()), new RefundOutcomeUnknown(order, refundId()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.PaymentEvent;
@@ -143,10 +144,10 @@ public abstract class RefundLeasesContract extends AbstractLedgerContract {
   void retryDoesNotRepeatTheUncheckedRequestOfAnotherPayment() {
     received("twice", 1_000);
     provider.supportsListing = false;
-    provider.isDown = true;
+    provider.response = Response.FAILS;
     sendRefundsFor(Duration.ofHours(3));
     assertThat(statuses()).hasSize(2).containsOnly(PendingRefund.Status.NEEDS_OPERATOR);
-    provider.isDown = false;
+    provider.response = Response.ACCEPTS;
     engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
     sendRefundsFor(Duration.ofMinutes(10));
     assertThat(provider.refunds()).containsExactly("c 300");

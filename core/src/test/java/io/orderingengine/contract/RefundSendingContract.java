@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.order.Order;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
@@ -86,9 +87,9 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   @Test
   void retriedRefundIsReducedAfterPartialRefundInDashboard() {
     refund(500);
-    provider.isDown = true;
+    provider.response = Response.FAILS;
     sendRefunds();
-    provider.isDown = false;
+    provider.response = Response.ACCEPTS;
     record(provider.refund("c", 200));
     sendRefundsFor(HOUR);
     assertThat(provider.refunds()).containsExactly("c 200", "c 300");
@@ -108,10 +109,10 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   @Test
   void refundNeedsOperatorIfKeyHasExpiredAndProviderCannotListRefunds() {
     provider.supportsListing = false;
-    provider.isDown = true;
+    provider.response = Response.FAILS;
     refund(300);
     sendRefunds();
-    provider.isDown = false;
+    provider.response = Response.ACCEPTS;
     clock.advance(HOUR);
     sendRefundsFor(HOUR);
     assertThat(provider.requests()).hasSize(1);
@@ -126,11 +127,11 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   @Test
   void retryingOneRefundDoesNotResendAnotherWithUnknownOutcome() {
     provider.supportsListing = false;
-    provider.isDown = true;
+    provider.response = Response.FAILS;
     refund(300);
     refund(200);
     sendRefunds();
-    provider.isDown = false;
+    provider.response = Response.ACCEPTS;
     clock.advance(HOUR);
     sendRefundsFor(HOUR);
     List<PendingRefund> stuck = pending();
@@ -163,10 +164,10 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
 
   @Test
   void manualRetryIsDelayedUntilPreviousLeaseExpires() {
-    provider.isDown = true;
+    provider.response = Response.FAILS;
     refund(300);
     sendRefunds();
-    provider.isDown = false;
+    provider.response = Response.ACCEPTS;
     engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
     assertThat(sendRefunds()).isZero();
     clock.advance(provider.lease());
@@ -196,7 +197,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   @Test
   void refundNeedsOperatorAfterTenFailedAttempts() {
     refund(300);
-    provider.isDown = true;
+    provider.response = Response.FAILS;
     for (int day = 0; day < 12; day++) {
       sendRefunds();
       assertThat(sendRefunds()).as("attempts before the pause is over").isZero();

@@ -1,5 +1,6 @@
 package io.orderingengine.contract.model;
 
+import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.payment.PaymentEvent;
 import java.util.List;
 import java.util.Map;
@@ -210,24 +211,6 @@ sealed interface Call {
 
   /** A call that configures, runs or intervenes in the sending of refunds. */
   sealed interface OnSending extends Call {}
-
-  /** How the provider responds to refund requests during one maintenance run. */
-  enum Response {
-    /** Makes each refund and returns its id. */
-    ACCEPTS,
-    /** Throws without making the refund. */
-    FAILS,
-    /** Makes the refund and then throws. */
-    TIMES_OUT,
-    /** Throws like {@code FAILS}, and also throws when asked to list events. */
-    IS_DOWN,
-    /** Rejects each refund request with an error that proves that no refund was made. */
-    REFUSES,
-    /**
-     * Responds that the payment is unknown, both to refund requests and to requests to list events.
-     */
-    DOES_NOT_KNOW
-  }
 
   /**
    * Configures the engine with a refund handler and leaves refund tracking at its default. Applies

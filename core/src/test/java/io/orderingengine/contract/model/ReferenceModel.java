@@ -5,6 +5,7 @@ import io.orderingengine.contract.model.ModelState.Issued;
 import io.orderingengine.contract.model.ModelState.Option;
 import io.orderingengine.contract.model.ModelState.Order;
 import io.orderingengine.contract.model.ModelState.User;
+import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.payment.PaymentEvent;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -561,8 +562,7 @@ class ReferenceModel {
    * expires.
    */
   boolean isKeyStillValid(Instant firstAttempt) {
-    return now.plus(ScriptedProvider.LEASE)
-        .isBefore(firstAttempt.plus(ScriptedProvider.KEY_LIFETIME));
+    return now.plus(FakeProvider.LEASE).isBefore(firstAttempt.plus(FakeProvider.KEY_LIFETIME));
   }
 
   /** Returns whether a new idempotency key is needed after the provider refuses a refund. */

@@ -5,6 +5,8 @@ import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.contract.support.FakeProvider;
+import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 final class RefundSendingDriver {
   private final OrderingEngine engine;
   private final EntityNumbers numbers;
-  private ScriptedProvider provider;
+  private FakeProvider provider;
   private int keys;
 
   /** The results of calls during a running attempt that were not {@code RefundInProgress}. */
@@ -35,9 +37,12 @@ final class RefundSendingDriver {
 
   String execute(Call.OnSending call) {
     if (call instanceof Call.HandleRefunds c) {
-      provider = new ScriptedProvider(c.listsEvents());
+      provider = new FakeProvider();
+      provider.supportsListing = c.listsEvents();
+      provider.echoesKeys = true;
+      provider.refundIds = request -> "re" + (provider.refunds(request.orderId()).size() + 1);
       MaintenanceSettings.of(engine.maintenance()).refundHandler(provider);
-      provider.duringRequest = this::interfere;
+      provider.beforeRequest = this::interfere;
       numbers.ignoreVersions();
       return ResultFormat.NOTHING;
     } else if (provider == null) {
@@ -80,12 +85,12 @@ final class RefundSendingDriver {
    * Runs the refund task once. Sorts the requests by order number, because the engine may process
    * orders in any sequence.
    */
-  private String run(Call.Response response) {
+  private String run(Response response) {
     provider.response = response;
-    int before = provider.requests.size();
+    int before = provider.requests().size();
     MaintenanceReport report = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
     List<String> requests =
-        provider.requests.stream()
+        provider.requests().stream()
             .skip(before)
             .sorted(Comparator.comparing(this::order))
             .map(
@@ -105,7 +110,7 @@ final class RefundSendingDriver {
   /** Returns 1 if the request uses its order's first idempotency key, 2 for the second key, etc. */
   private int key(RefundRequest request) {
     return 1
-        + provider.requests.stream()
+        + provider.requests().stream()
             .filter(other -> other.orderId().equals(request.orderId()))
             .map(RefundRequest::key)
             .distinct()

@@ -1,9 +1,10 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.Call.Response;
 import io.orderingengine.contract.model.ModelRefundQueue.Pending;
 import io.orderingengine.contract.model.ModelRefundQueue.ProviderRefund;
 import io.orderingengine.contract.model.ModelState.Order;
+import io.orderingengine.contract.support.FakeProvider;
+import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.payment.PaymentEvent;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -174,7 +175,7 @@ final class RefundSendingRules {
     pending.unknownSince = pending.unknown == refund ? pending.unknownSince : model.now;
     pending.unknown = refund;
     pending.leased = refund;
-    pending.leasedUntil = model.now.plus(ScriptedProvider.LEASE);
+    pending.leasedUntil = model.now.plus(FakeProvider.LEASE);
     backOff(refund);
     refund.retryAt = pending.isLeased(refund.retryAt) ? pending.leasedUntil : refund.retryAt;
   }

@@ -1,6 +1,6 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.Call.Response;
+import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.payment.PaymentEvent;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.orderingengine.contract.model;
 
 import io.orderingengine.contract.model.Call.CloseResponse;
+import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.CloseRequest;
 import io.orderingengine.payment.CloseResult;
@@ -63,7 +64,7 @@ final class ScriptedCloser implements PaymentCloser {
           CloseResult.paid(
               List.of(PaymentEvent.received(request.paymentId(), Money.of(script.total()))));
       case IN_PROGRESS -> CloseResult.inProgress(CHECK_AGAIN);
-      case FAILS -> throw ScriptedProvider.withoutStackTrace(new IllegalStateException("down"));
+      case FAILS -> throw FakeProvider.withoutStackTrace(new IllegalStateException("down"));
     };
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.handlers;
 
+import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRefusedException;
@@ -21,10 +22,12 @@ import java.util.SplittableRandom;
  * therefore needs only one thread and is deterministic. Not thread-safe.
  */
 final class FaultyRefundHandler implements RefundHandler {
+  static final Duration KEY_LIFETIME = Duration.ofDays(1);
+
   private static final RefundHandlerFault[] FAULTS = RefundHandlerFault.values();
 
   private final RefundScenario scenario;
-  private final IdempotentCardProvider provider;
+  private final FakeProvider provider;
   private final SplittableRandom random;
   private final List<RefundHandlerFault> faults;
   private final Duration keyLifetime;
@@ -47,14 +50,13 @@ final class FaultyRefundHandler implements RefundHandler {
   private String lastId = "re";
   private boolean hasRequestInFlight;
 
-  FaultyRefundHandler(
-      RefundScenario scenario, IdempotentCardProvider provider, SplittableRandom random) {
+  FaultyRefundHandler(RefundScenario scenario, FakeProvider provider, SplittableRandom random) {
     this.scenario = scenario;
     this.provider = provider;
     this.random = random;
     faults = random.ints(random.nextInt(1, 4), 1, FAULTS.length).mapToObj(i -> FAULTS[i]).toList();
     faultPercent = List.of(30, 60, 100).get(random.nextInt(3));
-    keyLifetime = random.nextInt(4) == 0 ? Duration.ZERO : IdempotentCardProvider.KEY_LIFETIME;
+    keyLifetime = random.nextInt(4) == 0 ? Duration.ZERO : KEY_LIFETIME;
     listsEvents = random.nextBoolean();
     listsKeys = random.nextBoolean();
     scenario.log(
@@ -96,10 +98,11 @@ final class FaultyRefundHandler implements RefundHandler {
       scenario.checkOwed(request.amount());
     }
     beforeRequest(fault);
-    Optional<String> id =
-        provider.refund(
-            request,
-            fault != RefundHandlerFault.REFUSED && fault != RefundHandlerFault.REFUSAL_LOST);
+    boolean hasFunds =
+        fault != RefundHandlerFault.REFUSED
+            && fault != RefundHandlerFault.REFUSAL_LOST
+            && request.amount().amount() <= scenario.books.held(request.paymentId());
+    Optional<String> id = provider.execute(request, hasFunds).map(PaymentEvent::id);
     afterRequest(fault);
     String correctId = id.orElseThrow(() -> new RefundRefusedException("insufficient funds"));
     String returned = returnedId(fault, correctId);
@@ -169,7 +172,7 @@ final class FaultyRefundHandler implements RefundHandler {
       throw new UnknownPaymentException(paymentId);
     }
     List<PaymentEvent> events =
-        scenario.books.events.stream()
+        scenario.books.events().stream()
             .filter(event -> event.paymentId().equals(paymentId))
             .map(event -> listsKeys ? event : event.withRefundKey(null))
             .toList();

@@ -1,8 +1,7 @@
 package io.orderingengine.handlers;
 
+import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.value.Money;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,11 +18,7 @@ final class PaymentRecords {
   /** The payment id of a bank transfer. The refund handler rejects this id as unknown. */
   static final String TRANSFER = "transfer";
 
-  /**
-   * All payment events so far. A refund has an idempotency key only if the engine requested the
-   * refund.
-   */
-  final List<PaymentEvent> events = new ArrayList<>();
+  final FakeProvider provider;
 
   /** The events that a webhook or an operator has recorded in the engine. */
   final Set<PaymentEvent> delivered = new HashSet<>();
@@ -33,18 +28,19 @@ final class PaymentRecords {
 
   long paidManually;
 
-  PaymentEvent add(PaymentEvent event) {
-    events.add(event);
-    return event;
+  PaymentRecords(FakeProvider provider) {
+    this.provider = provider;
   }
 
-  PaymentEvent refund(String payment, long amount, String key) {
-    return add(
-        PaymentEvent.refunded(payment, "re" + events.size(), Money.of(amount)).withRefundKey(key));
+  /**
+   * Returns all payment events. A refund has an idempotency key only if the engine requested it.
+   */
+  List<PaymentEvent> events() {
+    return provider.events();
   }
 
   Stream<PaymentEvent> all(PaymentEvent.Type type) {
-    return events.stream().filter(event -> event.type() == type);
+    return events().stream().filter(event -> event.type() == type);
   }
 
   /** Returns all refunds and chargebacks, except failed refunds and reinstated chargebacks. */

@@ -2,6 +2,7 @@ package io.orderingengine.handlers;
 
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -47,7 +48,7 @@ final class RefundScenario implements AutoCloseable {
     CLOCK_STANDS_STILL
   }
 
-  final PaymentRecords books = new PaymentRecords();
+  final PaymentRecords books;
   final List<String> violations = new ArrayList<>();
   final List<String> log = new ArrayList<>();
 
@@ -68,11 +69,12 @@ final class RefundScenario implements AutoCloseable {
     this.bug = bug;
     random = new SplittableRandom(seed);
     webhooksHaveKeys = random.nextBoolean();
-    handler =
-        new FaultyRefundHandler(
-            this,
-            new IdempotentCardProvider(books, clock, bug != SeededBug.PROVIDER_IGNORES_KEYS),
-            random);
+    boolean ignoresKeys = bug == SeededBug.PROVIDER_IGNORES_KEYS;
+    var provider =
+        new FakeProvider(clock, ignoresKeys ? Duration.ZERO : FaultyRefundHandler.KEY_LIFETIME);
+    provider.echoesKeys = true;
+    books = new PaymentRecords(provider);
+    handler = new FaultyRefundHandler(this, provider, random);
     var builder =
         OrderingEngine.builder().store(InMemoryStore.create()).clock(clock).refundHandler(handler);
     engines = List.of(builder.build(), builder.build());
@@ -96,7 +98,7 @@ final class RefundScenario implements AutoCloseable {
     sendUntilNothingWaits();
     handler.repair();
     resolveAll();
-    List.copyOf(books.events).forEach(this::deliver);
+    books.events().forEach(this::deliver);
     resolveAll();
     checkEnd();
   }
@@ -114,7 +116,7 @@ final class RefundScenario implements AutoCloseable {
   }
 
   private void receive(String payment, long amount) {
-    occur(books.add(PaymentEvent.received(payment, Money.of(amount))), 90);
+    occur(books.provider.add(PaymentEvent.received(payment, Money.of(amount))), 90);
   }
 
   private void step() {
@@ -122,7 +124,7 @@ final class RefundScenario implements AutoCloseable {
     switch (random.nextInt(20)) {
       case 0, 1, 2, 3 -> grant(oneOf(100L, 100L, 300L));
       case 4 -> cancelSometimes();
-      case 5, 6, 7 -> any(books.events.stream()).ifPresent(this::deliver);
+      case 5, 6, 7 -> any(books.events().stream()).ifPresent(this::deliver);
       case 8 -> refundOrChargeBackExternally(oneOf(100L, 100L, 50L));
       case 9 -> any(books.outflows()).ifPresent(this::undo);
       case 10, 11 ->
@@ -154,9 +156,12 @@ final class RefundScenario implements AutoCloseable {
     String payment = any(books.all(PaymentEvent.Type.RECEIVED)).orElseThrow().paymentId();
     if (books.held(payment) >= amount) {
       var chargeback =
-          PaymentEvent.reversed(payment, "dispute" + books.events.size(), Money.of(amount));
+          PaymentEvent.reversed(payment, "dispute" + books.events().size(), Money.of(amount));
       occur(
-          random.nextInt(3) == 0 ? books.add(chargeback) : books.refund(payment, amount, null), 50);
+          random.nextInt(3) == 0
+              ? books.provider.add(chargeback)
+              : books.provider.refund(payment, amount),
+          50);
     }
   }
 
@@ -167,7 +172,7 @@ final class RefundScenario implements AutoCloseable {
             ? PaymentEvent.Type.REFUND_FAILED
             : PaymentEvent.Type.REINSTATED;
     occur(
-        books.add(
+        books.provider.add(
             new PaymentEvent(
                 type, event.paymentId(), event.id(), event.amount(), event.refundKey())),
         50);
@@ -225,7 +230,7 @@ final class RefundScenario implements AutoCloseable {
       step();
     }
     if (!isQuiet && random.nextBoolean()) {
-      deliver(books.events.get(books.events.size() - 1));
+      deliver(books.events().get(books.events().size() - 1));
     }
     send(Duration.ZERO);
     log("the call continues");
@@ -239,7 +244,9 @@ final class RefundScenario implements AutoCloseable {
    */
   private void sendUntilNothingWaits() {
     int refunds =
-        shop.payments().pendingRefunds(order).size() + books.events.size() - books.delivered.size();
+        shop.payments().pendingRefunds(order).size()
+            + books.events().size()
+            - books.delivered.size();
     for (int runs = RUNS_PER_REFUND * refunds;
         runs > 0 && violations.isEmpty() && isSending();
         runs--) {
