@@ -53,7 +53,7 @@ record DebtRules(ReferenceModel model, OrderRules orders, PaymentRules payments)
     order.writeOffLimit = due;
     order.lastDue = due;
     order.reversalsAtWriteOff = reversals(order);
-    order.version++;
+    order.touch(model);
     return ResultFormat.line("order", order.id);
   }
 

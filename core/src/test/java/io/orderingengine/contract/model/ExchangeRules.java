@@ -29,7 +29,7 @@ final class ExchangeRules {
 
   private String exchange(Order order, Call.Exchange c) {
     String state = states.state(order);
-    if (!state.contains("SHIP")) {
+    if (!state.contains("SHIP") || order.isReturned()) {
       return ResultFormat.rejection("NOT_EXCHANGEABLE", order.id, state);
     }
     long units = c.item().quantity();
