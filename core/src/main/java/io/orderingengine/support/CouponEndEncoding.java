@@ -1,6 +1,7 @@
 package io.orderingengine.support;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,5 +28,13 @@ public final class CouponEndEncoding {
   public static boolean hasStoppedIssuing(
       @Nullable Instant issueUntil, @Nullable Instant usableUntil) {
     return isClosed(issueUntil) && !isClosed(usableUntil);
+  }
+
+  /**
+   * Returns {@code usableUntil} after issuing stops. A deleted coupon loses its mark, but stays
+   * expired.
+   */
+  public static @Nullable Instant usableUntilAfterStop(@Nullable Instant usableUntil) {
+    return isClosed(usableUntil) ? CLOSED.plus(1, ChronoUnit.MICROS) : usableUntil;
   }
 }

@@ -6,8 +6,7 @@ import io.orderingengine.event.EventSubtype;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.CouponRow;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import io.orderingengine.support.CouponEndEncoding;
 
 /**
  * Ends a coupon's issuing period at the epoch. Unlike the current time, that closes the period for
@@ -22,10 +21,8 @@ public record StopIssuing(CouponId id) implements CouponCommand {
   @Override
   public Decision<Coupon> decide(CouponRow row, DecisionContext context) {
     var after = new CouponRowBuilder(row);
-    after.issueUntil = Instant.EPOCH;
-    if (Instant.EPOCH.equals(row.usableUntil())) { // an imported coupon that had been deleted
-      after.usableUntil = Instant.EPOCH.plus(1, ChronoUnit.MICROS);
-    }
+    after.issueUntil = CouponEndEncoding.CLOSED;
+    after.usableUntil = CouponEndEncoding.usableUntilAfterStop(row.usableUntil());
     if (after.build().equals(row)) {
       return unchanged(row, context);
     }
