@@ -86,7 +86,7 @@ final class ReserveAllocator {
 
   /** Removes a request, and returns false if it has already been served or failed. */
   boolean withdraw(CompletableFuture<Connection> served) {
-    return requests.removeIf(request -> request.served().equals(served));
+    return requests.removeIf(request -> request.served() == served);
   }
 
   long lastRequest() {
