@@ -9,6 +9,7 @@ import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.ItemizedRefunds;
 import io.orderingengine.internal.history.OrderHistories;
+import io.orderingengine.internal.history.OrderTaxes;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
 import io.orderingengine.internal.order.mapper.MetadataRows;
@@ -23,6 +24,7 @@ import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.ShipmentItemRow;
@@ -172,6 +174,15 @@ abstract class AbstractOrders {
 
   public final List<ItemizedRefund> refunds(OrderId orderId) {
     return calls.read(orderId, ItemizedRefunds::of).orElse(List.of());
+  }
+
+  public final Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
+    RowIds ids = idsOf(orderIds);
+    Map<OrderId, OrderTax> found =
+        gateway.read(queries -> OrderTaxes.read(calls.visible(ids, queries), queries));
+    Map<OrderId, OrderTax> ordered = new LinkedHashMap<>();
+    orderIds.forEach(id -> ordered.computeIfAbsent(id, found::get));
+    return Collections.unmodifiableMap(ordered);
   }
 
   public final List<Exchange> exchanges(OrderId orderId) {

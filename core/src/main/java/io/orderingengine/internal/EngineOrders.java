@@ -10,6 +10,7 @@ import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.job.OrderExpiry;
 import io.orderingengine.internal.order.mapper.NewOrderWriter;
+import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
@@ -166,6 +167,9 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     }
     if (checkout.replacedOrderId() != null) {
       gateway.requireTable(Table.ORDER_REPLACEMENTS);
+    }
+    if (checkout.taxRates() != null) {
+      TaxRows.TABLES.forEach(gateway::requireTable);
     }
     var terms = new NewOrderWriter.Terms(unpaidFor, sharesRefunds, calls.options().reason());
     return new PlaceOrder(checkout, terms, calls.tracking());

@@ -16,6 +16,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Reports;
 import io.orderingengine.report.Shortage;
@@ -57,6 +58,11 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
   @Override
   public PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone) {
     return new TotalsQuery(ReportDays.of(first, last, zone)).run(gateway()::read);
+  }
+
+  @Override
+  public PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone) {
+    return new TotalsQuery(ReportDays.of(first, last, zone)).taxes(gateway()::read);
   }
 
   @Override

@@ -71,6 +71,19 @@ public final class Checkout implements Serializable {
 
   private Checkout(Fields fields) {
     this.fields = fields;
+    if (fields.taxRates != null) {
+      requireTaxable(fields);
+    }
+  }
+
+  private static void requireTaxable(Fields fields) {
+    if (fields.charges.values().stream().anyMatch(Money::isPositive)) {
+      throw new InvalidArgumentException(
+          "tax",
+          fields.taxRates,
+          "must not be combined with addCharge: sell a surcharge with itemAtPrice, addFee or an item of its own");
+    }
+    Require.within(0, Long.MAX_VALUE / 2, "fee", fields.fee.amount());
   }
 
   /** Sessions outlive a release, so a new field must be nullable, and no field may change. */
@@ -104,6 +117,7 @@ public final class Checkout implements Serializable {
     @Nullable OrderId replacedOrderId;
     boolean replacesPaidOrder;
     @Nullable UserId replacedOwnerId;
+    @Nullable TaxRates taxRates;
   }
 
   /** Creates an empty checkout for a user. */
@@ -318,8 +332,24 @@ public final class Checkout implements Serializable {
   }
 
   /**
-   * Adds an extra charge to one item, such as tax or a deposit. Discounts do not apply to charges.
-   * The refund for a returned unit includes that unit's share of the charge.
+   * Sets the tax rates, in place of any earlier ones. The engine then calculates the tax of each
+   * {@linkplain Quote#tax quote}, of the {@linkplain Orders#taxes order and of its refunds}.
+   *
+   * <p>If tax is added to the prices, the placed order's coupon {@linkplain CouponNotChangeable
+   * cannot change}; {@linkplain #replacing replace} the order instead. With rates, the total before
+   * tax must be below 2<sup>62</sup>.
+   *
+   * @throws InvalidArgumentException if the checkout has a {@linkplain #addCharge charge}
+   */
+  public Checkout tax(TaxRates rates) {
+    Require.present("rates", rates);
+    return new Checkout(fields.with(next -> next.taxRates = rates));
+  }
+
+  /**
+   * Adds an extra charge to one item, such as an amount from a tax service, or a deposit. A
+   * checkout cannot have both charges and {@linkplain #tax tax rates}. Discounts do not apply to
+   * charges. The refund for a returned unit includes that unit's share of the charge.
    *
    * @param optionId a product option that was already added to this checkout
    * @param amount the total charge for all units of the item, zero or more
@@ -691,6 +721,11 @@ public final class Checkout implements Serializable {
     return fields.charges.getOrDefault(optionId, Money.ZERO);
   }
 
+  /** Returns the {@linkplain #tax tax rates}, or null if there are none. */
+  public @Nullable TaxRates taxRates() {
+    return fields.taxRates;
+  }
+
   /** Returns the total of the order-level fees. */
   public Money fee() {
     return fields.fee;
@@ -711,7 +746,7 @@ public final class Checkout implements Serializable {
 
   @Override
   public String toString() {
-    return "Checkout[userId=%s, items=%s, issuedCouponId=%s%s, discount=%s, expectedTotal=%s, externalId=%s, payWithin=%s, discounts=%s, charges=%s, fee=%s, fromBalance=%s, expectedPayment=%s%s%s%s]"
+    return "Checkout[userId=%s, items=%s, issuedCouponId=%s%s, discount=%s, expectedTotal=%s, externalId=%s, payWithin=%s, discounts=%s, charges=%s, fee=%s, fromBalance=%s, expectedPayment=%s%s%s%s%s]"
         .formatted(
             fields.userId,
             items(),
@@ -728,7 +763,8 @@ public final class Checkout implements Serializable {
             expectedPayment(),
             metadata().isEmpty() ? "" : ", metadataKeys=" + metadata().size(),
             fields.unitPrices.isEmpty() ? "" : ", unitPrices=" + fields.unitPrices,
-            replacedOrderId() == null ? "" : ", replacing=" + replacedOrderId());
+            replacedOrderId() == null ? "" : ", replacing=" + replacedOrderId(),
+            taxRates() == null ? "" : ", tax=" + taxRates());
   }
 
   @Override
@@ -762,6 +798,7 @@ public final class Checkout implements Serializable {
         fields.unitPrices,
         fields.replacedOrderId,
         fields.replacesPaidOrder,
-        fields.replacedOwnerId);
+        fields.replacedOwnerId,
+        fields.taxRates);
   }
 }

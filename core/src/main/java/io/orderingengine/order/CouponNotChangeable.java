@@ -18,7 +18,12 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
      * {@code NewCoupon.withoutDiscount}, so the application has granted its benefit. Or the order
      * was imported or placed before schema version 7, and only the sum of its discounts is stored.
      */
-    UNKNOWN_DISCOUNTS
+    UNKNOWN_DISCOUNTS,
+
+    /**
+     * Tax was added to the order's prices. Place the cart again with {@link Checkout#replacing}.
+     */
+    TAX_ADDED
   }
 
   @Override
@@ -33,6 +38,10 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
 
   @Override
   public String message() {
+    if (cause == Cause.TAX_ADDED) {
+      return "The coupon of order %s cannot be changed, because tax was added to its prices; place the cart again, replacing the order."
+          .formatted(orderId);
+    }
     String why =
         cause == Cause.PARTLY_PAID
             ? "it is partly paid through a provider or waived"

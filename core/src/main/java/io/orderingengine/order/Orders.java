@@ -525,6 +525,17 @@ public interface Orders {
     throw new UnsupportedOperationException("these orders do not list refunds");
   }
 
+  /**
+   * Returns the tax of these orders and of their {@linkplain #refunds refunds}, in the sequence of
+   * the ids. An order that does not exist, or whose cart had no {@linkplain Checkout#tax rates},
+   * has no entry. Call this method after you have read the orders and refunds that you show.
+   *
+   * @param orderIds at most {@link PageRequest#MAX_SIZE}
+   */
+  default Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these orders have no taxes");
+  }
+
   /** Returns an order's exchanges, oldest first; empty if the order does not exist. */
   default List<Exchange> exchanges(OrderId orderId) {
     throw new UnsupportedOperationException("these orders have no exchanges");

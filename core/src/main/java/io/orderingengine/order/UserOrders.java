@@ -153,6 +153,11 @@ public interface UserOrders {
     throw new UnsupportedOperationException("these orders do not list refunds");
   }
 
+  /** Returns the {@linkplain Orders#taxes tax} of those of these orders that are the user's. */
+  default Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these orders have no taxes");
+  }
+
   /**
    * Returns an order's {@linkplain Orders#exchanges exchanges}; empty unless the order is the
    * user's.

@@ -33,6 +33,25 @@ public interface Reports {
   PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone);
 
   /**
+   * Returns the {@link #totals} per day and {@linkplain io.orderingengine.order.Checkout#tax tax
+   * rate}. A day that has ended never changes.
+   *
+   * <p>A refund has the tax of its {@linkplain io.orderingengine.order.OrderTax credit note}.
+   * Waivers and returns before the payment lower the sale in the same way. Money without a credit
+   * note is split over what the order holds at each rate: a refund in a provider's dashboard, a
+   * chargeback, and what a written-off invoice has received. If a later credit note names the
+   * items, its day corrects that split.
+   *
+   * @param first the first day
+   * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
+   * @param zone the shop's time zone, in which the days begin
+   * @throws ArithmeticException if a sum overflows a {@code long}
+   */
+  default PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone) {
+    throw new UnsupportedOperationException("these reports have no taxes");
+  }
+
+  /**
    * Returns the charges, such as tax, that were collected and refunded on each day of a period,
    * with an entry for every day, in sequence. The days and the cost of the call are those of the
    * {@link #totals}, and a day that has ended never changes. For the period's sum, add the values

@@ -571,6 +571,15 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns the amounts per tax rate for each interval in which an order was paid. The intervals
+   * are those of {@link #paidSums}. The engine calls this method only if the store has {@code
+   * order_tax}. The default implementation scans all orders.
+   */
+  default List<TaxSums> taxSums(List<Instant> bounds) {
+    return new TableScans(this).taxSums(bounds);
+  }
+
+  /**
    * Returns the ids of the orders whose payment is {@code PARTLY_REFUNDED} or {@code REFUNDED}, or
    * that have {@code repayment} rows. The default implementation scans both tables.
    *

@@ -138,9 +138,17 @@ public final class Table<R> {
   public static final Table<RefundItemRow> REFUND_ITEMS =
       new Table<>(32, "refund_item", RefundItemRow.class);
 
+  /** The amounts of orders per tax rate. */
+  public static final Table<OrderTaxRow> ORDER_TAXES =
+      new Table<>(33, "order_tax", OrderTaxRow.class);
+
+  /** The tax rates of items that differ from their order's default. */
+  public static final Table<OrderItemTaxRow> ORDER_ITEM_TAXES =
+      new Table<>(34, "order_item_tax", OrderItemTaxRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(33, "command_key", CommandKeyRow.class);
+      new Table<>(35, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -177,7 +185,9 @@ public final class Table<R> {
           ORDER_METADATA,
           ORDER_REPLACEMENTS,
           COUPON_PRODUCTS,
-          REFUND_ITEMS);
+          REFUND_ITEMS,
+          ORDER_TAXES,
+          ORDER_ITEM_TAXES);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

@@ -3,6 +3,8 @@ package io.orderingengine.spi;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,18 +69,71 @@ record TableScans(StoreQueries queries) {
                 Math.addExact(one.deducted(), other.deducted())));
   }
 
+  List<TaxSums> taxSums(List<Instant> bounds) {
+    Map<List<?>, TaxSums> sums = new LinkedHashMap<>();
+    List<OrderRows> chunk = queries.orderChunk(0, CHUNK);
+    while (!chunk.isEmpty()) {
+      List<OrderRows> paid = chunk.stream().filter(rows -> intervalOf(rows, bounds) >= 0).toList();
+      Map<Long, List<OrderTaxRow>> taxes =
+          OptionalTables.ofOrders(
+                  Table.ORDER_TAXES, RowIds.of(paid, rows -> rows.order().id()), queries)
+              .stream()
+              .collect(Collectors.groupingBy(OrderTaxRow::orderId));
+      for (OrderRows rows : paid) {
+        for (TaxSums each :
+            taxSums(intervalOf(rows, bounds), rows.order(), taxes.get(rows.order().id()))) {
+          sums.merge(
+              Arrays.asList(each.interval(), each.percentMicros(), each.deductedOrderId()),
+              each,
+              TableScans::plusTax);
+        }
+      }
+      chunk = queries.orderChunk(chunk.get(chunk.size() - 1).order().id(), CHUNK);
+    }
+    return List.copyOf(sums.values());
+  }
+
+  private static List<TaxSums> taxSums(
+      int interval, OrderRow order, @Nullable List<OrderTaxRow> rows) {
+    if (rows == null) {
+      return List.of(
+          new TaxSums(
+              interval, null, order.paymentAmount() - orZero(order.deductedAmount()), 0, null));
+    }
+    Long deducted = order.deductedAmount() == null ? null : (Long) order.id();
+    return rows.stream()
+        .map(
+            row ->
+                new TaxSums(
+                    interval, row.percentMicros(), row.grossAmount(), row.taxAmount(), deducted))
+        .toList();
+  }
+
+  private static TaxSums plusTax(TaxSums one, TaxSums other) {
+    return new TaxSums(
+        one.interval(),
+        one.percentMicros(),
+        Math.addExact(one.gross(), other.gross()),
+        Math.addExact(one.tax(), other.tax()),
+        one.deductedOrderId());
+  }
+
+  /** Returns the index of the interval in which the order was paid, or -1. */
+  private static int intervalOf(OrderRows rows, List<Instant> bounds) {
+    Instant time = rows.payment().paidAt();
+    return time == null || !time.isBefore(bounds.get(bounds.size() - 1))
+        ? -1
+        : (int) bounds.stream().filter(start -> !start.isAfter(time)).count() - 1;
+  }
+
   private <S> List<S> sumPaidOrders(
       List<Instant> bounds, BiFunction<Integer, OrderRows, S> ofOrder, BinaryOperator<S> plus) {
     Map<Integer, S> sums = new TreeMap<>();
     orders()
         .forEach(
             rows -> {
-              Instant paidAt = rows.payment().paidAt();
-              if (paidAt != null
-                  && !paidAt.isBefore(bounds.get(0))
-                  && paidAt.isBefore(bounds.get(bounds.size() - 1))) {
-                int interval =
-                    (int) bounds.stream().filter(start -> !start.isAfter(paidAt)).count() - 1;
+              int interval = intervalOf(rows, bounds);
+              if (interval >= 0) {
                 sums.merge(interval, ofOrder.apply(interval, rows), plus);
               }
             });

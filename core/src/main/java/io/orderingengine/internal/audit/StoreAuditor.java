@@ -41,7 +41,7 @@ public final class StoreAuditor {
   private static final int MAX_ATTEMPTS = 5;
 
   /** The number of table scans per pass. Order items and payments are read with their orders. */
-  private static final int SCANS_PER_PASS = 20;
+  private static final int SCANS_PER_PASS = 22;
 
   private final StoreQueries queries;
   private final long lastId;
@@ -55,6 +55,7 @@ public final class StoreAuditor {
   private final StoreCreditAuditRules credits;
   private final ReplacementAuditRules replacements;
   private final RefundItemAuditRules refundItems;
+  private final TaxAuditRules taxes;
   private final CouponProductAuditRules couponProducts;
   private final ExchangeAuditRules exchanges = new ExchangeAuditRules(comparisons);
   private int completedScans;
@@ -69,6 +70,7 @@ public final class StoreAuditor {
     returns = new ReturnAuditRules(comparisons, queries);
     replacements = new ReplacementAuditRules(comparisons, queries);
     refundItems = new RefundItemAuditRules(comparisons, queries);
+    taxes = new TaxAuditRules(comparisons, queries);
     couponProducts = new CouponProductAuditRules(comparisons, queries);
   }
 
@@ -109,6 +111,8 @@ public final class StoreAuditor {
     eachRow(Table.CUSTOMER_LIMITS, rules::limit);
     eachRow(Table.REFUNDS, this::refund);
     eachRow(Table.REFUND_ITEMS, refundItems::line);
+    eachRow(Table.ORDER_TAXES, taxes::row);
+    eachRow(Table.ORDER_ITEM_TAXES, taxes::row);
     eachRow(Table.OUTSIDE_PAYMENTS, ledgers::payment);
     eachRow(Table.REPAYMENTS, ledgers::entry);
     eachRow(Table.OPEN_PAYMENTS, rules::openPayment);
@@ -158,6 +162,7 @@ public final class StoreAuditor {
     whole.forEach(shortages::order);
     ledgers.orders(whole);
     refundItems.orders(whole, exchanged);
+    taxes.orders(whole, exchanged);
     couponProducts.orders(whole);
     rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();
   }

@@ -143,7 +143,7 @@ public record OrderGateway(
       if (known == null || !isVisible(known.rows())) {
         return notFound(operation, new OrderNotFound(orderId), key);
       }
-      known = operation.withClaim(known, queries);
+      known = operation.complete(known, queries);
       var command = new OrderCommand<>(known, operation, scope(), tracking(), options);
       return key == null || options.isDryRun() ? command : new KeyedCommand<>(command, key);
     };

@@ -1,22 +1,19 @@
 package io.orderingengine.internal.history;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.internal.order.mapper.RefundItemEncoding;
-import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.order.model.CreditNote;
 import io.orderingengine.internal.order.model.ReturnedLine;
-import io.orderingengine.internal.order.model.ValueSplit;
 import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.RefundLine;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
-import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,68 +21,45 @@ import java.util.stream.Collectors;
 
 /** Lists one order's refunds with their lines. */
 public final class ItemizedRefunds {
-  private final OrderFacts order;
+  private final OrderId orderId;
   private final Map<Long, OrderItemRow> items;
 
   private ItemizedRefunds(HistoryRows rows) {
-    order = rows.prefetched().stored().facts();
+    orderId = OrderId.of(rows.rows().order().id());
     items = rows.rows().items().stream().collect(Collectors.toMap(OrderItemRow::id, item -> item));
   }
 
   /** Returns the refunds, oldest first, and then the cancellation if the order was paid. */
   public static List<ItemizedRefund> of(OrderRows order, StoreQueries queries) {
     HistoryRows rows = HistoryRows.read(order, queries);
-    Map<Long, List<ReturnedLine>> lines = RefundItemEncoding.read(rows.refunds(), queries);
+    CreditNotes notes = CreditNotes.read(rows.refunds(), queries);
     var refunds = new ItemizedRefunds(rows);
     List<ItemizedRefund> all = new ArrayList<>();
     rows.refunds().stream()
-        .sorted(Comparator.comparing(RefundRow::createdAt).thenComparingLong(RefundRow::id))
-        .forEach(row -> all.add(refunds.refund(row, lines.getOrDefault(row.id(), List.of()))));
-    long fee = Objects.requireNonNullElse(order.order().feeAmount(), 0L);
+        .sorted(CreditNotes.OLDEST_FIRST)
+        .forEach(
+            row ->
+                all.add(refunds.view(notes.of(row), row.createdAt(), /* isCancellation= */ false)));
     for (OrderHistoryEntry entry : HistoryReplay.of(rows).history()) {
       if (entry.type() == OrderHistoryType.CANCELLED && order.payment().paidAt() != null) {
-        all.add(refunds.cancellation(entry.time(), Money.of(fee)));
+        CreditNote note = CreditNotes.ofCancellation(rows.prefetched().stored());
+        all.add(refunds.view(note, entry.time(), /* isCancellation= */ true));
       }
     }
     return List.copyOf(all);
   }
 
-  private ItemizedRefund refund(RefundRow row, List<ReturnedLine> returned) {
-    Money amount = Money.of(row.amount());
-    Money deducted = Money.of(Objects.requireNonNullElse(row.deductedAmount(), 0L));
+  private ItemizedRefund view(CreditNote note, Instant time, boolean isCancellation) {
     return new ItemizedRefund(
-        row.id(),
-        order.id(),
-        /* cancellation= */ false,
-        row.createdAt(),
-        amount,
-        deducted,
-        lines(returned),
-        /* fee= */ Money.ZERO,
-        amount.minus(sum(returned)));
-  }
-
-  private ItemizedRefund cancellation(Instant time, Money fee) {
-    List<ReturnedLine> left = ValueSplit.remaining(order.goods());
-    Money amount = Money.of(order.pricing().price() - order.money().refunded());
-    return new ItemizedRefund(
-        order.id().value(),
-        order.id(),
-        /* cancellation= */ true,
+        note.id(),
+        orderId,
+        isCancellation,
         time,
-        amount,
-        /* deducted= */ Money.ZERO,
-        lines(left),
-        fee,
-        amount.minus(sum(left)).minus(fee));
-  }
-
-  private static Money sum(List<ReturnedLine> lines) {
-    return Money.of(lines.stream().mapToLong(ReturnedLine::amount).sum());
-  }
-
-  private List<RefundLine> lines(List<ReturnedLine> returned) {
-    return returned.stream().map(this::line).toList();
+        Money.of(note.amount()),
+        Money.of(note.deducted()),
+        note.lines().stream().map(this::line).toList(),
+        Money.of(note.fee()),
+        Money.of(note.amount() - note.itemized()));
   }
 
   private RefundLine line(ReturnedLine line) {

@@ -1,9 +1,12 @@
 package io.orderingengine.internal.history;
 
+import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.DayTotals;
+import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.PeriodTotals;
+import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.ChargeSums;
 import io.orderingengine.spi.OptionalTables;
@@ -11,6 +14,7 @@ import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TaxSums;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -18,6 +22,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -25,9 +30,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Calculates the shop's totals or charges for a period. The store sums the sales, which never
- * change. {@link OrderRevenue} derives everything else from the order histories, so that totals and
- * histories always agree. Single-use; not thread-safe.
+ * Calculates the shop's totals, charges or taxes for a period. The store sums the sales, which
+ * never change. {@link OrderRevenue} derives everything else from the order histories, so that
+ * totals and histories always agree. Single-use; not thread-safe.
  */
 public final class TotalsQuery {
 
@@ -70,13 +75,49 @@ public final class TotalsQuery {
           new Charges(Money.of(sums.charges()), Money.ZERO, Money.of(sums.deducted())));
     }
     for (RowIds batch : reader.read(this::changedOrders).chunks().toList()) {
-      for (OrderCharges order : reader.read(queries -> OrderCharges.read(batch, queries))) {
-        order.afterSale((time, change) -> days.merge(period.indexOf(time), change, Charges::plus));
+      for (MoneyWalk walk : reader.read(queries -> MoneyWalk.read(batch, queries))) {
+        OrderCharges.afterSale(
+            walk, (time, change) -> days.merge(period.indexOf(time), change, Charges::plus));
       }
     }
     Map<LocalDate, Charges> all = new TreeMap<>();
     period.dates().forEach(date -> all.put(date, days.getOrDefault(all.size(), Charges.ZERO)));
     return Collections.unmodifiableMap(all);
+  }
+
+  public PeriodTaxes taxes(Reader reader) {
+    Map<Integer, TaxColumns> days = new HashMap<>();
+    List<TaxSums> sums = reader.read(this::taxSums);
+    sums.forEach(each -> days.merge(each.interval(), TaxColumns.of(each), TaxColumns::plus));
+    RowIds deducted =
+        RowIds.of(
+            sums.stream().map(TaxSums::deductedOrderId).filter(Objects::nonNull).toList(),
+            Long::longValue);
+    for (RowIds batch : reader.read(this::changedOrders).and(deducted).chunks().toList()) {
+      Map<Long, TaxRows> rows = reader.read(queries -> TaxRows.read(batch, queries));
+      for (MoneyWalk walk : reader.read(queries -> MoneyWalk.read(batch, queries))) {
+        OrderTaxes.afterSale(
+            walk,
+            rows.get(walk.order().id()),
+            (time, change) -> days.merge(period.indexOf(time), change, TaxColumns::plus));
+      }
+    }
+    Map<LocalDate, List<TaxTotals>> all = new TreeMap<>();
+    TaxColumns total = TaxColumns.ZERO;
+    for (LocalDate date : period.dates()) {
+      TaxColumns day = days.getOrDefault(all.size(), TaxColumns.ZERO);
+      all.put(date, day.rows());
+      total = total.plus(day);
+    }
+    return new PeriodTaxes(all, total.rows());
+  }
+
+  private List<TaxSums> taxSums(StoreQueries queries) {
+    return OptionalTables.exists(Table.ORDER_TAXES, queries)
+        ? queries.taxSums(period.bounds())
+        : queries.paidSums(period.bounds()).stream()
+            .map(sums -> new TaxSums(sums.interval(), null, sums.paid(), 0, null))
+            .toList();
   }
 
   /** Returns the orders that may add more to the period than the store's sums. */

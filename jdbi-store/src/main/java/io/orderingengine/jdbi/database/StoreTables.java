@@ -22,7 +22,8 @@ public record StoreTables(Database database, TablePrefix prefix, List<Table<?>> 
           "V8__open_work.sql",
           "V9__after_sales.sql",
           "V10__ordinary_checkout.sql",
-          "V11__storefront.sql");
+          "V11__storefront.sql",
+          "V12__tax.sql");
 
   /** The schema version that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();

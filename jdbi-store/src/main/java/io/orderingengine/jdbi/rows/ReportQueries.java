@@ -10,6 +10,7 @@ import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StatementRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TaxSums;
 import io.orderingengine.value.Position;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -76,6 +77,42 @@ record ReportQueries(SelectRunner runner) {
                 runner.syntax.noCacheCondition());
     return runner.search(
         sql, arguments, (row, context) -> new ChargeSums(row.getInt(1), sum(row, 2), sum(row, 3)));
+  }
+
+  /** Returns the {@link TaxSums} of each interval and rate. */
+  List<TaxSums> taxSums(List<Instant> bounds) {
+    List<Object> arguments = new ArrayList<>();
+    String interval = interval(bounds, 0, bounds.size() - 1, arguments);
+    arguments.addAll(List.of(bounds.get(0), bounds.get(bounds.size() - 1)));
+    String sql =
+        """
+        SELECT s.n, s.percent_micros, SUM(s.gross), SUM(s.tax), s.deducted_order FROM (\
+        SELECT %s AS n, x.percent_micros, COALESCE(x.tax_amount, 0) AS tax, \
+        COALESCE(x.gross_amount, t.payment_amount - COALESCE(t.deducted_amount, 0)) AS gross, \
+        CASE WHEN t.deducted_amount IS NOT NULL THEN x.order_id END AS deducted_order \
+        FROM %s AS p%s%s WHERE p.paid_at >= ? AND p.paid_at < ?%s) AS s \
+        GROUP BY s.n, s.percent_micros, s.deducted_order\
+        """
+            .formatted(
+                interval,
+                runner.name(Table.PAYMENTS),
+                runner.join(Table.ORDERS, "t", "id", "p.order_id"),
+                runner.syntax.outerJoinClause(
+                    runner.name(Table.ORDER_TAXES),
+                    "x",
+                    "x.order_id = p.order_id",
+                    /* isById= */ false),
+                runner.syntax.noCacheCondition());
+    return runner.search(
+        sql,
+        arguments,
+        (row, context) ->
+            new TaxSums(
+                row.getInt(1),
+                row.getObject(2, Long.class),
+                sum(row, 3),
+                sum(row, 4),
+                row.getObject(5, Long.class)));
   }
 
   private static long sum(ResultSet row, int column) throws SQLException {

@@ -43,6 +43,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TableColumn;
 import io.orderingengine.spi.TablePresence;
+import io.orderingengine.spi.TaxSums;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.UserRow;
 import io.orderingengine.spi.WriteOffRow;
@@ -465,6 +466,11 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public List<ChargeSums> chargeSums(List<Instant> bounds) {
     return connections.asSearch(() -> reports.chargeSums(bounds));
+  }
+
+  @Override
+  public List<TaxSums> taxSums(List<Instant> bounds) {
+    return connections.asSearch(() -> reports.taxSums(bounds));
   }
 
   @Override

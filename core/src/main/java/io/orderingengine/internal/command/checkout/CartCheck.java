@@ -60,7 +60,7 @@ final class CartCheck {
     checkout = command.checkout();
     items = new ArrayList<>(checkout.items().size());
     options = new ArrayList<>(checkout.items().size());
-    price = new CartPrice(checkout.items().size());
+    price = new CartPrice(checkout.items().size(), checkout.taxRates());
     balance = command.debits() ? context.find(Table.BALANCES, userId()) : null;
     if (balance != null) {
       context.follow(balance.modifiedAt());
@@ -118,8 +118,9 @@ final class CartCheck {
     problems.addAll(new PurchaseLimits(userId(), items, options, context).check());
     priceItems();
     boolean isWhole = items.size() == checkout.items().size();
-    report(isWhole ? checkExpectedTotal() : null);
     Rejection unusable = chosen.applyTo(price);
+    price.applyTax();
+    report(isWhole ? checkExpectedTotal() : null);
     // An amount that lacks an item or the coupon says nothing about what the customer expects.
     boolean dependsOnItems =
         unusable instanceof BelowMinimumOrder || unusable instanceof CouponNotApplicable;

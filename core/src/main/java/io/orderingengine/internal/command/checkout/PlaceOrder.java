@@ -20,6 +20,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Quote;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -101,6 +102,19 @@ public record PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTr
       if (price != null) {
         fingerprint.text("unit price").number(item.optionId().value()).number(price.amount());
       }
+    }
+    TaxRates rates = checkout.taxRates();
+    if (rates != null) {
+      describe(rates, items, fingerprint);
+    }
+  }
+
+  /** Leaves out the rates that apply to nothing in the cart. */
+  private void describe(TaxRates rates, CheckoutItem[] items, Fingerprint fingerprint) {
+    fingerprint.text("tax").flag(rates.pricesIncludeTax()).text(rates.rounding().name());
+    fingerprint.text(checkout.fee().isPositive() ? rates.percentOfFee().toPlainString() : null);
+    for (CheckoutItem item : items) {
+      fingerprint.text(rates.percentOf(item.optionId()).toPlainString());
     }
   }
 

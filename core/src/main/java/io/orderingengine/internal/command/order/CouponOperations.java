@@ -56,6 +56,7 @@ public final class CouponOperations {
                   ? Decision.needsRows()
                   : update.decide(call(use, coupon, update));
             })
+        .repricing()
         .keyed(fingerprint -> describe(choice, fingerprint), OrderResults::readOrder);
   }
 

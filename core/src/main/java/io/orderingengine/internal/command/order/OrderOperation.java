@@ -43,12 +43,14 @@ import org.jspecify.annotations.Nullable;
  * @param kind the {@linkplain OrderCommand#kind command kind}, which is stored with idempotency
  *     keys
  * @param needsLedger whether to read the ledger even if the order has no provider payments
+ * @param reprices whether the operation may change the coupon, and so needs the order's tax
  * @param rows adds the keys of the rows that the operation needs besides the order's own rows
  * @param idempotency the support for idempotency keys, or null if the operation takes no key
  */
 public record OrderOperation<T>(
     String kind,
     boolean needsLedger,
+    boolean reprices,
     BiConsumer<OrderRows, RowKeys.Builder> rows,
     Function<OrderUpdate, Decision<T>> body,
     @Nullable Idempotency<T> idempotency) {
@@ -147,9 +149,10 @@ public record OrderOperation<T>(
 
   public static OrderOperation<Order> removeCoupon() {
     return of(
-        "remove coupon",
-        OrderKeys::addRepricingKeys,
-        (order, update) -> order.removeCoupon(update.coupons()));
+            "remove coupon",
+            OrderKeys::addRepricingKeys,
+            (order, update) -> order.removeCoupon(update.coupons()))
+        .repricing();
   }
 
   public static OrderOperation<Order> returnCoupon() {
@@ -292,16 +295,20 @@ public record OrderOperation<T>(
       String kind,
       BiConsumer<OrderRows, RowKeys.Builder> rows,
       Function<OrderUpdate, Decision<T>> body) {
-    return new OrderOperation<>(kind, false, rows, body, null);
+    return new OrderOperation<>(kind, false, false, rows, body, null);
   }
 
   OrderOperation<T> withLedger() {
-    return new OrderOperation<>(kind, true, rows, body, idempotency);
+    return new OrderOperation<>(kind, true, reprices, rows, body, idempotency);
+  }
+
+  OrderOperation<T> repricing() {
+    return new OrderOperation<>(kind, needsLedger, true, rows, body, idempotency);
   }
 
   OrderOperation<T> keyed(Consumer<Fingerprint> arguments, Reader<T> reader) {
     return new OrderOperation<>(
-        kind, needsLedger, rows, body, new Idempotency<>(arguments, reader));
+        kind, needsLedger, reprices, rows, body, new Idempotency<>(arguments, reader));
   }
 
   Idempotency<T> requireIdempotency() {
@@ -310,9 +317,11 @@ public record OrderOperation<T>(
 
   /**
    * Adds the claim of the order's coupon if the operation reads that coupon, and so may give it up.
+   * Adds the tax if the operation reprices the order.
    */
-  public PrefetchedOrder withClaim(PrefetchedOrder order, StoreQueries queries) {
-    return mayReleaseCoupon(order.rows()) ? order.withClaim(queries) : order;
+  public PrefetchedOrder complete(PrefetchedOrder order, StoreQueries queries) {
+    PrefetchedOrder taxed = reprices ? order.withTax(queries) : order;
+    return mayReleaseCoupon(order.rows()) ? taxed.withClaim(queries) : taxed;
   }
 
   private boolean mayReleaseCoupon(OrderRows order) {

@@ -11,6 +11,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderItemRow;
@@ -63,6 +64,10 @@ public record NewOrderWriter(
     context.insert(Table.ORDERS, order);
     context.insert(Table.PAYMENTS, payment);
     coupon.useFor(id, isPaid());
+    TaxRates rates = checkout.taxRates();
+    if (rates != null) {
+      TaxRows.insert(items, Objects.requireNonNull(price.tax()), rates.rounding(), context);
+    }
     if (!checkout.metadata().isEmpty()) {
       context.guard(Table.USERS, context.get(Table.USERS, order.userId())); // see UserErasure
       MetadataRows.insert(id, checkout.metadata(), context);

@@ -135,6 +135,10 @@ public final class OrderWriter {
    * @param refundId the id of the refund that the change has granted, or null
    */
   public @Nullable Rejection write(LedgerPersistence.Change ledgerChange, @Nullable Long refundId) {
+    Rejection refusal = writeTax();
+    if (refusal != null) {
+      return refusal;
+    }
     long openPayments = writeOpenPayments();
     boolean isVisible =
         order.change() != ChangeType.MONEY
@@ -175,6 +179,13 @@ public final class OrderWriter {
               context.now()));
     }
     return rejection;
+  }
+
+  private @Nullable Rejection writeTax() {
+    TaxRows tax = prefetched.tax();
+    return tax != null && order.change() == ChangeType.COUPON_CHANGED
+        ? tax.reprice(stored.order(), order.facts().goods(), context)
+        : null;
   }
 
   private boolean hasMoneyChanged() {

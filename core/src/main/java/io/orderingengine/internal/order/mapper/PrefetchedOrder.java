@@ -9,6 +9,7 @@ import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OrderTaxRow;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasLedger whether the provider payments and ledger entries were read
  * @param openPayments the payments that were open at the time of the read
  * @param claim the claim of the order's coupon; null if there is none, or until {@link #withClaim}
+ * @param tax null if the order has no tax rates, or until {@link #withTax}
  */
 public record PrefetchedOrder(
     OrderRows rows,
@@ -44,7 +46,8 @@ public record PrefetchedOrder(
     WriteOffRows writeOffs,
     List<Exchange> exchanges,
     StoreCredits credits,
-    @Nullable CouponClaimRow claim) {
+    @Nullable CouponClaimRow claim,
+    @Nullable TaxRows tax) {
   /**
    * Reads an order's related rows. Skips the ledger if the order has no provider payments.
    *
@@ -78,7 +81,8 @@ public record PrefetchedOrder(
             : WriteOffRows.NONE,
         ExchangeEncoding.read(rows, queries),
         StoreCredits.among(ledger.entries(), queries),
-        /* claim= */ null);
+        /* claim= */ null,
+        /* tax= */ null);
   }
 
   private static boolean mayOweAfterItsEnd(OrderRows rows) {
@@ -121,7 +125,8 @@ public record PrefetchedOrder(
                   WriteOffRows.NONE,
                   exchanges.apply(rows),
                   credits.of(id),
-                  /* claim= */ null);
+                  /* claim= */ null,
+                  /* tax= */ null);
             })
         .toList();
   }
@@ -140,7 +145,7 @@ public record PrefetchedOrder(
     return rows.order().outsideAmount() != null || rows.payment().reference() != null;
   }
 
-  /** Reads the rows again, except the claim. */
+  /** Reads the rows again, except the claim and the tax. */
   public PrefetchedOrder readAgain(StoreQueries queries) {
     return of(Objects.requireNonNull(queries.order(rows.order().id())), hasLedger, queries);
   }
@@ -153,12 +158,27 @@ public record PrefetchedOrder(
     OrderRow order = rows.order();
     Long coupon = order.issuedCouponId();
     boolean mayBeUnpaid = order.status() == OrderStatus.PLACED || order.deductedAmount() != null;
-    return coupon != null && mayBeUnpaid ? with(CouponIssuer.claimOf(coupon, queries)) : this;
+    return coupon != null && mayBeUnpaid ? with(CouponIssuer.claimOf(coupon, queries), tax) : this;
   }
 
-  private PrefetchedOrder with(@Nullable CouponClaimRow known) {
+  /** Returns a copy for a command that may change the order's price. */
+  public PrefetchedOrder withTax(StoreQueries queries) {
+    long id = rows.order().id();
+    return with(claim, TaxRows.read(RowIds.of(id), queries).get(id));
+  }
+
+  private PrefetchedOrder with(@Nullable CouponClaimRow knownClaim, @Nullable TaxRows knownTax) {
     return new PrefetchedOrder(
-        rows, hasLedger, ledger, openPayments, shipmentItems, writeOffs, exchanges, credits, known);
+        rows,
+        hasLedger,
+        ledger,
+        openPayments,
+        shipmentItems,
+        writeOffs,
+        exchanges,
+        credits,
+        knownClaim,
+        knownTax);
   }
 
   /** Adds the keys of the rows that every change to the order needs. */
@@ -173,6 +193,9 @@ public record PrefetchedOrder(
     }
     if (claim != null) {
       keys.row(Table.COUPON_CLAIMS, claim.id()).row(Table.COUPONS, claim.couponId());
+    }
+    if (tax != null) {
+      keys.rows(Table.ORDER_TAXES, RowIds.of(tax.rates(), OrderTaxRow::id));
     }
     if (hasLedger) {
       keys.row(Table.SETTINGS, SettingRow.REFUND_TRACKING);

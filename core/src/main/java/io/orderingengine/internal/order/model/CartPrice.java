@@ -1,5 +1,6 @@
 package io.orderingengine.internal.order.model;
 
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.BelowMinimumOrder;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponExpired;
@@ -7,19 +8,24 @@ import io.orderingengine.coupon.CouponNotApplicable;
 import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponNotFound;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.support.Shares;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Prices a cart, for a checkout, a quote or a later change of coupon. Add the lines, then the
- * order's discount, then the coupon. Not thread-safe.
+ * order's discount, then the coupon, and apply the tax last. Not thread-safe.
  *
  * <pre>
  * total   = goods + charges + fee
@@ -33,12 +39,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CartPrice {
   private final List<Item> items;
+  private final @Nullable TaxRates rates;
   private long total;
   private long fee;
   private long goods;
   private long lineDiscounts;
   private long orderDiscount;
   private long couponDiscount;
+  private @Nullable TaxBreakdown tax;
 
   /** What the coupon can discount of each line, or null if the coupon is for all lines. */
   private long @Nullable [] couponBase;
@@ -51,6 +59,12 @@ public final class CartPrice {
 
   /** Creates the price of an empty cart that will have about this many lines. */
   public CartPrice(int lines) {
+    this(lines, null);
+  }
+
+  /** Creates the price of an empty cart with these tax rates, or with none. */
+  public CartPrice(int lines, @Nullable TaxRates rates) {
+    this.rates = rates;
     items = new ArrayList<>(lines);
   }
 
@@ -66,7 +80,11 @@ public final class CartPrice {
    */
   public void addLine(long optionId, long unitPrice, long quantity, long discount, long charge) {
     long price = Math.multiplyExact(unitPrice, quantity);
-    total = Math.addExact(total, Math.addExact(price, charge));
+    long next = Math.addExact(total, Math.addExact(price, charge));
+    if (rates != null && next > Long.MAX_VALUE / 2) {
+      throw new ArithmeticException("the total leaves no room for tax");
+    }
+    total = next;
     var item = new Item(optionId, unitPrice, quantity, Math.min(price, discount), charge);
     items.add(item);
     goods += price;
@@ -122,7 +140,7 @@ public final class CartPrice {
       return;
     }
     long[] base = netPrices();
-    long[] orderShares = DiscountShares.of(orderDiscount, base);
+    long[] orderShares = Shares.of(orderDiscount, base);
     for (int i = 0; i < base.length; i++) {
       base[i] = eligible.contains(items.get(i).optionId) ? base[i] - orderShares[i] : 0;
     }
@@ -143,12 +161,38 @@ public final class CartPrice {
   /** Returns each line's share of the order's discount and the coupon's. */
   private long[] shares() {
     if (couponBase == null) {
-      return DiscountShares.of(orderDiscount + couponDiscount, netPrices());
+      return Shares.of(orderDiscount + couponDiscount, netPrices());
     }
-    long[] shares = DiscountShares.of(orderDiscount, netPrices());
-    long[] couponShares = DiscountShares.of(couponDiscount, couponBase);
+    long[] shares = Shares.of(orderDiscount, netPrices());
+    long[] couponShares = Shares.of(couponDiscount, couponBase);
     Arrays.setAll(shares, i -> shares[i] + couponShares[i]);
     return shares;
+  }
+
+  /**
+   * Taxes what all discounts have left. Added tax becomes the lines' charges, and a part of the
+   * fee.
+   */
+  public void applyTax() {
+    if (rates == null) {
+      return;
+    }
+    long[] shares = shares();
+    Map<ProductOptionId, Money> prices = new LinkedHashMap<>();
+    for (int i = 0; i < shares.length; i++) {
+      prices.put(
+          ProductOptionId.of(items.get(i).optionId), Money.of(items.get(i).net() - shares[i]));
+    }
+    tax = rates.applyTo(prices, Money.of(fee));
+    if (!tax.pricesIncludeTax()) {
+      total += tax.tax().amount();
+      fee = tax.fee().gross().amount();
+    }
+  }
+
+  /** Returns the applied tax, or null if the cart has no rates. */
+  public @Nullable TaxBreakdown tax() {
+    return tax;
   }
 
   /** Returns the price of each line, with its share of all discounts. */
@@ -157,8 +201,9 @@ public final class CartPrice {
     List<Line.Price> lines = new ArrayList<>(shares.length);
     for (int i = 0; i < shares.length; i++) {
       Item item = items.get(i);
-      lines.add(
-          new Line.Price(item.unitPrice, item.discount, item.discount + shares[i], item.charge));
+      long charge =
+          tax == null || tax.pricesIncludeTax() ? item.charge : tax.lines().get(i).tax().amount();
+      lines.add(new Line.Price(item.unitPrice, item.discount, item.discount + shares[i], charge));
     }
     return lines;
   }

@@ -127,6 +127,19 @@ public record Goods(List<Line> lines, List<Exchange> exchanges, @Nullable Instan
         .longValueExact();
   }
 
+  /** Follows a replacement's exchanges backwards. Their times may come from clocks that differ. */
+  Line orderedLineOf(Line line) {
+    Line ordered = line;
+    for (int hops = 0; hops < exchanges.size(); hops++) { // corrupt rows can form a cycle
+      int index = indexOfExchange(exchanges, ordered.id());
+      if (index < 0) {
+        break;
+      }
+      ordered = line(exchanges.get(index).returnedItemId());
+    }
+    return ordered;
+  }
+
   private long sum(ToLongFunction<Line> value) {
     long sum = 0;
     for (Line line : lines) {

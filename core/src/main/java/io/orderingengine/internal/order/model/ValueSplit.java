@@ -93,7 +93,7 @@ public final class ValueSplit {
   }
 
   private ReturnedLine add(Line line, Refunded more, long withheld) {
-    Line ordered = orderedLineOf(line);
+    Line ordered = goods.orderedLineOf(line);
     Refunded before = refunded.getOrDefault(ordered.id(), Refunded.NOTHING);
     Refunded after = before.plus(more);
     refunded.put(ordered.id(), after);
@@ -101,19 +101,5 @@ public final class ValueSplit {
     long discount = after.discountShare(ordered) - before.discountShare(ordered);
     return new ReturnedLine(
         line.id(), more.units, price, discount, more.value - price + discount, withheld);
-  }
-
-  /** Follows the exchanges backwards. Their times may come from clocks that differ. */
-  private Line orderedLineOf(Line line) {
-    List<Exchange> exchanges = goods.exchanges();
-    Line ordered = line;
-    for (int hops = 0; hops < exchanges.size(); hops++) { // corrupt rows can form a cycle
-      int index = Goods.indexOfExchange(exchanges, ordered.id());
-      if (index < 0) {
-        break;
-      }
-      ordered = goods.line(exchanges.get(index).returnedItemId());
-    }
-    return ordered;
   }
 }

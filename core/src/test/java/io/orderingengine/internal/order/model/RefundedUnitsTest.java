@@ -3,6 +3,7 @@ package io.orderingengine.internal.order.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.coupon.CouponTerms;
+import io.orderingengine.support.Shares;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
 import java.util.List;
@@ -48,7 +49,7 @@ class RefundedUnitsTest {
       long own = random.nextBoolean() ? 0 : random.nextLong(total + 1);
       long discount = own + terms(random).discountOn(Money.of(total - own)).amount();
       assertThat(discount).isBetween(own, total);
-      long[] shares = DiscountShares.of(discount, totals);
+      long[] shares = Shares.of(discount, totals);
       long returned = 0;
       for (int i = 0; i < lines; i++) {
         returned += refundAll(line(prices[i], quantities[i], shares[i]), random);

@@ -1,24 +1,25 @@
-package io.orderingengine.internal.order.model;
+package io.orderingengine.support;
 
 import java.math.BigInteger;
 
 /**
- * Splits an order's discount among its lines in proportion to their totals, using the largest
- * remainder method (Hare-Niemeyer). Each line gets its share rounded down. The remaining currency
- * units go to the lines with the largest remainders, one each; ties go to the earlier line.
+ * Splits an amount, such as a discount or a tax, among lines in proportion to their totals, using
+ * the largest remainder method (Hare-Niemeyer). Each line gets its share rounded down. The
+ * remaining currency units go to the lines with the largest remainders, one each; ties go to the
+ * earlier line.
  */
-final class DiscountShares {
-  private DiscountShares() {}
+public final class Shares {
+  private Shares() {}
 
   /**
-   * Returns each line's share of the discount. The shares add up to exactly {@code discount}.
+   * Returns each line's share of the amount. The shares add up to exactly {@code amount}.
    *
-   * @param discount at most the sum of the line totals
+   * @param amount at most the sum of the line totals
    * @param lineTotals non-negative totals whose sum fits in a {@code long}
    */
-  static long[] of(long discount, long[] lineTotals) {
+  public static long[] of(long amount, long[] lineTotals) {
     long[] shares = new long[lineTotals.length];
-    if (discount == 0) {
+    if (amount == 0) {
       return shares;
     }
     long total = 0;
@@ -26,9 +27,9 @@ final class DiscountShares {
       total += lineTotal;
     }
     long[] remainders = new long[lineTotals.length];
-    long left = discount;
+    long left = amount;
     for (int i = 0; i < shares.length; i++) {
-      split(discount, lineTotals[i], total, i, shares, remainders);
+      split(amount, lineTotals[i], total, i, shares, remainders);
       left -= shares[i];
     }
     for (; left > 0; left--) {
@@ -40,13 +41,13 @@ final class DiscountShares {
   }
 
   private static void split(
-      long discount, long lineTotal, long total, int i, long[] shares, long[] remainders) {
-    if (Math.multiplyHigh(discount, lineTotal) == 0 && discount * lineTotal >= 0) {
-      shares[i] = discount * lineTotal / total;
-      remainders[i] = discount * lineTotal % total;
+      long amount, long lineTotal, long total, int i, long[] shares, long[] remainders) {
+    if (Math.multiplyHigh(amount, lineTotal) == 0 && amount * lineTotal >= 0) {
+      shares[i] = amount * lineTotal / total;
+      remainders[i] = amount * lineTotal % total;
     } else {
       BigInteger[] parts =
-          BigInteger.valueOf(discount)
+          BigInteger.valueOf(amount)
               .multiply(BigInteger.valueOf(lineTotal))
               .divideAndRemainder(BigInteger.valueOf(total));
       shares[i] = parts[0].longValueExact();

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.order.model;
+package io.orderingengine.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,21 +7,21 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class DiscountSharesTest {
+class SharesTest {
 
   @Test
   void sharesAreProportional() {
-    assertThat(DiscountShares.of(500, new long[] {1_000, 8_000})).containsExactly(56, 444);
-    assertThat(DiscountShares.of(10, new long[] {1, 1, 1})).containsExactly(4, 3, 3);
-    assertThat(DiscountShares.of(2, new long[] {1, 1, 1})).containsExactly(1, 1, 0);
-    assertThat(DiscountShares.of(6, new long[] {1, 2, 3})).containsExactly(1, 2, 3);
+    assertThat(Shares.of(500, new long[] {1_000, 8_000})).containsExactly(56, 444);
+    assertThat(Shares.of(10, new long[] {1, 1, 1})).containsExactly(4, 3, 3);
+    assertThat(Shares.of(2, new long[] {1, 1, 1})).containsExactly(1, 1, 0);
+    assertThat(Shares.of(6, new long[] {1, 2, 3})).containsExactly(1, 2, 3);
   }
 
   @Test
   void shareIsZeroWhenDiscountOrTotalIsZero() {
-    assertThat(DiscountShares.of(0, new long[] {5, 7})).containsExactly(0, 0);
-    assertThat(DiscountShares.of(0, new long[] {0, 0})).containsExactly(0, 0);
-    assertThat(DiscountShares.of(3, new long[] {0, 9})).containsExactly(0, 3);
+    assertThat(Shares.of(0, new long[] {5, 7})).containsExactly(0, 0);
+    assertThat(Shares.of(0, new long[] {0, 0})).containsExactly(0, 0);
+    assertThat(Shares.of(3, new long[] {0, 9})).containsExactly(0, 3);
   }
 
   @Test
@@ -31,7 +31,7 @@ class DiscountSharesTest {
       long[] totals = totals(random, 1 + random.nextInt(12), random.nextInt(59));
       long sum = Arrays.stream(totals).sum();
       long discount = sum == 0 ? 0 : Math.floorMod(random.nextLong(), sum + 1);
-      long[] shares = DiscountShares.of(discount, totals);
+      long[] shares = Shares.of(discount, totals);
       assertThat(Arrays.stream(shares).sum()).isEqualTo(discount);
       for (int i = 0; i < shares.length && discount > 0; i++) {
         BigInteger exact = product(discount, totals[i]).divide(BigInteger.valueOf(sum));

@@ -1,0 +1,90 @@
+package io.orderingengine.internal.audit;
+
+import io.orderingengine.internal.order.mapper.ExchangeEncoding;
+import io.orderingengine.internal.order.mapper.TaxRows;
+import io.orderingengine.internal.order.model.AmountsByRate;
+import io.orderingengine.internal.order.model.Goods;
+import io.orderingengine.internal.order.model.Line;
+import io.orderingengine.order.Exchange;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.order.TaxedAmount;
+import io.orderingengine.spi.OrderFactRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OrderTaxRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.function.Function;
+
+/**
+ * The audit rules that calculate each order's tax again, and compare it with the stored amounts.
+ */
+final class TaxAuditRules {
+  private final StoreQueries queries;
+  private final SumComparison links;
+  private final SumComparison price;
+  private final SumComparison gross;
+  private final SumComparison tax;
+  private final SumComparison charges;
+  private boolean hasRows;
+
+  TaxAuditRules(SumComparisons comparisons, StoreQueries queries) {
+    this.queries = queries;
+    links = comparisons.of("number of consistent tax rows of order");
+    price = comparisons.of("taxed amount of order");
+    gross = comparisons.of("gross amount of tax row");
+    tax = comparisons.of("tax of tax row");
+    charges = comparisons.of("added tax of order item");
+  }
+
+  /** Counts a row of either table. Call it for all rows before {@link #orders}. */
+  void row(OrderFactRow row) {
+    hasRows = true;
+    links.expected(row.orderId(), 1);
+  }
+
+  void orders(List<OrderRows> chunk, Function<OrderRows, List<Exchange>> exchanges) {
+    Map<Long, TaxRows> stored =
+        hasRows ? TaxRows.read(RowIds.of(chunk, rows -> rows.order().id()), queries) : Map.of();
+    for (OrderRows order : chunk) {
+      TaxRows rows = stored.get(order.order().id());
+      try {
+        if (rows != null) {
+          compare(order.order(), ExchangeEncoding.goods(order, exchanges.apply(order)), rows);
+        }
+      } catch (ArithmeticException | IllegalArgumentException | NoSuchElementException corrupt) {
+        // The order's rows stay uncounted, which is reported.
+      }
+    }
+  }
+
+  private void compare(OrderRow order, Goods goods, TaxRows rows) {
+    TaxBreakdown expected = rows.decode(order, goods, List.of()).order();
+    AmountsByRate sums = AmountsByRate.of(expected.rates());
+    price.expected(order.id(), order.paymentAmount());
+    for (OrderTaxRow row : rows.rates()) {
+      TaxedAmount sum = sums.at(TaxRows.percent(row.percentMicros()));
+      price.actual(order.id(), row.grossAmount());
+      gross.actual(row.id(), row.grossAmount());
+      gross.expected(row.id(), sum.gross().amount());
+      tax.actual(row.id(), row.taxAmount());
+      tax.expected(row.id(), sum.tax().amount());
+    }
+    for (int i = 0; i < goods.lines().size(); i++) {
+      Line line = goods.lines().get(i);
+      charges.actual(line.id(), line.price().charge());
+      charges.expected(
+          line.id(), expected.pricesIncludeTax() ? 0 : expected.lines().get(i).tax().amount());
+    }
+    links.actual(order.id(), agree(rows.rates()) ? rows.rates().size() + rows.items().size() : 0);
+  }
+
+  private static boolean agree(List<OrderTaxRow> rows) {
+    return rows.stream().filter(OrderTaxRow::isDefault).count() == 1
+        && rows.stream().map(row -> List.of(row.isIncluded(), row.rounding())).distinct().count()
+            == 1;
+  }
+}

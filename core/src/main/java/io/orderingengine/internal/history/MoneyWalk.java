@@ -1,0 +1,76 @@
+package io.orderingengine.internal.history;
+
+import io.orderingengine.internal.order.mapper.StoredOrder;
+import io.orderingengine.internal.order.model.CreditNote;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.report.Totals;
+import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * One order's money, step by step, for the reports of charges and of tax. {@link OrderRevenue}
+ * decides when the order counts, and what it has earned; the credit notes tell which items that was
+ * for.
+ */
+record MoneyWalk(ReplayedOrder replayed, StoredOrder order, CreditNotes notes) {
+  /**
+   * One entry of the history.
+   *
+   * @param pays whether this step makes the order paid; the store's sums already count that sale
+   * @param wasPaid whether an earlier step has made the order paid
+   * @param notes the credit notes that this step grants
+   * @param totals the order's totals after this step
+   */
+  record Step(Instant time, boolean pays, boolean wasPaid, List<CreditNote> notes, Totals totals) {}
+
+  static List<MoneyWalk> read(RowIds ids, StoreQueries queries) {
+    List<ReplayedOrder> orders = OrderHistories.replay(ids, queries);
+    CreditNotes notes =
+        CreditNotes.read(
+            orders.stream().flatMap(order -> order.rows().refunds().stream()).toList(), queries);
+    return orders.stream()
+        .map(order -> new MoneyWalk(order, order.rows().prefetched().stored(), notes))
+        .toList();
+  }
+
+  List<Step> steps() {
+    List<OrderHistoryType> types =
+        replayed.history().stream().map(OrderHistoryEntry::type).toList();
+    int paid = types.indexOf(OrderHistoryType.PAID);
+    List<RefundRow> pending = new ArrayList<>(replayed.rows().refunds());
+    List<Step> steps = new ArrayList<>();
+    new OrderRevenue(replayed.rows(), replayed.history())
+        .replay(
+            (index, time, totals) -> {
+              List<CreditNote> granted =
+                  granted(types.get(index), replayed.sourceIds().get(index), pending);
+              steps.add(new Step(time, index == paid, paid >= 0 && index > paid, granted, totals));
+            });
+    return steps;
+  }
+
+  /**
+   * A deduction precedes the payment, even if a skewed clock has dated it later. A refund that pays
+   * an invoice has two entries, of which the first takes its note.
+   */
+  private List<CreditNote> granted(OrderHistoryType type, long sourceId, List<RefundRow> pending) {
+    return switch (type) {
+      case PAID -> take(pending, row -> row.deductedAmount() != null);
+      case REFUNDED -> take(pending, row -> row.id() == sourceId);
+      case CANCELLED -> List.of(CreditNotes.ofCancellation(order));
+      default -> List.of();
+    };
+  }
+
+  private List<CreditNote> take(List<RefundRow> pending, Predicate<RefundRow> isDue) {
+    List<CreditNote> due = pending.stream().filter(isDue).map(notes::of).toList();
+    pending.removeIf(isDue);
+    return due;
+  }
+}

@@ -1,0 +1,158 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.order.model.AmountsByRate;
+import io.orderingengine.internal.order.model.CreditNote;
+import io.orderingengine.internal.order.model.Goods;
+import io.orderingengine.internal.order.model.HeldTax;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.order.CouponNotChangeable;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderTax;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.order.TaxedAmount;
+import io.orderingengine.spi.OptionalTables;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderItemTaxRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderTaxRow;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Rejection;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored tax of one order: a row per rate, and a row for each item without the default rate.
+ * The default is the fee's rate, or the first item's if there is no fee. Immutable.
+ */
+public record TaxRows(List<OrderTaxRow> rates, List<OrderItemTaxRow> items) {
+  /** The tables that an order with rates needs. The tax of a refund follows from its lines. */
+  public static final List<Table<? extends Row>> TABLES =
+      List.of(Table.ORDER_TAXES, Table.ORDER_ITEM_TAXES, Table.REFUND_ITEMS);
+
+  private static final int DECIMALS = 6;
+
+  public static BigDecimal percent(long micros) {
+    return BigDecimal.valueOf(micros, DECIMALS);
+  }
+
+  private static long micros(TaxedAmount amount) {
+    return amount.percent().movePointRight(DECIMALS).longValueExact();
+  }
+
+  /** Reads the rows of those orders that have rates, by order id. */
+  public static Map<Long, TaxRows> read(RowIds orderIds, StoreQueries queries) {
+    List<OrderTaxRow> rates = OptionalTables.ofOrders(Table.ORDER_TAXES, orderIds, queries);
+    RowIds mixed =
+        RowIds.of(rates.stream().filter(row -> !row.isDefault()).toList(), OrderTaxRow::orderId);
+    Map<Long, List<OrderItemTaxRow>> items =
+        mixed.isEmpty()
+            ? Map.of()
+            : queries.ofOrders(Table.ORDER_ITEM_TAXES, mixed).stream()
+                .collect(Collectors.groupingBy(OrderItemTaxRow::orderId));
+    Map<Long, TaxRows> all = new HashMap<>();
+    rates.stream()
+        .collect(Collectors.groupingBy(OrderTaxRow::orderId))
+        .forEach((id, rows) -> all.put(id, new TaxRows(rows, items.getOrDefault(id, List.of()))));
+    return all;
+  }
+
+  /** Inserts the rows of a new order. A rate has a row even while a coupon makes its items free. */
+  static void insert(
+      List<OrderItemRow> items, TaxBreakdown tax, RoundingMode rounding, DecisionContext context) {
+    long orderId = items.get(0).orderId();
+    long standard = micros(tax.fee().gross().isPositive() ? tax.fee() : tax.lines().get(0));
+    Set<Long> rates = new TreeSet<>(List.of(standard));
+    for (int i = 0; i < items.size(); i++) {
+      long rate = micros(tax.lines().get(i));
+      if (rate != standard) {
+        rates.add(rate);
+        context.insert(
+            Table.ORDER_ITEM_TAXES,
+            new OrderItemTaxRow(context.nextId(), orderId, items.get(i).id(), rate, context.now()));
+      }
+    }
+    AmountsByRate sums = AmountsByRate.of(tax.rates());
+    for (long rate : rates) {
+      TaxedAmount sum = sums.at(percent(rate));
+      context.insert(
+          Table.ORDER_TAXES,
+          new OrderTaxRow(
+              context.nextId(),
+              orderId,
+              rate,
+              rate == standard,
+              tax.pricesIncludeTax(),
+              rounding.name(),
+              sum.gross().amount(),
+              sum.tax().amount(),
+              context.now()));
+    }
+  }
+
+  /**
+   * Returns the tax of the order and of these credit notes. Uses only values of these rows that
+   * never change, so they may be older or newer than the order.
+   */
+  public OrderTax decode(OrderRow order, Goods goods, List<CreditNote> notes) {
+    OrderTaxRow standard = rates.stream().filter(OrderTaxRow::isDefault).findAny().orElseThrow();
+    BigDecimal percent = percent(standard.percentMicros());
+    TaxRates all =
+        standard.isIncluded() ? TaxRates.percentIncluded(percent) : TaxRates.percentAdded(percent);
+    for (OrderItemTaxRow item : items) {
+      all =
+          all.percentFor(
+              ProductOptionId.of(goods.line(item.orderItemId()).optionId()),
+              percent(item.percentMicros()));
+    }
+    long fee =
+        NullableAmounts.zeroIfNull(order.feeAmount())
+            - (standard.isIncluded() ? 0 : addedToFee(goods));
+    return HeldTax.of(goods, fee, all.rounding(RoundingMode.valueOf(standard.rounding())), notes);
+  }
+
+  private long addedToFee(Goods goods) {
+    return rates.stream().mapToLong(OrderTaxRow::taxAmount).sum()
+        - goods.lines().stream().mapToLong(line -> line.price().charge()).sum();
+  }
+
+  /**
+   * Writes the tax after a change of the coupon, or refuses that change. Added tax is a part of the
+   * items' charges, the fee and the total, and released stores never update those columns.
+   */
+  @Nullable Rejection reprice(OrderRow order, Goods goods, DecisionContext context) {
+    if (!rates.get(0).isIncluded()) {
+      return new CouponNotChangeable(OrderId.of(order.id()), CouponNotChangeable.Cause.TAX_ADDED);
+    }
+    AmountsByRate sums = AmountsByRate.of(decode(order, goods, List.of()).order().rates());
+    for (OrderTaxRow known : rates) {
+      OrderTaxRow row = context.get(Table.ORDER_TAXES, known.id());
+      TaxedAmount sum = sums.at(percent(row.percentMicros()));
+      context.update(
+          Table.ORDER_TAXES,
+          row,
+          new OrderTaxRow(
+              row.id(),
+              row.orderId(),
+              row.percentMicros(),
+              row.isDefault(),
+              row.isIncluded(),
+              row.rounding(),
+              sum.gross().amount(),
+              sum.tax().amount(),
+              row.createdAt()));
+    }
+    return null;
+  }
+}

@@ -1,0 +1,118 @@
+package io.orderingengine.internal.order.model;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.OrderTax;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.order.TaxedAmount;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * The money and the tax that an order still holds at each rate, while its credit notes take them
+ * back. {@link OrderTax} states the rules. A note depends only on the notes before it, so its tax
+ * is not stored, and these rules must never change for an existing order. Single-use; not
+ * thread-safe.
+ */
+public final class HeldTax {
+  private final Goods goods;
+  private final TaxBreakdown order;
+
+  /** The refunded units, by the id of the ordered line. */
+  private final Map<Long, Long> refundedUnits = new HashMap<>();
+
+  private AmountsByRate held;
+
+  private HeldTax(Goods goods, TaxBreakdown order) {
+    this.goods = goods;
+    this.order = order;
+    held = AmountsByRate.of(order.rates());
+  }
+
+  /**
+   * Returns the tax of an order and of its credit notes.
+   *
+   * @param fee the cart's fee, without any added tax
+   * @param notes all credit notes, oldest first
+   */
+  public static OrderTax of(Goods goods, long fee, TaxRates rates, List<CreditNote> notes) {
+    var tax = new HeldTax(goods, ofOrder(goods, fee, rates));
+    Map<Long, TaxBreakdown> refunds = new LinkedHashMap<>();
+    notes.forEach(note -> refunds.put(note.id(), tax.refund(note)));
+    return new OrderTax(tax.order, refunds);
+  }
+
+  private static TaxBreakdown ofOrder(Goods goods, long fee, TaxRates rates) {
+    Map<ProductOptionId, Money> prices = new LinkedHashMap<>();
+    for (Line line : goods.lines()) {
+      if (goods.orderedLineOf(line).equals(line)) {
+        prices.put(
+            ProductOptionId.of(line.optionId()),
+            Money.of(line.priceOf(line.units().ordered()) - line.price().charge()));
+      }
+    }
+    TaxBreakdown cart = rates.applyTo(prices, Money.of(fee));
+    Iterator<TaxedAmount> priced = cart.lines().iterator();
+    List<TaxedAmount> lines = new ArrayList<>();
+    for (Line line : goods.lines()) {
+      Line ordered = goods.orderedLineOf(line);
+      lines.add(
+          ordered.equals(line)
+              ? priced.next()
+              : AmountsByRate.NONE.at(rates.percentOf(ProductOptionId.of(ordered.optionId()))));
+    }
+    return TaxBreakdown.of(cart.pricesIncludeTax(), lines, cart.fee(), List.of());
+  }
+
+  private TaxBreakdown refund(CreditNote note) {
+    long left = note.amount();
+    List<TaxedAmount> lines = new ArrayList<>();
+    for (ReturnedLine line : note.lines()) {
+      TaxedAmount taken = take(nextUnits(line), Math.min(left, line.amount()));
+      lines.add(taken);
+      left -= taken.gross().amount();
+    }
+    TaxedAmount fee = take(order.fee(), Math.min(left, note.fee()));
+    AmountsByRate rest = held.part(left - fee.gross().amount());
+    held = held.minus(rest);
+    return TaxBreakdown.of(order.pricesIncludeTax(), lines, fee, rest.list());
+  }
+
+  /** Returns what the units have cost, with their own tax, and counts them as refunded. */
+  private TaxedAmount nextUnits(ReturnedLine returned) {
+    Line ordered = goods.orderedLineOf(goods.line(returned.lineId()));
+    TaxedAmount whole = order.lines().get(goods.lines().indexOf(ordered));
+    long after = refundedUnits.merge(ordered.id(), returned.units(), Long::sum);
+    LongUnaryOperator taxOf =
+        units -> Goods.share(whole.tax().amount(), units, ordered.units().ordered());
+    long tax =
+        order.pricesIncludeTax()
+            ? taxOf.applyAsLong(after) - taxOf.applyAsLong(after - returned.units())
+            : returned.charge();
+    return TaxedAmount.ofGross(
+        whole.percent(), Money.of(returned.amount() + returned.withheld()), Money.of(tax));
+  }
+
+  /**
+   * Takes a part of a line or of the fee, as far as its rate still holds money. Neither that rate's
+   * tax nor its net amount falls below zero, so its last refund takes exactly the tax that is left.
+   */
+  private TaxedAmount take(TaxedAmount whole, long wanted) {
+    TaxedAmount left = held.at(whole.percent());
+    long gross = Math.min(wanted, left.gross().amount());
+    long own = AmountsByRate.part(whole, gross).tax().amount();
+    long least = Math.max(0, gross - left.net().amount());
+    long most = Math.min(gross, left.tax().amount());
+    var taken =
+        TaxedAmount.ofGross(
+            whole.percent(), Money.of(gross), Money.of(Math.max(least, Math.min(own, most))));
+    held = held.minus(AmountsByRate.of(List.of(taken)));
+    return taken;
+  }
+}
