@@ -237,7 +237,9 @@ public interface Orders {
    * CouponNotApplicable}, {@link BelowMinimumOrder}, {@link AmountOutOfRange}.
    *
    * <p>The coupon cannot change once the order is overdue, accepted unpaid, partly waived, or
-   * partly paid through a provider, or if the order has a coupon without a discount.
+   * partly paid through a provider, or if the order has a coupon without a discount. It cannot
+   * change either if {@linkplain Checkout#tax tax} was added to the prices; {@linkplain
+   * Checkout#replacing replace} that order instead. Included tax follows the new price.
    */
   default Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
     throw new UnsupportedOperationException("these orders cannot change their coupon");

@@ -13,6 +13,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.user.UserId;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -39,9 +40,10 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Compares promotions with an ordinary typed code, in a sale of one SKU. The carts take turns, one
- * iteration each, so that all meet the same tables and the same machine. Each has a counter of its
- * orders; divide it by {@code ordinary}. The number of iterations must be a multiple of the carts.
+ * Compares promotions and tax with an ordinary typed code, in a sale of one SKU. The carts take
+ * turns, one iteration each, so that all meet the same tables and the same machine. Each has a
+ * counter of its orders; divide it by {@code ordinary}. The number of iterations must be a multiple
+ * of the carts.
  */
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(value = 3, jvmArgsPrepend = "-Xmn128m")
@@ -60,7 +62,8 @@ public class PromotionBenchmark {
     ORDINARY,
     TEN_PRODUCTS,
     THOUSAND_PRODUCTS,
-    PURCHASE_LIMIT
+    PURCHASE_LIMIT,
+    TAX
   }
 
   private record Sale(Checkout cart, List<CouponId> codes, AtomicInteger orders) {}
@@ -87,6 +90,7 @@ public class PromotionBenchmark {
     Checkout cart = Checkout.byVisitor().item(sku, 1);
     switch (promotion) {
       case ORDINARY -> {}
+      case TAX -> cart = cart.tax(TaxRates.percentAdded(19));
       case TEN_PRODUCTS -> code = code.forProducts(products(10));
       case THOUSAND_PRODUCTS -> code = code.forProducts(products(1_000));
       case PURCHASE_LIMIT -> engine.catalog().limitPerCustomer(List.of(sku), CODES).orElseThrow();
@@ -110,6 +114,7 @@ public class PromotionBenchmark {
     public long tenProducts;
     public long thousandProducts;
     public long purchaseLimit;
+    public long tax;
 
     private int iterations;
     private Promotion promotion = Promotion.ORDINARY;
@@ -125,6 +130,7 @@ public class PromotionBenchmark {
         case TEN_PRODUCTS -> tenProducts++;
         case THOUSAND_PRODUCTS -> thousandProducts++;
         case PURCHASE_LIMIT -> purchaseLimit++;
+        case TAX -> tax++;
       }
     }
   }

@@ -307,7 +307,9 @@ public final class CommandGateway {
   public void requireTable(Table<? extends Row> table) {
     if (!hasTable(table)) {
       throw new UnsupportedOperationException(
-          "this call needs the table " + table + ": add it to your store");
+          "this call needs the table "
+              + table
+              + ": add it to your store, or grant your database user access to it and restart");
     }
   }
 

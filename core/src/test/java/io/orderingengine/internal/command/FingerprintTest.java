@@ -9,6 +9,7 @@ import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.internal.order.mapper.NewOrderWriter;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -63,6 +64,15 @@ class FingerprintTest {
     String stored = Fingerprint.digest(order(CART, null));
     assertThat(stored).hasSize(43);
     assertThat(Base64.getDecoder().decode(stored)).isEqualTo(digest);
+  }
+
+  @Test
+  void taxRatesHaveStoredCanonicalForm() throws Exception {
+    byte[] canonical =
+        "s5:order;t;-;-;-;n1;n2;s3:tax;f;s7:HALF_UP;-;s2:20;".getBytes(StandardCharsets.UTF_8);
+    String stored = Fingerprint.digest(order(CART.tax(TaxRates.percentAdded(20)), null));
+    assertThat(Base64.getDecoder().decode(stored))
+        .isEqualTo(MessageDigest.getInstance("SHA-256").digest(canonical));
   }
 
   private static PlaceOrder order(Checkout cart, Duration unpaidFor) {

@@ -85,7 +85,8 @@ public final class OrderWriter {
             new Shipments(shipmentRows.stream().map(ShippingEncoding::line).toList()),
             prefetched.writeOffs().decode(orderId),
             openRows.stream().map(GracePeriodEncoding::decode).toList(),
-            ledger.ledger());
+            ledger.ledger(),
+            prefetched.tax() != null && prefetched.tax().isAdded());
   }
 
   public SalesOrder order() {
@@ -135,10 +136,7 @@ public final class OrderWriter {
    * @param refundId the id of the refund that the change has granted, or null
    */
   public @Nullable Rejection write(LedgerPersistence.Change ledgerChange, @Nullable Long refundId) {
-    Rejection refusal = writeTax();
-    if (refusal != null) {
-      return refusal;
-    }
+
     long openPayments = writeOpenPayments();
     boolean isVisible =
         order.change() != ChangeType.MONEY
@@ -159,6 +157,7 @@ public final class OrderWriter {
         .onCoupon()
         .forEach(effect -> coupons.write(effect, order.facts(), prefetched.claim()));
     prefetched.writeOffs().write(orderId, order.writeOffs(), context);
+    writeTax();
     var goods = new GoodsWriter(stored, order, context);
     List<OrderItemRow> items = goods.write(shipmentRows, stock.limitOfReplacement());
     shipment = goods.shipment();
@@ -181,11 +180,11 @@ public final class OrderWriter {
     return rejection;
   }
 
-  private @Nullable Rejection writeTax() {
+  private void writeTax() {
     TaxRows tax = prefetched.tax();
-    return tax != null && order.change() == ChangeType.COUPON_CHANGED
-        ? tax.reprice(stored.order(), order.facts().goods(), context)
-        : null;
+    if (tax != null && order.change() == ChangeType.COUPON_CHANGED) {
+      tax.reprice(stored.order(), order.facts().goods(), context);
+    }
   }
 
   private boolean hasMoneyChanged() {

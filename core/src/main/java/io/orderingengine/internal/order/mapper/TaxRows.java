@@ -6,8 +6,6 @@ import io.orderingengine.internal.order.model.CreditNote;
 import io.orderingengine.internal.order.model.Goods;
 import io.orderingengine.internal.order.model.HeldTax;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.order.CouponNotChangeable;
-import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxRates;
@@ -21,7 +19,6 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.value.Rejection;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.HashMap;
@@ -30,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The stored tax of one order: a row per rate, and a row for each item without the default rate.
@@ -127,14 +123,12 @@ public record TaxRows(List<OrderTaxRow> rates, List<OrderItemTaxRow> items) {
         - goods.lines().stream().mapToLong(line -> line.price().charge()).sum();
   }
 
-  /**
-   * Writes the tax after a change of the coupon, or refuses that change. Added tax is a part of the
-   * items' charges, the fee and the total, and released stores never update those columns.
-   */
-  @Nullable Rejection reprice(OrderRow order, Goods goods, DecisionContext context) {
-    if (!rates.get(0).isIncluded()) {
-      return new CouponNotChangeable(OrderId.of(order.id()), CouponNotChangeable.Cause.TAX_ADDED);
-    }
+  boolean isAdded() {
+    return !rates.get(0).isIncluded();
+  }
+
+  /** Writes the included tax after a change of the coupon. */
+  void reprice(OrderRow order, Goods goods, DecisionContext context) {
     AmountsByRate sums = AmountsByRate.of(decode(order, goods, List.of()).order().rates());
     for (OrderTaxRow known : rates) {
       OrderTaxRow row = context.get(Table.ORDER_TAXES, known.id());
@@ -153,6 +147,5 @@ public record TaxRows(List<OrderTaxRow> rates, List<OrderItemTaxRow> items) {
               sum.tax().amount(),
               row.createdAt()));
     }
-    return null;
   }
 }

@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** Calculates an order's discounts again, with another coupon. Single-use; not thread-safe. */
 final class Repricing {
   private final OrderFacts order;
+  private final boolean hasAddedTax;
   private final CustomerCoupon.Lookup coupons;
   private final CartPrice price;
   private @Nullable IssuedCouponId coupon;
 
-  Repricing(OrderFacts order, CustomerCoupon.Lookup coupons) {
+  Repricing(OrderFacts order, boolean hasAddedTax, CustomerCoupon.Lookup coupons) {
     this.order = order;
+    this.hasAddedTax = hasAddedTax;
     this.coupons = coupons;
     List<Line> lines = order.goods().lines();
     price = new CartPrice(lines.size());
@@ -33,6 +35,11 @@ final class Repricing {
   @Nullable Rejection tryCoupon(@Nullable IssuedCouponId id, Instant now) {
     if (order.funding().held() > 0 || order.refunds().deducted() > 0) {
       return new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.PARTLY_PAID);
+    }
+    // Added tax is a part of the charges, the fee and the total, which released stores never
+    // update.
+    if (hasAddedTax) {
+      return new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.TAX_ADDED);
     }
     if (hasUnknownDiscounts()) {
       return new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.UNKNOWN_DISCOUNTS);

@@ -54,6 +54,7 @@ public final class SalesOrder {
   private final OrderFacts before;
   private final PaymentLedger ledger;
   private final Instant now;
+  private final boolean hasAddedTax;
   private final OpenPayments openPayments;
   private final Effects effects = new Effects();
 
@@ -65,13 +66,20 @@ public final class SalesOrder {
   /** The id of the payment whose event is being recorded, or null. */
   private @Nullable String reportedPayment;
 
-  /** Begins a change at the time of the ledger. */
+  /**
+   * Begins a change at the time of the ledger.
+   *
+   * @param hasAddedTax whether tax was added to the prices; only a change of the coupon needs to
+   *     know
+   */
   public SalesOrder(
       OrderFacts order,
       Shipments shipments,
       WriteOffs writeOffs,
       List<OpenPayment> openPayments,
-      PaymentLedger ledger) {
+      PaymentLedger ledger,
+      boolean hasAddedTax) {
+    this.hasAddedTax = hasAddedTax;
     this.order = order;
     this.shipments = shipments;
     this.writeOffs = writeOffs;
@@ -210,7 +218,7 @@ public final class SalesOrder {
 
   private @Nullable Rejection replaceCoupon(
       @Nullable IssuedCouponId coupon, CustomerCoupon.Lookup coupons) {
-    var repricing = new Repricing(order, coupons);
+    var repricing = new Repricing(order, hasAddedTax, coupons);
     Rejection rejection = checkRepriceable();
     rejection = rejection == null ? repricing.tryCoupon(coupon, ledger.clockTime()) : rejection;
     if (rejection != null) {

@@ -235,7 +235,8 @@ final class TestOrder {
     long chosen = facts.lifecycle().wasPaid() ? was.chosenBalancePart() : was.balancePart();
     var funding =
         new Funding(was.balancePart(), chosen, was.settled(), was.held(), was.sharesRefunds());
-    return new SalesOrder(facts.with(funding).with(next), shipments, writeOffs, openPayments, next);
+    return new SalesOrder(
+        facts.with(funding).with(next), shipments, writeOffs, openPayments, next, false);
   }
 
   void end(SalesOrder order) {
@@ -342,6 +343,10 @@ final class TestOrder {
         || (effect instanceof Lose lose && lose.units() == 0)
         || (effect instanceof Discard discard && discard.units() == 0)
         || (effect instanceof ReverseSale sale && sale.units() == 0);
+  }
+
+  List<ReturnedLine> refundLines() {
+    return last.effects().refundLines();
   }
 
   List<OnCoupon> onCoupon() {
