@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -32,6 +33,7 @@ final class CatalogInitializer {
   private final Map<ProductOptionId, Long> initialStock = new ConcurrentHashMap<>();
   private volatile @Nullable CouponId couponId;
   private volatile @Nullable ProductOptionId namePlate;
+  private volatile List<ProductOptionId> schoolSupplies = List.of();
 
   CatalogInitializer(OrderingEngine engine) {
     this.engine = engine;
@@ -52,6 +54,11 @@ final class CatalogInitializer {
     return Objects.requireNonNull(namePlate);
   }
 
+  /** Returns the product options that have the reduced tax rate. */
+  List<ProductOptionId> schoolSupplies() {
+    return schoolSupplies;
+  }
+
   @PostConstruct
   void fill() {
     add(product("Mug").option("red", cents(12_00), 40).option("blue", cents(12_00), 25));
@@ -61,6 +68,10 @@ final class CatalogInitializer {
     add(product("Poster").option("50 x 70", cents(18_00), 30));
     add(product("Tote bag").option("canvas", cents(15_00), 50));
     Product pencils = add(product("Pencils").option("set of 6", cents(5_00), 100));
+    schoolSupplies =
+        Stream.concat(notebook.options().stream(), pencils.options().stream())
+            .map(ProductOption::id)
+            .toList();
     namePlate = add(product("Name plate").option("oak", cents(10_00), 50)).onlyOption().id();
     addClothes();
     NewCoupon coupon = NewCoupon.of(cents(5_00), 100).minimumOrder(cents(10_00));

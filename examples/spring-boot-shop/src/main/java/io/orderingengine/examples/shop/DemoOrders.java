@@ -42,11 +42,14 @@ final class DemoOrders {
     if (!orders.page(OrderQuery.all(), PageRequest.newestFirst(1)).items().isEmpty()) {
       return;
     }
-    OrderId partlyReturned = buy("Ada", ADA, "ZIP-HOODIE-M", "WOOL-SOCKS-M", "FIELD-CAP-M");
+    OrderId partlyReturned =
+        buy("Ada", ADA, "ZIP-HOODIE-M", "WOOL-SOCKS-M", "FIELD-CAP-M", "NOTEBOOK-A5");
     orders.ship(partlyReturned).orElseThrow();
-    orders
-        .refundItems(partlyReturned, List.of(ReturnedItem.toStock(option("FIELD-CAP-M"), 1)))
-        .orElseThrow();
+    List<ReturnedItem> returned =
+        List.of(
+            ReturnedItem.toStock(option("FIELD-CAP-M"), 1),
+            ReturnedItem.toStock(option("NOTEBOOK-A5"), 1));
+    orders.refundItems(partlyReturned, returned).orElseThrow();
     orders.ship(buy("Grace", GRACE, "SUMMIT-T-SHIRT-L", "KNIT-BEANIE-M")).orElseThrow();
     orders.cancel(buy("Ada", ADA, "HARBOR-T-SHIRT-S")).orElseThrow();
     buy("Grace", GRACE, "EVERYDAY-HOODIE-L", "TRAIL-SOCKS-L");

@@ -1,8 +1,10 @@
 package io.orderingengine.examples.shop;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.examples.shop.storefront.Pricing;
+import io.orderingengine.order.TaxRates;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
@@ -19,7 +21,11 @@ public class ShopApplication {
 
   @Bean
   Pricing pricing(OrderingEngine engine, CatalogInitializer catalog) {
-    return new Pricing(engine, catalog.namePlate());
+    TaxRates rates = TaxRates.percentAdded(8);
+    for (ProductOptionId option : catalog.schoolSupplies()) {
+      rates = rates.percentFor(option, 5);
+    }
+    return new Pricing(engine, catalog.namePlate(), rates);
   }
 
   /** Passes each event to both handlers, because the starter calls only the primary one. */

@@ -40,7 +40,7 @@ final class StorefrontInBrowserTest {
 
     click("#add", "Pocket T-shirt, XL");
     visit.find("[name=code]").sendKeys("WELCOME");
-    click("#apply", "$22.36");
+    click("#apply", "$22.68");
     look("cart");
     click("#to-checkout", "Delivery address");
     Map.of(
@@ -67,7 +67,7 @@ final class StorefrontInBrowserTest {
     String secondTab = visit.browser.getWindowHandle();
     visit.browser.switchTo().window(firstTab).navigate().back();
     click("h2 a[href='/store/cart']", "Your cart");
-    click("[aria-label^='One more']", "$46.12");
+    click("[aria-label^='One more']", "$46.44");
     click("#to-checkout", "Delivery address");
     click("#place", "Pay by card");
     visit.browser.switchTo().window(secondTab);
@@ -86,14 +86,14 @@ final class StorefrontInBrowserTest {
     click("#cancel", "Credit note");
     assertThat(visit.browser.findElements(By.className("credit-note")))
         .singleElement()
-        .satisfies(note -> assertThat(note.getText()).contains("$46.12", "$3.12 tax"));
+        .satisfies(note -> assertThat(note.getText()).contains("$46.44", "$3.44 tax"));
 
     click(".account", "no passwords");
     visit.find("input[name=name]").sendKeys("Ada");
     look("login");
     click("#log-in", "Details and credit note");
     look("orders");
-    click("article:last-of-type a", "Includes $1.68 tax.");
+    click("article:last-of-type a", "Includes $2.06 tax.");
     look("credit-note");
     assertThat(visit.engine().audit().drifts()).isEmpty();
   }

@@ -8,7 +8,11 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.examples.shop.HttpBrowser.Tab;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,9 +75,10 @@ final class StorefrontTest {
   @Test
   void visitorsCartSurvivesLoginAndBecomesOrderWithAddress() {
     add(lastMug);
-    assertThat(enter("WELCOME").text()).contains("Code −$5.00", "Tax $2.00", "Total $31.00");
+    assertThat(enter("WELCOME").text())
+        .contains("Code −$5.00", "Delivery $4.00", "Tax $2.32", "Total $31.32");
     Tab checkout = logIn();
-    assertThat(checkout.text()).contains("Total $31.00").doesNotContain("Log in");
+    assertThat(checkout.text()).contains("Total $31.32").doesNotContain("Log in");
     assertThat(browser.checkOut(checkout, with("city", " ")).text())
         .contains("Fill in every field");
 
@@ -103,7 +108,50 @@ final class StorefrontTest {
     add(plate);
     assertThat(enter("SCHOOL").text()).contains("Your code is for other products.");
     var pencils = engine.catalog().findOptionByExternalId("PENCILS-SET-OF-6").orElseThrow();
-    assertThat(add(pencils.id()).text()).contains("Code −$1.00", "Total $18.04");
+    assertThat(add(pencils.id()).text()).contains("Code −$1.00", "Total $18.24");
+  }
+
+  @Test
+  void receiptAndCreditNotesShowBothRates() {
+    add(plate);
+    OrderId order =
+        buy(engine.catalog().findOptionByExternalId("PENCILS-SET-OF-6").orElseThrow().id());
+    assertThat(payByCard(order).text())
+        .contains(
+            "Plate 8% $9.00",
+            "set of 6 5% $5.00",
+            "Delivery 8% $4.00 Tax $1.29 Total $19.29",
+            "5% $5.00 $0.25 $5.25 8% $13.00 $1.04 $14.04");
+
+    engine
+        .orders()
+        .refundItems(order, List.of(ReturnedItem.toStock(plate, 1).keep(Money.of(1_08))))
+        .orElseThrow();
+
+    assertThat(act(order, "cancel").text())
+        .containsSubsequence(
+            "Credit note 1",
+            "Plate 8% $8.64 Refund $8.64 Includes $0.64 tax.",
+            "Gross 8% $8.00 $0.64 $8.64 Credit note 2",
+            "set of 6 5% $5.25 Delivery 8% $4.32 Adjustment $1.08 Refund $10.65",
+            "5% $5.00 $0.25 $5.25 8% $5.00 $0.40 $5.40");
+  }
+
+  @Test
+  void receiptAddsUpWithIncludedTaxAndWithoutRates() {
+    logIn();
+    UserId user = engine.orders().find(buy(plate)).orElseThrow().userId();
+    Checkout cart = Checkout.by(user).item(plate, 1).addFee(Money.of(2_00));
+    OrderId included =
+        engine.orders().checkout(cart.tax(TaxRates.percentIncluded(10))).orElseThrow().id();
+    OrderId charged =
+        engine.orders().checkout(cart.addCharge(plate, Money.of(72))).orElseThrow().id();
+
+    assertThat(act(included, "cancel").text())
+        .contains("Delivery 10% $2.00 Included tax $1.00 Total $11.00", "Includes $1.00 tax.");
+    assertThat(act(charged, "cancel").text())
+        .contains("Delivery $2.00 Tax $0.72 Total $11.72", "Includes $0.72 tax.")
+        .doesNotContain("Tax rate");
   }
 
   @Test
@@ -131,10 +179,10 @@ final class StorefrontTest {
     act(paid, "change");
     OrderId changed = buy(plate);
     assertThat(myOrders().text())
-        .contains("Order " + changed + " $46.12")
+        .contains("Order " + changed + " $46.44")
         .doesNotContain("is cancelled");
     assertThat(browser.get("/store/orders?cancelled=true").text())
-        .contains("Order " + paid + " $36.40 Replaced");
+        .contains("Order " + paid + " $36.72 Replaced");
   }
 
   @Test

@@ -28,10 +28,13 @@ final class CartController {
   String cart(@SessionAttribute Visit visit, Model model) {
     Cart cart = carts.refresh(visit);
     carts
-        .quote(visit, cart)
+        .bill(visit, cart)
         .ifPresent(
-            quote ->
-                model.addAttribute("quote", quote).addAttribute("problems", Problems.of(quote)));
+            bill ->
+                model
+                    .addAttribute("quote", bill.quote())
+                    .addAttribute("tax", bill.tax())
+                    .addAttribute("problems", Problems.of(bill.quote())));
     model.addAttribute("units", cart.units()).addAttribute("changing", cart.changing());
     model.addAttribute("hasCode", cart.checkout().claimedCouponId() != null);
     model.addAttribute("engraving", cart.engraving()).addAttribute("key", cart.key());

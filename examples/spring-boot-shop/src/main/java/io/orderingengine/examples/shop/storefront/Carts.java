@@ -8,9 +8,9 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Quote;
+import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
-import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.SearchText;
@@ -92,13 +92,17 @@ final class Carts {
     visit.cart = Cart.empty();
   }
 
+  /** A cart's quote, with its tax. */
+  record Bill(Quote quote, TaxBreakdown tax) {}
+
   /** Returns the cart's amounts and problems, or empty if it has no items. */
-  Optional<Quote> quote(Visit visit, Cart cart) {
+  Optional<Bill> bill(Visit visit, Cart cart) {
     if (cart.units() == 0) {
       return Optional.empty();
     }
     Checkout priced = priced(visit, cart);
-    return Optional.of(cart.changing() == null ? orders.quotePlace(priced) : orders.quote(priced));
+    Quote quote = cart.changing() == null ? orders.quotePlace(priced) : orders.quote(priced);
+    return Optional.of(new Bill(quote, quote.tax(priced)));
   }
 
   private Checkout priced(Visit visit, Cart cart) {
@@ -136,9 +140,7 @@ final class Carts {
         checkout.replacesPaidOrder()
             ? orders.checkout(checkout, form.key())
             : orders.place(checkout, form.key());
-    if (!(outcome.rejection().orElse(null) instanceof KeyReused)) { // another request was first
-      outcome.orElseThrow();
-    }
+    outcome.orElseThrow();
   }
 
   /** Logs in without a password, and keeps the cart. A real shop authenticates the customer. */

@@ -14,6 +14,7 @@ import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.UserId;
@@ -92,6 +93,11 @@ final class MyOrders {
 
   List<ItemizedRefund> creditNotes(Order order) {
     return own(order).refunds(order.id());
+  }
+
+  /** Returns the tax of the order and of its credit notes, or null if its cart had no rates. */
+  @Nullable OrderTax tax(Order order) {
+    return own(order).taxes(List.of(order.id())).get(order.id());
   }
 
   Money points(UserId user) {

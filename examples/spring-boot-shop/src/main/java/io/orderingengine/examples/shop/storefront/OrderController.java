@@ -58,6 +58,7 @@ final class OrderController {
 
     model.addAttribute("entry", orders.entries(order.userId(), List.of(order)).get(0));
     model.addAttribute("creditNotes", orders.creditNotes(order));
+    model.addAttribute("tax", orders.tax(order)); // read later, so that it covers every note
     model.addAttribute("points", orders.points(order.userId()));
     model.addAttribute("units", carts.refresh(visit).units());
     return "order";

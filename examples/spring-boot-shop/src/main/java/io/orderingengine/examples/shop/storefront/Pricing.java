@@ -3,10 +3,9 @@ package io.orderingengine.examples.shop.storefront;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.QuoteLine;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.value.Money;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.text.NumberFormat;
 import java.util.Currency;
 import java.util.List;
@@ -15,28 +14,23 @@ import java.util.Locale;
 /** Adds engraving, delivery and tax to a cart. No price ever comes from a request. */
 public final class Pricing {
   private static final Currency USD = Currency.getInstance("USD");
-  private static final BigDecimal TAX_RATE = new BigDecimal("0.08");
   private static final Money PER_LETTER = Money.of(new BigDecimal("0.50"), USD);
   public static final Money DELIVERY = Money.of(new BigDecimal("4.00"), USD);
 
   private final OrderingEngine engine;
   private final ProductOptionId namePlate;
+  private final TaxRates rates;
 
   /** Creates the prices of a shop in which one option, the name plate, takes an engraving. */
-  public Pricing(OrderingEngine engine, ProductOptionId namePlate) {
+  public Pricing(OrderingEngine engine, ProductOptionId namePlate, TaxRates rates) {
     this.engine = engine;
     this.namePlate = namePlate;
+    this.rates = rates;
   }
 
-  /** Returns the checkout to quote or place. Tax is due on each line's price after the code. */
+  /** Returns the checkout to quote or place. */
   public Checkout price(Checkout cart, String engraving) {
-    Checkout priced = engraved(cart, engraving).addFee(DELIVERY);
-    for (QuoteLine line : engine.orders().quote(priced).lines()) {
-      BigDecimal tax = line.paymentAmount().toDecimal(USD).multiply(TAX_RATE);
-      priced =
-          priced.addCharge(line.optionId(), Money.of(tax.setScale(2, RoundingMode.HALF_UP), USD));
-    }
-    return priced;
+    return engraved(cart, engraving).addFee(DELIVERY).tax(rates);
   }
 
   private Checkout engraved(Checkout cart, String engraving) {
@@ -55,7 +49,7 @@ public final class Pricing {
     return option.equals(namePlate);
   }
 
-  /** Adds up amounts, such as the tax of all lines. */
+  /** Adds up amounts, such as the prices of all lines. */
   public static Money sum(List<Money> amounts) {
     return amounts.stream().reduce(Money.ZERO, Money::plus);
   }

@@ -13,8 +13,10 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Quote;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.RaceReport;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -43,17 +45,18 @@ final class CartsTest {
     lastMug = shop.product("Mug", 30_00, 1);
     plate = shop.product("Name plate", 10_00, 50);
     shop.engine().coupons().create(NewCoupon.percent(10, 1).externalId("once")).orElseThrow();
-    carts = new Carts(shop.engine(), new Pricing(shop.engine(), plate.id()));
+    carts =
+        new Carts(shop.engine(), new Pricing(shop.engine(), plate.id(), TaxRates.percentAdded(8)));
   }
 
   @Test
   void taxIsDueOnPriceAfterCode() {
     carts.add(visit, lastMug.id(), 1);
     carts.enterCode(visit, " ONCE ");
-    assertThat(total()).isEqualTo(27_00 + 2_16 + 4_00);
+    assertThat(total()).isEqualTo(27_00 + 2_16 + 4_32);
 
     carts.enterCode(visit, "");
-    assertThat(total()).isEqualTo(30_00 + 2_40 + 4_00);
+    assertThat(total()).isEqualTo(30_00 + 2_40 + 4_32);
   }
 
   @Test
@@ -111,8 +114,9 @@ final class CartsTest {
     carts.enterCode(visit, "once");
     CheckoutForm form = form();
 
-    var unused = shop.race(8).run(anyone -> carts.checkOut(copy(visit), form));
+    RaceReport race = shop.race(8).run(anyone -> carts.checkOut(copy(visit), form));
 
+    assertThat(race.rejected()).isEmpty();
     assertThat(states()).containsExactly(AWAITING_PAYMENT);
     assertThat(checkOut(form).discountAmount()).isEqualTo(Money.of(1_00));
     assertThat(shop.stock(plate)).isEqualTo(49);
@@ -222,7 +226,7 @@ final class CartsTest {
     assertThat(states()).containsExactly(AWAITING_SHIPMENT);
 
     carts.add(visit, plate.id(), -9);
-    assertThat(checkOut(form()).paymentAmount()).isEqualTo(Money.of(36_00 + 2_88 + 4_00));
+    assertThat(checkOut(form()).paymentAmount()).isEqualTo(Money.of(36_00 + 2_88 + 4_32));
     assertThat(states()).containsExactly(CANCELLED, AWAITING_SHIPMENT);
     assertThat(quote(visit)).isEmpty();
   }
@@ -233,7 +237,7 @@ final class CartsTest {
   }
 
   private Optional<Quote> quote(Visit visit) {
-    return carts.quote(visit, carts.refresh(visit));
+    return carts.bill(visit, carts.refresh(visit)).map(Carts.Bill::quote);
   }
 
   private long total() {

@@ -10,11 +10,13 @@ import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.RejectedException;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,7 +37,7 @@ final class MyOrdersTest {
     orders = shop.engine().orders();
     ada = shop.user("Ada", 100_00).id();
     ProductOption mug = shop.product("Mug", 10_00, 50);
-    cart = HOME.addTo(Checkout.by(ada).item(mug.id(), 1).addCharge(mug.id(), Money.of(80)));
+    cart = HOME.addTo(Checkout.by(ada).item(mug.id(), 1).tax(TaxRates.percentAdded(8)));
     CardProvider cards =
         (card, amount, key) -> card.equals("good") ? Optional.of(key) : Optional.empty();
     mine = new MyOrders(shop.engine(), cards);
@@ -77,7 +79,8 @@ final class MyOrdersTest {
 
     ItemizedRefund note = mine.creditNotes(order).get(0);
     assertThat(note.amount()).isEqualTo(Money.of(10_80));
-    assertThat(note.charges()).isEqualTo(Money.of(80));
+    assertThat(Objects.requireNonNull(mine.tax(order)).refunds())
+        .hasEntrySatisfying(note.id(), refund -> assertThat(refund.tax()).isEqualTo(Money.of(80)));
   }
 
   @Test
