@@ -8,13 +8,17 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Prints the amounts of an order with delivery, tax and a discount, paid with points and a card.
@@ -36,15 +40,15 @@ public final class DeliveryAndTaxMain {
               .item(shoes, 1)
               .item(socks, 2)
               .addDiscount(shoes, Money.of(4_000)) // a staff discount
-              .addCharge(shoes, Money.of(1_280)) // 8 % tax on what is left
-              .addCharge(socks, Money.of(160))
               .addFee(Money.of(3_000)) // delivery
+              .tax(TaxRates.percentAdded(8))
               .fromBalance(Money.of(5_000)); // points
       Order order = engine.orders().place(cart, "cart-17").orElseThrow();
       // end::cart[]
       Money card = order.toPay();
       engine.payments().record(order.id(), PaymentEvent.received("charge-1", card)).orElseThrow();
-      printBill(order);
+      OrderTax tax = engine.orders().taxes(List.of(order.id())).get(order.id());
+      printBill(order, Objects.requireNonNull(tax).order());
       print("paid", order.paymentAmount(), card, order.balanceAmount());
 
       // tag::back[]
@@ -67,17 +71,15 @@ public final class DeliveryAndTaxMain {
     return engine.catalog().add(product).orElseThrow().onlyOption().id();
   }
 
-  private static void printBill(Order order) {
+  private static void printBill(Order order, TaxBreakdown tax) {
     System.out.println("|                            | amount |  card | balance |");
     System.out.println("|----------------------------|-------:|------:|--------:|");
-    Money tax = Money.ZERO;
     for (OrderItem item : order.items()) {
       print(item.quantity() + " " + item.name(), item.unitPrice().times(item.quantity()));
-      tax = tax.plus(item.charge());
     }
     print("staff discount", Money.ZERO.minus(order.discountAmount()));
-    print("8 % tax", tax);
-    print("delivery", order.feeAmount());
+    print("delivery", tax.fee().net());
+    print("8% tax", tax.tax());
   }
 
   private static void print(String what, Refund refund) {

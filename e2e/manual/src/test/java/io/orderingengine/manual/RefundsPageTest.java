@@ -104,7 +104,7 @@ final class RefundsPageTest {
   }
 
   @Test
-  void creditNoteShowsTheTaxOfEachLine() {
+  void creditNoteShowsEachLine() {
     replaceOrder(threeMugs().addCharge(mug.id(), Money.of(240)));
     payAndShip();
     refund(mugs(2).keep(Money.of(100)));
@@ -115,12 +115,11 @@ final class RefundsPageTest {
       for (RefundLine line : refund.lines()) {
         note.append(line.quantity() + " x " + line.name() + ": " + line.amount() + "\n");
       }
-      note.append("Refunded " + refund.amount() + ", including tax of " + refund.charges());
+      note.append("Refunded " + refund.amount());
     }
     // end::creditNote[]
 
-    assertThat(note)
-        .hasToString("2 x Acme Mug, standard: 2060\nRefunded 2060, including tax of 160");
+    assertThat(note).hasToString("2 x Acme Mug, standard: 2060\nRefunded 2060");
   }
 
   @Test

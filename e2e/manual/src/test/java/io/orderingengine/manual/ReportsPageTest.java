@@ -10,10 +10,13 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.PeriodTotals;
+import io.orderingengine.report.TaxTotals;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
@@ -25,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -104,6 +108,28 @@ final class ReportsPageTest {
     // end::totals[]
     assertThat(List.of(revenue, cardSalesOfFirstDay))
         .containsExactly(Money.of(12_000), Money.of(15_000));
+  }
+
+  @Test
+  void taxHasARowPerRate(TestShop shop) {
+    ProductOptionId pot = shop.product("Pot", 1_190, 5).id();
+    engine
+        .orders()
+        .checkout(Checkout.by(ada.id()).item(pot, 1).tax(TaxRates.percentIncluded(19)))
+        .orElseThrow();
+    ZoneId seoul = ZoneId.of("Asia/Seoul");
+    LocalDate first = LocalDate.ofInstant(order.createdAt(), seoul);
+    List<String> lines = new ArrayList<>();
+
+    // tag::taxes[]
+    PeriodTaxes month = engine.reports().taxes(first, first.plusDays(30), seoul);
+    for (TaxTotals row : month.total()) { // days() has the rows of each day
+      String rate = row.percent() == null ? "no rate" : row.percent() + "%";
+      lines.add(rate + ": " + row.gross() + ", including " + row.tax());
+    }
+    // end::taxes[]
+
+    assertThat(lines).containsExactly("19%: 1190, including 190", "no rate: 12000, including 0");
   }
 
   @Test

@@ -23,7 +23,7 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Quote;
-import io.orderingengine.order.QuoteLine;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.order.TooManyReplacements;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.payment.PaymentEvent;
@@ -284,36 +284,19 @@ final class StorefrontPageTest {
     assertSold(second);
   }
 
-  // tag::tax[]
-  Checkout withTax(Checkout cart) {
-    Checkout taxed = cart;
-    for (QuoteLine line : orders.quote(cart).lines()) {
-      taxed = taxed.addCharge(line.optionId(), Money.of(line.paymentAmount().amount() * 8 / 100));
-    }
-    return taxed;
-  }
-
-  Order checkoutWithTax(Checkout cart, OrderForm form) {
-    Outcome<Order> outcome = orders.checkout(withTax(cart).expectPayment(form.shown()), form.key());
-    if (outcome.rejection().orElse(null) instanceof KeyReused) { // this form has its order
-      return orders.forUser(cart.userId()).findByKey(form.key()).orElseThrow();
-    }
-    return outcome.orElseThrow();
-  }
-
-  // end::tax[]
-
   @Test
-  void taxAfterTheCodeSurvivesADoubleClickAndARetry() {
-    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1).claimCoupon(code);
-    OrderForm form = formFor(orders.quote(withTax(cart)));
+  void doubleClickWithACodeAndTaxIsAReplay() {
+    session.cart =
+        Checkout.by(ada.id()).item(mug.id(), 1).claimCoupon(code).tax(TaxRates.percentAdded(8));
+    OrderForm form = form();
 
-    JdbiShop.runConcurrently(() -> checkoutWithTax(cart, form), () -> checkoutWithTax(cart, form));
+    JdbiShop.runConcurrently(
+        () -> submit(session, form).orElseThrow(), () -> submit(session, form).orElseThrow());
 
-    assertThat(orders.checkout(withTax(cart).expectPayment(form.shown()), form.key()).rejection())
-        .hasValueSatisfying(reason -> assertThat(reason.message()).contains("findByKey"));
-    assertThat(myOrders(ada.id())).containsExactly(checkoutWithTax(cart, form));
-    assertThat(shop.balance(ada)).isEqualTo(5_000 - 2_700 - 216);
+    Order order = submit(session, form).orElseThrow();
+    assertThat(myOrders(ada.id())).containsExactly(order);
+    assertThat(order.toPay()).isEqualTo(Money.of(2_700 + 216));
+    assertSold(order);
   }
 
   // tag::myOrders[]

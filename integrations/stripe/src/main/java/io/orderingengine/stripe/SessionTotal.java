@@ -19,8 +19,8 @@ final class SessionTotal {
 
   private static final List<Rule> RULES =
       List.of(
-          new Rule("(automatic_tax|managed_payments)(\\.enabled)?", "addCharge"),
-          new Rule("line_items\\..*tax_rates.*", "addCharge"),
+          new Rule("(automatic_tax|managed_payments)(\\.enabled)?", "tax or addCharge"),
+          new Rule("line_items\\..*tax_rates.*", "tax or addCharge"),
           new Rule("(after_expiration\\.recovery\\.)?allow_promotion_codes", "addDiscount"),
           new Rule("discounts\\..*", "addDiscount"),
           new Rule("shipping_options\\..*\\.fixed_amount\\.(.*\\.)?amount", "addFee"),
