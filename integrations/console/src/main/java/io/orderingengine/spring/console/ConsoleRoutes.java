@@ -81,6 +81,7 @@ final class ConsoleRoutes {
     pages.put("/shortages", lists::shortages);
     pages.put("/reports", reports);
     exports.put("/reports.csv", reports::file);
+    exports.put("/" + TaxReport.FILE, reports::taxFile);
     pages.put("/products", new ProductsPage(engine, reads));
     pages.put("/coupons", new CouponsPage(engine, reads, clock));
     pages.put("/engine", new EngineActivityPage(recent));

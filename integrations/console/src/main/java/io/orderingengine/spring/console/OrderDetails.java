@@ -47,6 +47,7 @@ record OrderDetails(
 
   Html page() {
     var form = new OrderForm(engine, html.context(), order());
+    ReceiptTax tax = ReceiptTax.read(form);
     return tag(
         "div",
         Map.of("class", "order"),
@@ -60,9 +61,9 @@ record OrderDetails(
             successor(),
             openPaymentWarning(),
             new OrderActionLinks(form, books).render()),
-        new OrderItemsSection(form, items).render(),
+        new OrderItemsSection(form, items, tax).render(),
         new MetadataAction(form).section(),
-        new OrderReceipt(form, books.account(), steps).section(),
+        new OrderReceipt(form, books.account(), steps, tax).section(),
         history());
   }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an order's items with what has happened to their units, and then its shipments. */
-record OrderItemsSection(OrderForm form, DisplayedItems items) {
+record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable ReceiptTax tax) {
   Html render() {
     List<Shipment> shipments = form.engine().orders().shipments(form.order().id());
     return tag(
@@ -56,6 +56,7 @@ record OrderItemsSection(OrderForm form, DisplayedItems items) {
         replaced
             .map(old -> translate(Message.REPLACEMENT_FOR, OrderDetails.name(old)))
             .orElseGet(() -> translate(Message.EACH, context.format(item.unitPrice())));
+    String rate = tax == null ? null : " · " + tax.rateOf(item);
     String worth =
         item.refundedAmount().isPositive() && item.discountShare().isPositive()
             ? " · " + translate(Message.WORTH_REFUNDED, context.format(item.refundedAmount()))
@@ -70,7 +71,12 @@ record OrderItemsSection(OrderForm form, DisplayedItems items) {
                 item.quantity() + " × ",
                 LocalizedHtml.link(
                     EntityType.OPTION, item.optionId().value(), OrderDetails.name(item))),
-            tag("small", sku == null ? null : translate(Message.SKU, sku) + " · ", price, worth),
+            tag(
+                "small",
+                sku == null ? null : translate(Message.SKU, sku) + " · ",
+                price,
+                rate,
+                worth),
             tag("div", Map.of("class", "marks"), marks(item))),
         replaced.isPresent()
             ? null

@@ -26,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  * Renders an order's sum: its price, what paid it, where refunds went, and what is due. The total
  * after returns, less the net payments, is the amount due.
  */
-record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry> history) {
+record OrderReceipt(
+    OrderForm form,
+    OrderAccount account,
+    List<OrderHistoryEntry> history,
+    @Nullable ReceiptTax tax) {
   Html section() {
     List<PendingRefund> pending = RefundsPage.pending(form.engine(), form.order());
     return tag(
@@ -36,18 +40,22 @@ record OrderReceipt(OrderForm form, OrderAccount account, List<OrderHistoryEntry
         tag("dl", price(), reductions()),
         tag("dl", payments(pending)),
         tag("dl", due()),
-        pending.stream().map(this::failure).toList());
+        pending.stream().map(this::failure).toList(),
+        tax == null ? null : tax.table());
   }
 
+  /** Added tax is stored in the charges and the fee, but is shown as one line. */
   private List<@Nullable Html> price() {
     Order order = form.order();
     Money charges = order.items().stream().map(OrderItem::charge).reduce(Money.ZERO, Money::plus);
+    Money fee = order.feeAmount().minus(tax == null ? Money.ZERO : tax.addedToFee());
 
     return Arrays.asList(
         line("", Message.GOODS, null, order.totalAmount().minus(charges).minus(order.feeAmount())),
         minus(Message.DISCOUNT, coupon(), order.discountAmount()),
-        plus(Message.CHARGES, null, charges),
-        plus(Message.FEES, null, order.feeAmount()),
+        tax == null ? plus(Message.CHARGES, null, charges) : null,
+        plus(Message.FEES, tax == null ? null : tax.rateOfFee(), fee),
+        tax == null ? null : plus(Message.TAX, null, tax.added()),
         line("sum", Message.ORDER_TOTAL, null, order.paymentAmount()));
   }
 

@@ -92,6 +92,7 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
             totals.days().size() == 1 ? null : DailySalesChart.of(totals.days(), context),
             split(totals.total(), html),
             html.hint(Message.REPORT_HINT, context.zone())),
+        new TaxReport(engine, period, context).section(),
         html.section(
             Message.BY_DAY,
             byDay(totals, waived, ChargeColumns.read(engine, period, context.zone()), html),
@@ -150,12 +151,16 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
    * Wraps a table so that it scrolls horizontally on a narrow screen, instead of stacking its
    * cells.
    */
-  private static Html wide(Html table) {
+  static Html wide(Html table) {
     return tag("div", Map.of("class", "wide", "tabindex", 0), table);
   }
 
   private static <T> List<T> join(T first, Stream<? extends T> others) {
     return Stream.<T>concat(Stream.of(first), others).toList();
+  }
+
+  CsvFile taxFile(PageContext context) {
+    return new TaxReport(engine, period(context), context).file();
   }
 
   /** Exports one row per day. There is no row of totals, so that each column can be summed. */

@@ -2,6 +2,7 @@ package io.orderingengine.spring.console;
 
 import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
@@ -13,6 +14,7 @@ import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.report.Reports;
@@ -57,6 +59,7 @@ final class OlderApplicationsTest {
           "findOptions",
           "search",
           "charges",
+          "taxes",
           "refunds");
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -194,6 +197,7 @@ final class OlderApplicationsTest {
             "orders", "orders.csv", "repayments", EntityType.CUSTOMER.url(cart.userId().value()))) {
       assertThat(shop.page(page)).contains("" + order.id()).doesNotContain("Error");
     }
+    assertThat(shop.text("reports")).contains("|Net sales|").doesNotContain("Tax");
   }
 
   private static String act(ConsoleFixture shop, Order order, String link, String... typed)
@@ -222,6 +226,20 @@ final class OlderApplicationsTest {
     assertThat(shop.exported("Charges collected")).as("unknown, and not zero").isEmpty();
     assertThat(shop.page("reports.csv")).endsWith(",,,\r\n");
     assertThat(shop.text("reports")).contains("|Net sales|30|");
+  }
+
+  @Test
+  void taxIsLeftOutThroughOlderDecorators() throws Exception {
+    ConsoleFixture shop = withDecorators();
+    Checkout cart =
+        Checkout.by(shop.customer("Ada", 0)).item(shop.mug(200), 1).addFee(Money.of(100));
+    Order order = shop.payByCard(cart.tax(TaxRates.percentAdded(19)), "card");
+
+    assertThat(ConsoleFixture.textOf(shop.orderPage(order.id())))
+        .contains("|Goods|200|Charges|38|Fees|119|Total|357|")
+        .doesNotContain("Tax");
+    assertThat(shop.text("reports")).contains("|Net sales|357|").doesNotContain("Tax");
+    assertThat(shop.send(get("/ordering-engine/taxes.csv")).getStatus()).isEqualTo(501);
   }
 
   @Test

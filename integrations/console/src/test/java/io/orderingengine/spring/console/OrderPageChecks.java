@@ -88,7 +88,7 @@ final class OrderPageChecks {
   }
 
   private void receiptAddsUp() {
-    same("total", lines(List.of("Goods", "Discount", "Charges", "Fees")), line("Total"));
+    same("total", lines(List.of("Goods", "Discount", "Charges", "Fees", "Tax")), line("Total"));
     same("the order's total", line("Total"), order.paymentAmount().amount());
     long held = order.heldFromBalance().plus(order.heldFromProviders()).amount();
     same("payments minus refunds", lines(PAYMENTS) + lines(RETURNS), held);

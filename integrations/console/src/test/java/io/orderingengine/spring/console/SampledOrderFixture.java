@@ -12,6 +12,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 
 /**
  * A shop with one order, after random steps of the kinds that the explorer takes. A seed always
@@ -70,10 +72,20 @@ final class SampledOrderFixture {
   private final Random random;
 
   SampledOrderFixture(long seed) {
+    this(seed, UnaryOperator.identity());
+  }
+
+  /** Returns a sample whose fee has its own rate. Even seeds add the tax; odd seeds include it. */
+  static SampledOrderFixture withTax(long seed) {
+    TaxRates rates = seed % 2 == 0 ? TaxRates.percentAdded(7) : TaxRates.percentIncluded(7);
+    return new SampledOrderFixture(seed, cart -> cart.tax(rates.percentForFee(19)));
+  }
+
+  private SampledOrderFixture(long seed, UnaryOperator<Checkout> tax) {
     random = new Random(new Random(seed).nextLong());
     CouponId code = shop.engine.coupons().create(NewCoupon.of(Money.of(9), 9)).orElseThrow().id();
     Checkout cart =
-        Checkout.by(customer)
+        tax.apply(Checkout.by(customer))
             .item(sizes.get(0), 2)
             .addFee(Money.of(pick(List.of(0L, 7L))))
             .fromBalance(Money.of(pick(List.of(0L, 40L))));

@@ -53,6 +53,16 @@ final class SampledStatesTest {
     System.out.println(states.size() + " distinct states, accepted actions: " + actions);
   }
 
+  @Test
+  void receiptsWithTaxAddUp() throws Exception {
+    long first = Long.getLong("states.from", 0);
+    for (long seed = first; seed < first + Long.getLong("states.seeds", 30); seed++) {
+      SampledOrderFixture sample = SampledOrderFixture.withTax(seed);
+      assertThat(sample.shop.orderPage(sample.id)).contains("Tax by rate");
+      new OrderPageChecks(sample, "seed " + seed + " " + sample.log).run();
+    }
+  }
+
   private static Stream<String> matches(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1));
   }

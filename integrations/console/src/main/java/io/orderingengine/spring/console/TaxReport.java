@@ -1,0 +1,93 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.report.PeriodTaxes;
+import io.orderingengine.report.TaxTotals;
+import io.orderingengine.value.Money;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Shows and exports the totals of a period per tax rate. */
+record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context) {
+  static final String FILE = "taxes.csv";
+
+  private static final List<Column> COLUMNS =
+      List.of(
+          new Column(Message.SALES, TaxTotals::sales, /* needsRate= */ false),
+          new Column(Message.SALES_TAX, TaxTotals::salesTax, /* needsRate= */ true),
+          new Column(Message.REFUNDS, TaxTotals::refunds, /* needsRate= */ false),
+          new Column(Message.REFUNDS_TAX, TaxTotals::refundsTax, /* needsRate= */ true),
+          new Column(Message.LOSSES, TaxTotals::losses, /* needsRate= */ false),
+          new Column(Message.LOSSES_TAX, TaxTotals::lossesTax, /* needsRate= */ true),
+          new Column(Message.NET, TaxTotals::net, /* needsRate= */ true),
+          new Column(Message.TAX, TaxTotals::tax, /* needsRate= */ true),
+          new Column(Message.GROSS, TaxTotals::gross, /* needsRate= */ false));
+
+  private record Column(Message title, Function<TaxTotals, Money> amount, boolean needsRate) {
+    /** Returns null if the amount is unknown, because zero would read as tax-free. */
+    @Nullable Money of(TaxTotals totals) {
+      return needsRate && totals.percent() == null ? null : amount.apply(totals);
+    }
+  }
+
+  static String percent(BigDecimal rate) {
+    return rate.toPlainString() + "%";
+  }
+
+  private PeriodTaxes read() {
+    return engine.reports().taxes(period.first(), period.last(), context.zone());
+  }
+
+  /** Returns null if the period has no rates, or if a decorator does not forward the query. */
+  @Nullable Html section() {
+    List<TaxTotals> rates;
+    try {
+      rates = read().total();
+    } catch (UnsupportedOperationException notForwarded) {
+      return null;
+    }
+    if (rates.stream().allMatch(rate -> rate.percent() == null)) {
+      return null;
+    }
+    var html = new LocalizedHtml(context);
+    List<Message> titles = new ArrayList<>(List.of(Message.TAX_RATE));
+    COLUMNS.forEach(column -> titles.add(column.title()));
+    return html.section(
+        Message.TAX_BY_RATE,
+        ReportsPage.wide(html.table(titles, rates.stream().map(TaxReport::shown).toList())),
+        html.hint(Message.TAX_REPORT_HINT),
+        tag("p", Map.of("class", "links"), html.export(FILE, period.parameters())));
+  }
+
+  /** Exports one row per day and rate. */
+  CsvFile file() {
+    List<String> titles = new ArrayList<>();
+    titles.add(context.translate(Message.DATE) + " (" + context.zone() + ")");
+    titles.add(context.translate(Message.TAX_RATE) + " (%)");
+    COLUMNS.forEach(column -> titles.add(context.translate(column.title())));
+    List<List<@Nullable Object>> rows = new ArrayList<>();
+    read()
+        .days()
+        .forEach((day, rates) -> rates.forEach(rate -> rows.add(row(rate, day, rate.percent()))));
+    return new CsvFile(
+        "taxes-" + period.first() + "-" + period.last() + ".csv", titles, rows.stream());
+  }
+
+  private static List<@Nullable Object> shown(TaxTotals totals) {
+    BigDecimal rate = totals.percent();
+    return row(totals, rate == null ? Message.NO_TAX_RATE : percent(rate));
+  }
+
+  private static List<@Nullable Object> row(TaxTotals totals, @Nullable Object... labels) {
+    List<@Nullable Object> cells = new ArrayList<>(Arrays.asList(labels));
+    COLUMNS.forEach(column -> cells.add(column.of(totals)));
+    return cells;
+  }
+}
