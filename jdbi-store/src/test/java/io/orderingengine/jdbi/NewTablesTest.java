@@ -167,7 +167,7 @@ class NewTablesTest {
     }
   }
 
-  // A store that declares every table present
+  // A store that does not list its tables
 
   @OnEachDatabase(soakOnly = DatabaseKind.MARIADB)
   void storeOfVersion10NeedsNoNewTable(DatabaseKind kind) throws SQLException {
@@ -176,15 +176,17 @@ class NewTablesTest {
         Connection transaction = database.getConnection();
         var setup = new MugShopFixture(JdbiStore.of(pool).joining(() -> transaction).build())) {
       NEW_TABLES.forEach(table -> execute(database, "DROP TABLE " + table + " CASCADE"));
-      var store = new AlwaysPresent(setup.store);
-      try (var shop = setup.restartedWith(store)) {
-        assertReleasedCallsWork(shop);
-        transaction.setAutoCommit(false);
-        assertReleasedCallsWork(shop);
-        transaction.setAutoCommit(true);
+      for (TablePresence answer : List.of(TablePresence.PRESENT, TablePresence.UNKNOWN)) {
+        var store = new UnlistedTables(setup.store, answer);
+        try (var shop = setup.restartedWith(store)) {
+          assertReleasedCallsWork(shop);
+          transaction.setAutoCommit(false);
+          assertReleasedCallsWork(shop);
+          transaction.setAutoCommit(true);
 
-        assertThat(store.failures).as("queries that could abort the transaction").hasValue(0);
-        assertThat(shop.engine.audit().drifts()).isEmpty();
+          assertThat(store.failures).as("queries that could abort the transaction").hasValue(0);
+          assertThat(shop.engine.audit().drifts()).isEmpty();
+        }
       }
     }
   }
@@ -194,30 +196,33 @@ class NewTablesTest {
     DataSource database = OlderSchemaFixture.empty(kind, SchemaTestSupport.NEWEST);
     execute(database, "ALTER TABLE ordering_refund_item DROP COLUMN withheld");
     try (var plain = new MugShopFixture(JdbiStore.of(database).build());
-        var shop = plain.restartedWith(new AlwaysPresent(plain.store))) {
+        var shop = plain.restartedWith(new UnlistedTables(plain.store, TablePresence.PRESENT))) {
       assertThatThrownBy(plain.engine::audit).isInstanceOf(DatabaseException.class);
       assertThatThrownBy(() -> assertReleasedCallsWork(shop)).isInstanceOf(DatabaseException.class);
       assertThatThrownBy(shop.engine::audit).isInstanceOf(DatabaseException.class);
     }
   }
 
-  /** A store that sends SQL for any table, and declares all of them present. */
-  private static final class AlwaysPresent extends ForwardingStore {
+  /** A store that sends SQL for any table, and declares the same for all of them. */
+  private static final class UnlistedTables extends ForwardingStore {
     private static final AtomicLong IDS = new AtomicLong(1_000_000);
 
     /** Counts the failed queries in the application's transaction. */
     final AtomicInteger failures;
 
     private final boolean isJoined;
+    private final TablePresence answer;
 
-    AlwaysPresent(OrderingStore store) {
-      this(store, new AtomicInteger(), false);
+    UnlistedTables(OrderingStore store, TablePresence answer) {
+      this(store, answer, new AtomicInteger(), false);
     }
 
-    private AlwaysPresent(OrderingStore store, AtomicInteger failures, boolean isJoined) {
+    private UnlistedTables(
+        OrderingStore store, TablePresence answer, AtomicInteger failures, boolean isJoined) {
       super(store);
       this.failures = failures;
       this.isJoined = isJoined;
+      this.answer = answer;
     }
 
     /** The JDBI store would look for used ids in all tables. */
@@ -229,7 +234,7 @@ class NewTablesTest {
     @Override
     public OrderingStore joined() {
       OrderingStore joined = super.joined();
-      return joined == null ? null : new AlwaysPresent(joined, failures, true);
+      return joined == null ? null : new UnlistedTables(joined, answer, failures, true);
     }
 
     @Override
@@ -247,7 +252,7 @@ class NewTablesTest {
           (self, method, arguments) -> {
             try {
               return method.getName().equals("presenceOf")
-                  ? TablePresence.PRESENT
+                  ? answer
                   : method.invoke(queries, arguments);
             } catch (InvocationTargetException e) {
               failures.addAndGet(isJoined ? 1 : 0);

@@ -9,6 +9,7 @@ import io.orderingengine.support.SqlStates;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -29,24 +30,8 @@ public record MissingTables(Set<Table<?>> tables) {
             .collect(Collectors.toSet()));
   }
 
-  /** Returns the tables that the store declares blindly, and that its database does not have. */
-  static MissingTables wronglyDeclared(StoreQueries queries) {
-    Table<?> newest = Table.WITH_ID.get(Table.WITH_ID.size() - 1);
-    if (!isDeclaredBlindly(newest, queries)) {
-      return new MissingTables(Set.of());
-    }
-    return new MissingTables(
-        Table.WITH_ID.stream()
-            .filter(table -> isDeclaredBlindly(table, queries) && isUndefined(table, queries))
-            .collect(Collectors.toSet()));
-  }
-
-  private static boolean isDeclaredBlindly(Table<?> table, StoreQueries queries) {
-    return queries.presenceOf(table) == TablePresence.PRESENT
-        && OptionalTables.presenceOf(table, queries) == TablePresence.UNKNOWN;
-  }
-
-  private static boolean isUndefined(Table<? extends Row> table, StoreQueries queries) {
+  /** Returns whether the database reports that the table does not exist. */
+  static boolean isUndefined(Table<? extends Row> table, StoreQueries queries) {
     try {
       var unused = queries.chunk(table, 0, 1);
       return false;
@@ -58,15 +43,16 @@ public record MissingTables(Set<Table<?>> tables) {
 
   /** Returns queries that declare these tables as absent. */
   public StoreQueries declaredBy(StoreQueries queries) {
-    if (tables.isEmpty()) {
-      return queries;
-    }
+    return tables.isEmpty() ? queries : declaring(tables::contains, queries);
+  }
+
+  static StoreQueries declaring(Predicate<Table<?>> isAbsent, StoreQueries queries) {
     return (StoreQueries)
         Proxy.newProxyInstance(
             StoreQueries.class.getClassLoader(),
             new Class<?>[] {StoreQueries.class},
             (self, method, arguments) -> {
-              if (method.getName().equals("presenceOf") && tables.contains(arguments[0])) {
+              if (method.getName().equals("presenceOf") && isAbsent.test((Table<?>) arguments[0])) {
                 return TablePresence.ABSENT;
               }
               try {
