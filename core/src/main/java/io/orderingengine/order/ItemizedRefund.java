@@ -43,7 +43,7 @@ public record ItemizedRefund(
     lines = List.copyOf(lines);
   }
 
-  /** Returns the sum of the lines' charges, such as the tax that is paid back. */
+  /** Returns the sum of the lines' charges. For tax rates, call {@link Orders#taxes}. */
   public Money charges() {
     return lines.stream().map(RefundLine::charge).reduce(Money.ZERO, Money::plus);
   }

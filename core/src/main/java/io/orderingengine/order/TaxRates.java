@@ -186,8 +186,9 @@ public final class TaxRates implements Serializable {
     }
     List<TaxedAmount> inSequence =
         prices.keySet().stream().map(option -> Objects.requireNonNull(lines.get(option))).toList();
+    BigDecimal feeRate = fee.isPositive() ? fields.fee : BigDecimal.ZERO;
     return TaxBreakdown.of(
-        fields.isIncluded, inSequence, taxed(fields.fee, fee.amount(), feeTax), List.of());
+        fields.isIncluded, inSequence, taxed(feeRate, fee.amount(), feeTax), List.of());
   }
 
   private static long amount(String field, @Nullable Money money) {

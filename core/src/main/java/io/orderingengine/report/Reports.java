@@ -52,10 +52,11 @@ public interface Reports {
   }
 
   /**
-   * Returns the charges, such as tax, that were collected and refunded on each day of a period,
-   * with an entry for every day, in sequence. The days and the cost of the call are those of the
-   * {@link #totals}, and a day that has ended never changes. For the period's sum, add the values
-   * with {@link Charges#plus}.
+   * Returns the charges that were collected and refunded on each day of a period, with an entry for
+   * every day, in sequence. The days and the cost of the call are those of the {@link #totals}, and
+   * a day that has ended never changes. For the period's sum, add the values with {@link
+   * Charges#plus}. For carts with tax rates, call {@link #taxes}: charges omit included tax and the
+   * fee's tax.
    *
    * @param first the first day
    * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days

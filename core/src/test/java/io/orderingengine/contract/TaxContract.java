@@ -3,6 +3,7 @@ package io.orderingengine.contract;
 import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.coupon.CouponId;
@@ -260,6 +261,30 @@ public abstract class TaxContract extends StoreContract {
                 List.of(at(7, 963, 63), at(19, 107, 17)),
                 List.of(at(19, 2_035, 325))));
     assertDay(0, row(7, 1_070, 70, 1_070, 70), row(19, 2_380, 380, 2_380, 380));
+  }
+
+  /** The first engine has the lower ids, so they do not tell which refund came first. */
+  @Test
+  @Tag("storage")
+  void creditNoteKeepsItsTaxIfTheNextRefundsClockIsNotAhead() {
+    try (OrderingEngine other = engine(fixture.open(), clock)) {
+      for (Duration behind : List.of(Duration.ZERO, Duration.ofHours(1))) {
+        OrderId order = paid(twoRates);
+        nextDay();
+        long first = other.orders().refund(order, Money.of(345)).orElseThrow().id();
+        clock.set(clock.instant().minus(behind));
+        refund(order, ReturnedItem.toStock(book, 1));
+
+        assertThat(tax(order).refunds().get(first).rates())
+            .containsExactly(at(7, 107, 7), at(19, 238, 38));
+      }
+    }
+  }
+
+  @Test
+  void absentFeeHasTheRateZero() {
+    assertThat(tax(paid(cart(ada, mug, 1).tax(ADDED.percentForFee(10)))).order().fee())
+        .isEqualTo(at(0, 0, 0));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.history;
 
 import io.orderingengine.internal.order.mapper.RefundItemEncoding;
+import io.orderingengine.internal.order.mapper.RefundSequence;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.order.model.CreditNote;
@@ -10,7 +11,6 @@ import io.orderingengine.order.OrderTax;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.StoreQueries;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,9 +21,6 @@ import java.util.Objects;
  * @param lines the lines of the orders' refunds, by refund id
  */
 record CreditNotes(Map<Long, List<ReturnedLine>> lines) {
-  /** A command is dated after its order's last change, so this is the sequence of the commits. */
-  static final Comparator<RefundRow> OLDEST_FIRST =
-      Comparator.comparing(RefundRow::createdAt).thenComparingLong(RefundRow::id);
 
   static CreditNotes read(List<RefundRow> refunds, StoreQueries queries) {
     return new CreditNotes(RefundItemEncoding.read(refunds, queries));
@@ -46,7 +43,8 @@ record CreditNotes(Map<Long, List<ReturnedLine>> lines) {
   /** Returns the tax of an order, of its refunds, and of its cancellation if it was paid. */
   OrderTax tax(StoredOrder order, List<RefundRow> refunds, TaxRows rows) {
     List<CreditNote> notes =
-        new ArrayList<>(refunds.stream().sorted(OLDEST_FIRST).map(this::of).toList());
+        new ArrayList<>(
+            refunds.stream().sorted(RefundSequence.OLDEST_FIRST).map(this::of).toList());
     if (order.facts().status() == OrderStatus.CANCELLED
         && order.rows().payment().paidAt() != null) {
       notes.add(ofCancellation(order));

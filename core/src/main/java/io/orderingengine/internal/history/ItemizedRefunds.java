@@ -1,6 +1,7 @@
 package io.orderingengine.internal.history;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.order.mapper.RefundSequence;
 import io.orderingengine.internal.order.model.CreditNote;
 import io.orderingengine.internal.order.model.ReturnedLine;
 import io.orderingengine.order.ItemizedRefund;
@@ -36,7 +37,7 @@ public final class ItemizedRefunds {
     var refunds = new ItemizedRefunds(rows);
     List<ItemizedRefund> all = new ArrayList<>();
     rows.refunds().stream()
-        .sorted(CreditNotes.OLDEST_FIRST)
+        .sorted(RefundSequence.OLDEST_FIRST)
         .forEach(
             row ->
                 all.add(refunds.view(notes.of(row), row.createdAt(), /* isCancellation= */ false)));

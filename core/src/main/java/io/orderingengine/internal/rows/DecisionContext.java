@@ -69,8 +69,13 @@ public final class DecisionContext implements Rows {
    */
   public void follow(Instant changedAt) {
     if (changedAt.isAfter(now) && changedAt.isBefore(clockTime.plus(MAX_CLOCK_SKEW))) {
-      now = changedAt.plus(1, ChronoUnit.MICROS);
+      dateAfter(changedAt);
     }
+  }
+
+  /** Like {@link #follow}, but for any time that is not before {@link #now}. */
+  public void dateAfter(Instant time) {
+    now = time.plus(1, ChronoUnit.MICROS);
   }
 
   /** {@linkplain #follow Follows} the last change of each order and balance among the keys. */

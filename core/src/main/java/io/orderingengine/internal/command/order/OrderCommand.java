@@ -4,6 +4,7 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.RefundSequence;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderChanged;
@@ -66,6 +67,10 @@ public record OrderCommand<T>(
     if (options.version() != null && options.version() != row.version()) {
       return Decision.reject(
           new OrderChanged(OrderId.of(row.id()), options.version(), row.version()));
+    }
+    if (OrderOperation.INSERTING_REFUND.contains(kind())
+        && !RefundSequence.append(prefetched, context)) {
+      return Decision.needsRows();
     }
     try {
       return operation.body().apply(new OrderUpdate(prefetched, tracking, options, context));

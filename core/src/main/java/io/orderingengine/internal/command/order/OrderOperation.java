@@ -60,6 +60,9 @@ public record OrderOperation<T>(
   /** The kinds of command whose refunds can become store credit. */
   static final Set<String> REFUNDING = Set.of(CANCEL, "refund", "refund money");
 
+  /** The kinds of command that insert a refund. */
+  static final Set<String> INSERTING_REFUND = Set.of("refund", "refund money", "waive");
+
   /**
    * The functions that are required for an operation to support idempotency keys.
    *
