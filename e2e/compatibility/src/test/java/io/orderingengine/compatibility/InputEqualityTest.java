@@ -18,6 +18,7 @@ import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.RowKeys;
@@ -32,6 +33,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -74,6 +76,7 @@ final class InputEqualityTest {
     NewCoupon coupon = NewCoupon.of(FIVE, 1);
     Delivery delivery = Delivery.to(HANDLER);
     ProductQuery products = ProductQuery.all();
+    TaxRates rates = TaxRates.percentIncluded(19);
     return List.of(
         cart,
         Checkout.by(UserId.of(2)).item(MUG, 1),
@@ -95,6 +98,13 @@ final class InputEqualityTest {
         cart.expectPayment(FIVE),
         cart.externalId("x"),
         cart.payWithin(Duration.ofHours(1)),
+        cart.tax(rates),
+        rates,
+        TaxRates.percentIncluded(7),
+        TaxRates.percentAdded(19),
+        rates.percentFor(MUG, 7),
+        rates.percentForFee(7),
+        rates.rounding(RoundingMode.DOWN),
         user,
         NewUser.named("Bob"),
         user.email("ada@example.com"),

@@ -24,6 +24,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.report.Amounts;
+import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventSubject;
@@ -89,7 +90,7 @@ class ReleasedDataTest {
     }
     try (Stream<Path> folders = Files.list(RELEASED)) {
       List<Path> versions = folders.filter(each -> Files.exists(dump(each, kind))).toList();
-      assertThat(versions).contains(RELEASED.resolve("v1"), RELEASED.resolve("v10"));
+      assertThat(versions).contains(RELEASED.resolve("v1"), RELEASED.resolve("v11"));
       for (Path version : versions) {
         DataSource database = kind.newDatabase();
         SqlDump.load(database, Files.readString(dump(version, kind)));
@@ -152,6 +153,16 @@ class ReleasedDataTest {
       assertThat(engine.reports().totals(day, day, ZoneOffset.UTC).total())
           .isEqualTo(
               new Totals(4, sales, Money.of(333), Money.ZERO, refunds, Money.ZERO, Amounts.ZERO));
+      assertThat(engine.reports().taxes(day, day, ZoneOffset.UTC).total())
+          .containsExactly(
+              new TaxTotals(
+                  null,
+                  sales.total(),
+                  Money.ZERO,
+                  refunds.total(),
+                  Money.ZERO,
+                  Money.ZERO,
+                  Money.ZERO));
     }
   }
 

@@ -103,6 +103,13 @@ class RollingUpgradeTest {
     keepsSellingDuringAndAfterUpgrade(CompatibleRelease.VERSION_10, kind);
   }
 
+  @OnEachDatabase(
+      value = {POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {MARIADB, MYSQL})
+  void version11KeepsSellingDuringAndAfterUpgrade(DatabaseKind kind) throws Exception {
+    keepsSellingDuringAndAfterUpgrade(CompatibleRelease.VERSION_11, kind);
+  }
+
   private void keepsSellingDuringAndAfterUpgrade(CompatibleRelease release, DatabaseKind kind)
       throws Exception {
     startOlder(release, kind);

@@ -1,0 +1,127 @@
+package io.orderingengine.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.audit.Drift;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.value.Money;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.BiFunction;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the carts of version 11, and what its processes do with an order that has tax rates. */
+@Tag("everything")
+class TaxDuringUpgradeTest {
+  private static final String VERSION_11 = CompatibleRelease.VERSION_11.folder;
+
+  private final DataSource database = DatabaseKind.H2.newDatabase();
+
+  @Test
+  void serializedCartOfVersion11IsReplayedAndAcceptsRates() throws Exception {
+    Checkout cart = cartOfVersion11();
+    try (OrderingEngine engine = open(database)) {
+      assertThat(cart.taxRates()).isNull();
+      assertThat(engine.orders().place(cart, "key").wasReplayed()).isTrue();
+
+      Checkout taxed = cart.tax(TaxRates.percentAdded(10));
+      assertThat(engine.orders().place(taxed).orElseThrow().paymentAmount())
+          .isEqualTo(Money.of(2_200));
+    }
+  }
+
+  @Test
+  void version11RefundsTheRightTaxButKeepsTheTaxOfAChangedCoupon() throws Exception {
+    Checkout cart = cartOfVersion11().tax(TaxRates.percentIncluded(25));
+    try (OrderingEngine engine = open(database)) {
+      CouponId code = engine.coupons().create(NewCoupon.percent(50, 1)).orElseThrow().id();
+      OrderId paid = engine.orders().checkout(cart.externalId("paid")).orElseThrow().id();
+      OrderId unpaid =
+          engine.orders().place(cart.externalId("unpaid").claimCoupon(code)).orElseThrow().id();
+
+      assertThat(ReleasedJarsClassLoader.run(VERSION_11, ChangeOrders.class, database, () -> {}))
+          .as("audit of version 11")
+          .isEmpty();
+
+      assertThat(engine.orders().taxes(List.of(paid)).get(paid).refunds().values())
+          .extracting(TaxBreakdown::tax)
+          .containsExactly(Money.of(200));
+      assertThat(engine.audit().drifts())
+          .contains(new Drift("taxed amount of order", unpaid.value(), 1_000, 2_000));
+    }
+  }
+
+  private Checkout cartOfVersion11() throws Exception {
+    String session =
+        ReleasedJarsClassLoader.run(VERSION_11, PlaceCart.class, database, () -> {}).get(0);
+    try (var in =
+        new ObjectInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(session)))) {
+      return (Checkout) in.readObject();
+    }
+  }
+
+  private static OrderingEngine open(DataSource database) {
+    Schema.in(database).migrate();
+    return OrderingEngine.builder().store(JdbiStore.of(database).build()).build();
+  }
+
+  /** Places a cart of 2,000, and returns its serialized form in Base64. */
+  public static final class PlaceCart implements BiFunction<DataSource, Runnable, List<String>> {
+    @Override
+    public List<String> apply(DataSource database, Runnable upgrade) {
+      var bytes = new ByteArrayOutputStream();
+      try (OrderingEngine engine = open(database);
+          var out = new ObjectOutputStream(bytes)) {
+        NewUser ada = NewUser.named("Ada").openingBalance(Money.of(9_000));
+        NewProduct mugs = NewProduct.named("Mug", Money.of(1_200), 9);
+        Checkout cart =
+            Checkout.by(engine.users().register(ada).orElseThrow().id())
+                .itemAtPrice(
+                    engine.catalog().add(mugs).orElseThrow().onlyOption().id(), 2, Money.of(1_000))
+                .metadata("city", "Leeds");
+        engine.orders().place(cart, "key").orElseThrow();
+        out.writeObject(cart);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      return List.of(Base64.getEncoder().encodeToString(bytes.toByteArray()));
+    }
+  }
+
+  /** Refunds a unit of one order, removes the coupon of another, and returns the audit's drifts. */
+  public static final class ChangeOrders implements BiFunction<DataSource, Runnable, List<String>> {
+    @Override
+    public List<String> apply(DataSource database, Runnable upgrade) {
+      try (OrderingEngine engine = open(database)) {
+        Orders orders = engine.orders();
+        Order paid = orders.findByExternalId("paid").orElseThrow();
+        ReturnedItem one = ReturnedItem.toStock(paid.items().get(0).optionId(), 1);
+        orders.refundItems(paid.id(), List.of(one)).orElseThrow();
+        orders.removeCoupon(orders.findByExternalId("unpaid").orElseThrow().id()).orElseThrow();
+        return engine.audit().drifts().stream().map(Drift::toString).toList();
+      }
+    }
+  }
+}
