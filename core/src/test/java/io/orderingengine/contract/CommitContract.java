@@ -16,6 +16,7 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
@@ -246,9 +247,18 @@ public abstract class CommitContract extends StoreContract {
     endWriteOff(engine.orders().place(cart(ada, option, 1)).orElseThrow().id());
     claimExchangeAndCredit(ada, "first");
     replaceOrder(ada);
+    placeWithTwoRates(ada);
     insertPendingRefund(order);
     delayEvents();
     return ada;
+  }
+
+  private void placeWithTwoRates(UserId user) {
+    TaxRates rates = TaxRates.percentAdded(7).percentForFee(19);
+    engine
+        .orders()
+        .place(cart(user, option(100, 1), 1).addFee(Money.of(50)).tax(rates))
+        .orElseThrow();
   }
 
   private void replaceOrder(UserId user) {

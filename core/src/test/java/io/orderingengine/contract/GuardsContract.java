@@ -11,6 +11,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Column.Kind;
 import io.orderingengine.spi.OrderRow;
@@ -50,7 +51,8 @@ public abstract class GuardsContract extends StoreContract {
         NewProductOption.of("red", Money.of(10), FIVE + 1).perCustomer(FIVE + 1);
     Product mug = engine.catalog().add(NewProduct.of("Acme", "Mug").option(limited)).orElseThrow();
     Checkout cart = cart(ada, mug.onlyOption().id(), 1).claimCoupon(coupon).metadata("a", "b");
-    OrderId order = engine.orders().place(cart).orElseThrow().id();
+    OrderId order =
+        engine.orders().place(cart.tax(TaxRates.percentIncluded(19))).orElseThrow().id();
     engine.payments().open(order, "open").orElseThrow();
     engine.orders().acceptUnpaid(order).orElseThrow();
     engine.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();

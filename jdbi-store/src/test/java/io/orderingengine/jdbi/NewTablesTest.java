@@ -24,11 +24,14 @@ import io.orderingengine.jdbi.fixture.StoreWarningCollector;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.report.TaxTotals;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreQueries;
@@ -39,6 +42,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -79,6 +84,7 @@ class NewTablesTest {
     Coupons coupons = shop.engine.coupons();
     CouponId coupon = coupons.create(NewCoupon.percent(10, 1)).orElseThrow().id();
     orders.applyCoupon(unpaid, coupons.issue(coupon, shop.user).orElseThrow().id()).orElseThrow();
+    orders.removeCoupon(unpaid).orElseThrow();
     orders.cancel(unpaid).orElseThrow();
     assertThat(orders.history(unpaid))
         .extracting(OrderHistoryEntry::type)
@@ -140,6 +146,25 @@ class NewTablesTest {
           .isInstanceOf(UnsupportedOperationException.class)
           .hasMessageContaining("order_replacement");
       Schema.in(clerk).deleteAllRows();
+    }
+  }
+
+  @OnEachDatabase(H2)
+  void onlyCartsWithRatesNeedGrantsOfVersion12(DatabaseKind kind) {
+    try (var clerk = user(migratedUrl(kind), WRITE, 11);
+        var shop = new MugShopFixture(JdbiStore.of(clerk).build())) {
+      Checkout cart = Checkout.by(shop.user).item(shop.mug, 1).tax(TaxRates.percentAdded(19));
+      assertThatThrownBy(() -> shop.engine.orders().place(cart))
+          .isInstanceOf(UnsupportedOperationException.class)
+          .hasMessageContaining("order_tax");
+
+      Order order = shop.buy().orElseThrow();
+      LocalDate day = LocalDate.ofInstant(order.createdAt(), ZoneOffset.UTC);
+      assertThat(shop.engine.orders().taxes(List.of(order.id()))).isEmpty();
+      assertThat(shop.engine.reports().taxes(day.minusDays(1), day, ZoneOffset.UTC).total())
+          .as("this order, and the fixture's first one")
+          .extracting(TaxTotals::sales)
+          .containsExactly(Money.of(2));
     }
   }
 
@@ -289,7 +314,8 @@ class NewTablesTest {
     // An interrupted upgrade leaves tables whose version is not recorded.
     execute(database, "DELETE FROM ordering_schema_version WHERE version <= -11");
     Schema.in(database).migrate();
-    assertThat(query(database, "SELECT version FROM ordering_schema_version")).contains("-11");
+    assertThat(query(database, "SELECT version FROM ordering_schema_version"))
+        .contains("-11", "-12");
   }
 
   @OnEachDatabase(H2)

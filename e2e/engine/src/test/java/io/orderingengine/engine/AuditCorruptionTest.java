@@ -19,6 +19,7 @@ import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReplacementRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OrderTaxRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
@@ -143,6 +144,10 @@ class AuditCorruptionTest {
                   corruption.after() == PaymentStatus.PARTLY_REFUNDED
                       && ((PaymentRow) corruption.row()).orderId()
                           == rows(Table.ITEM_EXCHANGES).get(0).orderId()),
+          new Exemption(
+              "order_tax.percent_micros",
+              "a default rate is stored once, and a millionth of a percent gives the same tax",
+              corruption -> ((OrderTaxRow) corruption.row()).isDefault()),
           new Exemption("refund.units", "only the order's history shows it", corruption -> true),
           new Exemption(
               "order_change.kind", "only the order's history shows it", corruption -> true),
@@ -354,6 +359,37 @@ class AuditCorruptionTest {
   @Test
   void brokenLinksOfRefundLinesAreReported() {
     assertLinksAreChecked(Table.REFUND_ITEMS, "order_id", "refund_id", "order_item_id");
+  }
+
+  @Test
+  void brokenLinksOfTaxRowsAreReported() {
+    assertLinksAreChecked(Table.ORDER_TAXES, "order_id");
+    assertLinksAreChecked(Table.ORDER_ITEM_TAXES, "order_id", "order_item_id");
+  }
+
+  @Test
+  void wrongOrImpossibleTaxRateIsReported() {
+    for (long micros : new long[] {20_000_000, 101_000_000, -1}) {
+      assertThat(corruptions().filter(each -> each.column().endsWith(".percent_micros")))
+          .isNotEmpty()
+          .allMatch(corruption -> isReported(corruption.with(micros)));
+    }
+  }
+
+  @Test
+  void wrongOrUnknownRoundingOfTaxIsReported() {
+    TableColumn<OrderTaxRow> rounding =
+        Table.ORDER_TAXES.columns().stream()
+            .filter(column -> column.name().equals("rounding"))
+            .findAny()
+            .orElseThrow();
+    for (String mode : List.of("DOWN", "UNNECESSARY", "unknown")) {
+      assertThat(rows(Table.ORDER_TAXES))
+          .as(mode)
+          .isNotEmpty()
+          .allMatch(
+              row -> isReported(new ColumnCorruption<>(Table.ORDER_TAXES, rounding, row, mode)));
+    }
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.testing.SettableClock;
@@ -66,6 +67,7 @@ final class AuditFixture {
     shop.shipParcels();
     shop.creditExchangeAndClaim();
     shop.replaceOrder();
+    shop.sellWithTax();
     shop.discountOneProduct();
     return store;
   }
@@ -220,6 +222,12 @@ final class AuditFixture {
 
   private void replaceOrder() {
     place(cart().replacing(place(cart())));
+  }
+
+  private void sellWithTax() {
+    Checkout delivered = cart().addFee(Money.of(200));
+    place(delivered.tax(TaxRates.percentAdded(7).percentForFee(19)));
+    orders.checkout(delivered.tax(TaxRates.percentIncluded(19))).orElseThrow();
   }
 
   /** Sells two products with a coupon that is only for the second. */

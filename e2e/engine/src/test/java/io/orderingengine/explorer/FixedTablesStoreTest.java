@@ -21,7 +21,9 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.Charges;
+import io.orderingengine.report.TaxTotals;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TablePresence;
 import io.orderingengine.value.Money;
@@ -203,6 +205,36 @@ class FixedTablesStoreTest {
     assertThat(shop.engine.reports().charges(today, today, ZoneOffset.UTC).get(today))
         .extracting(Charges::refunded, Charges::unallocated)
         .containsExactly(Money.ZERO, amount);
+    assertThat(shop.engine.audit().drifts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, false", "11, false", "11, true"})
+  void olderStoreRefusesOnlyCartsWithTaxRates(int version, boolean forwardsPresence) {
+    var store = new FixedTablesStore(version);
+    store.forwardsPresence = forwardsPresence;
+    var shop = new SmallShop(Cart.CARD_ONLY, store);
+    Checkout cart = Checkout.by(shop.user).item(shop.mug, 1).tax(TaxRates.percentIncluded(19));
+    String before = shop.state();
+    List<Supplier<?>> calls =
+        List.of(
+            () -> shop.orders.place(cart),
+            () -> shop.orders.checkout(cart, "key"),
+            () -> shop.orders.quote(cart));
+    for (Supplier<?> call : calls) {
+      assertThatThrownBy(call::get)
+          .isInstanceOf(UnsupportedOperationException.class)
+          .hasMessageContaining("order_tax");
+    }
+    assertThat(shop.state()).isEqualTo(before);
+
+    Stream.of(PAY_BY_CARD, SHIP_REST, RETURN_ONE).forEach(shop::perform);
+    LocalDate today = LocalDate.ofInstant(shop.clock.instant(), ZoneOffset.UTC);
+    assertThat(shop.orders.taxes(List.of(shop.id))).isEmpty();
+    assertThat(shop.engine.reports().taxes(today, today, ZoneOffset.UTC).total())
+        .singleElement()
+        .extracting(TaxTotals::percent, TaxTotals::sales, TaxTotals::refunds)
+        .containsExactly(null, shop.order().paymentAmount(), shop.order().refundedAmount());
     assertThat(shop.engine.audit().drifts()).isEmpty();
   }
 

@@ -20,6 +20,8 @@ import io.orderingengine.order.NotRefundable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.Reports;
 import io.orderingengine.testing.TestShop;
@@ -27,6 +29,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -89,6 +92,34 @@ final class EngineJacksonModulesTest {
   }
 
   record ChargesReport(Map<LocalDate, Charges> days, Map<OrderId, Charges> orders) {}
+
+  @Test
+  void taxesAreReadBack() throws Exception {
+    try (TestShop shop = TestShop.open()) {
+      Orders orders = shop.engine().orders();
+      Checkout plain =
+          Checkout.by(shop.user("Ada", 9_000).id()).item(shop.product("Mug", 1_000, 5).id(), 1);
+      Checkout cart =
+          plain
+              .addFee(Money.of(50))
+              .tax(TaxRates.percentAdded(new BigDecimal("8.875")).percentForFee(20));
+      orders.checkout(plain).orElseThrow();
+      Order order = orders.checkout(cart).orElseThrow();
+      orders.refund(order.id(), Money.of(100)).orElseThrow();
+      long refund = orders.refunds(order.id()).get(0).id();
+      LocalDate day = LocalDate.ofInstant(order.createdAt(), ZoneOffset.UTC);
+
+      assertThat(roundTrip(orders.quote(cart).tax(cart)))
+          .allMatch(
+              json -> json.contains("{\"percent\":8.875,\"net\":1000,\"tax\":89,\"gross\":1089}"));
+      assertThat(roundTrip(orders.taxes(List.of(order.id())).get(order.id())))
+          .allMatch(json -> json.contains("\"refunds\":{\"%s\":{".formatted(refund)));
+      assertThat(roundTrip(shop.engine().reports().taxes(day, day, ZoneOffset.UTC)))
+          .allMatch(json -> json.contains("\"%s\":[{\"percent\":8.875,".formatted(day)))
+          .allMatch(json -> json.contains("{\"percent\":20,\"sales\":60,\"salesTax\":10,"))
+          .allMatch(json -> json.contains("{\"percent\":null,\"sales\":1000,"));
+    }
+  }
 
   @Test
   void productPagesAreReadBack() throws Exception {

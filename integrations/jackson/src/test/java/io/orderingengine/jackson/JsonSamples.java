@@ -16,6 +16,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.math.BigDecimal;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -116,6 +117,8 @@ final class JsonSamples {
       return null; // the JSON does not name the class to create
     } else if (type == Boolean.class) {
       return true;
+    } else if (type == BigDecimal.class) {
+      return new BigDecimal("8.875");
     } else if (VALUES.containsKey(type)) {
       return VALUES.get(type);
     } else if (type.isEnum()) {

@@ -11,6 +11,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -99,6 +101,9 @@ public final class SampleRecords {
       if (content == Rejection.class) {
         return List.of(); // rejections are only written
       }
+      if (container.getRawType() == Map.class) {
+        return Map.of(value(content, whole), value(container.getActualTypeArguments()[1], whole));
+      }
       if (container.getRawType() == Set.class) {
         return Set.of(value(content, whole));
       }
@@ -112,6 +117,8 @@ public final class SampleRecords {
       return 7;
     } else if (type == boolean.class || type == Boolean.class) {
       return true;
+    } else if (type == BigDecimal.class) {
+      return new BigDecimal("8.875");
     } else if (type == Instant.class) {
       return TIME;
     } else if (type == LocalDate.class) {

@@ -24,6 +24,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderFilter.Condition;
@@ -120,6 +121,10 @@ class IndexUsageTest {
           "refund (id, order_id, amount, created_at) SELECT x, x, 1, AT",
           "refund_item (id, order_id, refund_id, order_item_id, quantity, price, discount_share,"
               + " charge, withheld, created_at) SELECT x, x, x, x, 1, 1, 0, 0, 0, AT",
+          "order_tax (id, order_id, percent_micros, is_default, is_included, rounding, gross_amount,"
+              + " tax_amount, created_at) SELECT x, x, 0, TRUE, TRUE, 'HALF_UP', 1, 0, AT",
+          "order_item_tax (id, order_id, order_item_id, percent_micros, created_at)"
+              + " SELECT x, x, x, 0, AT",
           "customer_limit (id, user_id, product_detail_id, most_units, units_left, created_at,"
               + " modified_at) SELECT x, x, x, 5, 5, AT, AT",
           "event (id, bucket, type, subject_id, user_id, amount, version, created_at)"
@@ -201,6 +206,9 @@ class IndexUsageTest {
     Order placed = engine.orders().place(cart).orElseThrow();
     engine.orders().forUser(ada).pay(placed.id()).orElseThrow();
     engine.orders().cancel(paid.id()).orElseThrow();
+    TaxRates rates = TaxRates.percentIncluded(7).percentForFee(19);
+    Order taxed = engine.orders().place(cart.addFee(Money.of(9)).tax(rates)).orElseThrow();
+    engine.orders().applyCoupon(taxed.id(), issued).orElseThrow();
     Order byCard = engine.orders().place(cart).orElseThrow();
     engine.orders().confirmPayment(byCard.id(), "card-" + run).orElseThrow();
     var mugBack = ReturnedItem.toStock(option, 1);
@@ -253,6 +261,9 @@ class IndexUsageTest {
     queries.couponProducts(id);
     queries.ofOrders(Table.REFUND_ITEMS, RowIds.of(id, id + 1));
     queries.chargeSums(List.of(START, START.plusSeconds(1), START.plusSeconds(2)));
+    queries.ofOrders(Table.ORDER_TAXES, RowIds.of(id, id + 1));
+    queries.ofOrders(Table.ORDER_ITEM_TAXES, RowIds.of(id, id + 1));
+    queries.taxSums(List.of(START, START.plusSeconds(1), START.plusSeconds(2)));
     queries.repayments(id);
     queries.repayments("x-" + id);
     for (Boolean down : List.of(true, false)) {

@@ -14,6 +14,7 @@ import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.SchemaTestSupport;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MariaDbServer;
 import io.orderingengine.jdbi.fixture.MySqlServer;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
@@ -23,6 +24,7 @@ import io.orderingengine.jdbi.fixture.StatementRecorder;
 import io.orderingengine.jdbi.fixture.TcpProxy;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -35,7 +37,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -133,6 +137,12 @@ class StatementCountTest {
       return () -> engine.orders().checkout(cart, key()).orElseThrow();
     }
 
+    Runnable checkoutWithTax(int lines) {
+      Checkout cart =
+          cart(lines).addFee(Money.of(50)).tax(TaxRates.percentAdded(7).percentForFee(19));
+      return () -> engine.orders().checkout(cart, key()).orElseThrow();
+    }
+
     Runnable quote(int lines) {
       Checkout cart = cart(lines);
       return () -> assertThat(engine.orders().quote(cart).problems()).isEmpty();
@@ -188,6 +198,7 @@ class StatementCountTest {
       commands.put("checkout, lines: " + lines, () -> shop.checkout(lines));
       commands.put("place, lines: " + lines, () -> shop.place(lines));
       commands.put("checkout with address, lines: " + lines, () -> shop.checkoutWithAddress(lines));
+      commands.put("checkout with tax, lines: " + lines, () -> shop.checkoutWithTax(lines));
       commands.put("quote, lines: " + lines, () -> shop.quote(lines));
       commands.put("metadata, orders: " + lines, () -> shop.metadata(lines));
       commands.put("pay, lines: " + lines, () -> shop.pay(lines));
@@ -269,6 +280,35 @@ class StatementCountTest {
                   .as(name)
                   .isLessThanOrEqualTo(cost.statements() + MAX_ROWS_PER_LINE * (MANY - 1)));
       shop.engine.close();
+    }
+  }
+
+  @Test
+  void withoutRatesOnlyCouponChangeReadsTaxTable() {
+    DataSource database = DatabaseKind.H2.newDatabase();
+    Schema.in(database).migrate();
+    Queue<String> sent = new ConcurrentLinkedQueue<>();
+    DataSource recording =
+        JdbcProxy.statements(
+            database,
+            (sql, proceed) -> {
+              sent.add(sql);
+              return proceed.call();
+            });
+    var shop = new Shop(JdbiStore.of(recording).build());
+    try (shop.engine) {
+      OrderId order = shop.placed(1);
+      sent.clear();
+      List.of(shop.quote(2), shop.checkout(2), shop.pay(2), shop.cancel(2)).forEach(Runnable::run);
+      assertThat(sent).isNotEmpty().noneMatch(sql -> sql.contains("_tax"));
+
+      shop.engine.orders().removeCoupon(order).orElseThrow();
+      assertThat(sent)
+          .filteredOn(sql -> sql.contains("_tax"))
+          .singleElement()
+          .asString()
+          .startsWith("SELECT")
+          .contains("ordering_order_tax");
     }
   }
 

@@ -83,7 +83,7 @@ class UnreadableTablesTest {
           database,
           "DROP TABLE ordering_write_off_end, ordering_store_credit, ordering_item_exchange, ordering_coupon_claim",
           "DROP TABLE ordering_order_metadata, ordering_order_replacement, ordering_coupon_product",
-          "DROP TABLE ordering_refund_item");
+          "DROP TABLE ordering_refund_item, ordering_order_tax, ordering_order_item_tax");
 
       assertThat(older.audit().drifts()).isEmpty();
     }

@@ -9,7 +9,9 @@ import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Charges;
+import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.LocalDate;
@@ -54,6 +56,19 @@ final class ImportedShopAssertions {
                 .reduce(Charges.ZERO, Charges::plus))
         .as("charges of all days")
         .isEqualTo(charges);
+    List<TaxTotals> taxes = years.stream().flatMap(year -> taxes(engine, year)).toList();
+    assertThat(taxes).as("an import guesses no rate").allMatch(row -> row.percent() == null);
+    assertThat(taxes.stream().map(TaxTotals::gross).reduce(Money.ZERO, Money::plus))
+        .as("revenue in %s", taxes)
+        .isEqualTo(held.total());
+  }
+
+  private static Stream<TaxTotals> taxes(OrderingEngine engine, int year) {
+    return engine
+        .reports()
+        .taxes(LocalDate.of(year, 1, 1), LocalDate.of(year, 12, 31), ZoneOffset.UTC)
+        .total()
+        .stream();
   }
 
   private static Stream<Charges> charges(OrderingEngine engine, int year) {

@@ -17,6 +17,7 @@ import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
@@ -185,6 +186,36 @@ abstract class JpaShopSuite {
             + " WHERE i.product_detail_id = ?";
     assertThat(count(links)).isEqualTo(CUSTOMERS);
     assertThat(count("SELECT stock FROM ordering_product_details WHERE id = ?")).isZero();
+    assertThat(engine.audit().drifts()).isEmpty();
+  }
+
+  @Test
+  void customersPlaceTaxedCartsAtOnceInTransactions() throws Exception {
+    TaxRates rates = TaxRates.percentAdded(20).percentFor(mug, 10);
+    var start = new CyclicBarrier(CUSTOMERS);
+    List<Callable<Order>> requests = new ArrayList<>();
+    for (int i = 0; i < CUSTOMERS; i++) {
+      UserId user = UserId.of(registerMember(i).getAccount());
+      Checkout cart = Checkout.by(user).item(mug, 3).addFee(Money.of(5)).tax(rates);
+      requests.add(
+          () -> {
+            start.await(1, TimeUnit.MINUTES);
+            return gifts.place(cart);
+          });
+    }
+    List<OrderId> orders = new ArrayList<>();
+    ExecutorService browsers = Executors.newFixedThreadPool(CUSTOMERS);
+    try {
+      for (Future<Order> placed : browsers.invokeAll(requests)) {
+        orders.add(placed.get().id());
+      }
+    } finally {
+      browsers.shutdown();
+    }
+    assertThat(engine.orders().taxes(orders).values())
+        .hasSize(CUSTOMERS)
+        .extracting(tax -> tax.order().tax())
+        .containsOnly(Money.of(3 + 1));
     assertThat(engine.audit().drifts()).isEmpty();
   }
 
