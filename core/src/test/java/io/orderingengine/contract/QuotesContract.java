@@ -13,9 +13,12 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Quote;
 import io.orderingengine.order.QuoteLine;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.spi.OrderTaxRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -24,10 +27,13 @@ import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -182,6 +188,7 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
       outcomes.add(outcome.fold(accepted -> "accepted", Rejection::code));
       if (outcome.isAccepted()) {
         assertSame(quote, outcome.orElseThrow());
+        assertSameTax(cart, quote, outcome.orElseThrow());
         placed.add(outcome.orElseThrow());
         if (random.nextInt(3) == 0) {
           engine.orders().cancel(outcome.orElseThrow().id()).orElseThrow();
@@ -190,6 +197,9 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
     }
     assertThat(outcomes).contains("accepted", "NOT_REPLACEABLE").hasSizeGreaterThan(7);
     assertThat(StoreInvariants.rows(store.queries(), Table.ORDER_REPLACEMENTS)).isNotEmpty();
+    assertThat(StoreInvariants.rows(store.queries(), Table.ORDER_TAXES))
+        .extracting(OrderTaxRow::isIncluded)
+        .contains(true, false);
   }
 
   private static Checkout replacingRecentOrder(Random random, Checkout cart, List<Order> placed) {
@@ -224,8 +234,22 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
                 .toList());
   }
 
+  private void assertSameTax(Checkout cart, Quote quote, Order order) {
+    assertThat(engine.orders().taxes(List.of(order.id())).get(order.id()))
+        .as("the tax of %s", cart)
+        .isEqualTo(cart.taxRates() == null ? null : new OrderTax(quote.tax(cart), Map.of()));
+  }
+
+  private static TaxRates randomRates(Random random, List<ProductOptionId> options) {
+    return (random.nextBoolean() ? TaxRates.percentIncluded(19) : TaxRates.percentAdded(19))
+        .percentFor(options.get(random.nextInt(options.size())), new BigDecimal("8.875"))
+        .percentForFee(random.nextBoolean() ? 19 : 0)
+        .rounding(RoundingMode.valueOf(random.nextInt(7))); // all but UNNECESSARY
+  }
+
   private Checkout randomCart(
       Random random, UserId user, List<ProductOptionId> options, List<CouponId> codes) {
+    boolean isTaxed = random.nextBoolean();
     Checkout cart = Checkout.by(user);
     ProductOptionId repriced = options.get(random.nextInt(options.size()));
     Money price = someMoney(random, 3_000);
@@ -237,8 +261,9 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
                   ? cart.itemAtPrice(option, units, price)
                   : cart.item(option, units))
               .addDiscount(option, someMoney(random, 400))
-              .addCharge(option, someMoney(random, 90));
+              .addCharge(option, isTaxed ? Money.ZERO : someMoney(random, 90));
     }
+    cart = isTaxed ? cart.tax(randomRates(random, options)) : cart;
     cart = cart.addFee(someMoney(random, 500)).addDiscount(someMoney(random, 700));
     return switch (random.nextInt(9)) {
       case 0, 1, 2 -> cart.claimCoupon(codes.get(random.nextInt(codes.size())));

@@ -2,8 +2,12 @@ package io.orderingengine.contract.model;
 
 import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.payment.PaymentEvent;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.function.Supplier;
 
 /**
  * A call to the engine, represented as data. Entities are identified by their creation order rather
@@ -275,16 +279,50 @@ sealed interface Call {
   /** Places an order that claims a coupon. */
   record Claim(Order order, long coupon) implements Call {}
 
-  /** A call about metadata, a quote, or the coupon that is chosen on the payment page. */
+  /** A call about metadata, tax, a quote, or the coupon that is chosen on the payment page. */
   sealed interface OnCheckout extends Call {}
 
   /** Places an order with metadata. The order claims a coupon unless {@code claim} is null. */
-  record Cart(Order order, Long claim, Map<String, String> metadata, Replacing replacing)
+  record Cart(
+      Order order, Long claim, Map<String, String> metadata, Replacing replacing, Rates rates)
       implements OnCheckout {
     Cart(Order order, Long claim, Map<String, String> metadata) {
-      this(order, claim, metadata, null);
+      this(order, claim, metadata, null, null);
+    }
+
+    Cart with(Replacing other) {
+      return new Cart(order, claim, metadata, other, rates);
+    }
+
+    Cart taxed(Rates other) {
+      return new Cart(order, claim, metadata, replacing, other);
     }
   }
+
+  /** A cart's tax rates, in percent. Option 2 and the fee have their own. */
+  record Rates(
+      boolean isIncluded,
+      BigDecimal standard,
+      BigDecimal ofSecond,
+      BigDecimal ofFee,
+      RoundingMode rounding) {
+    /** Returns random rates, or null for half of the carts. */
+    static Rates random(Random random) {
+      List<String> all = List.of("0", "8.875", "19", "19", "50", "100");
+      Supplier<BigDecimal> percent = () -> new BigDecimal(all.get(random.nextInt(all.size())));
+      RoundingMode mode = RoundingMode.valueOf(random.nextInt(7)); // all but UNNECESSARY
+      return random.nextBoolean()
+          ? null
+          : new Rates(random.nextBoolean(), percent.get(), percent.get(), percent.get(), mode);
+    }
+
+    BigDecimal of(long option) {
+      return option == 2 ? ofSecond : standard;
+    }
+  }
+
+  /** Reads the tax of an order and of its refunds. */
+  record FindTax(Long user, long order) implements OnCheckout {}
 
   /** The order that a cart replaces. {@code owner} is null unless the cart names an owner. */
   record Replacing(long order, boolean evenIfPaid, Long owner) {

@@ -63,6 +63,7 @@ final class CartRules {
             Map.copyOf(cart),
             call.claim(),
             call.metadata(),
+            usedRates(call, cart),
             c.issuedCoupon(),
             c.discount(),
             c.expectedTotal(),
@@ -77,6 +78,18 @@ final class CartRules {
         : model.replacementRules(call).order(content, () -> check(call, cart), place);
   }
 
+  /** Returns the rates that apply to something in the cart, or null if the cart has none. */
+  private static List<Object> usedRates(Call.Cart call, Map<Long, MergedLine> cart) {
+    Call.Rates rates = call.rates();
+    return rates == null
+        ? null
+        : Arrays.asList(
+            rates.isIncluded(),
+            rates.rounding(),
+            cart.keySet().stream().sorted().map(rates::of).toList(),
+            call.order().fee() == 0 ? null : rates.ofFee());
+  }
+
   /** Returns the cart's lines by product option, or null if an argument is invalid. */
   private static Map<Long, MergedLine> merge(Call.Cart call) {
     Call.Order c = call.order();
@@ -86,6 +99,7 @@ final class CartRules {
       boolean hasTwoPrices =
           !Objects.equals(cart.getOrDefault(line.option(), wanted).price(), line.price());
       if (hasTwoPrices
+          || (call.rates() != null && line.charge() > 0)
           || wanted.isInvalid()
           || cart.merge(line.option(), wanted, MergedLine::plus).isInvalid()) {
         return null;
@@ -100,7 +114,7 @@ final class CartRules {
     if (rejection != null) {
       return rejection;
     }
-    Order order = draft(call.order(), cart, coupon(call));
+    Order order = draft(call, cart, coupon(call));
     order.metadata.putAll(call.metadata());
     if (isNewClaim(call)) {
       order.issued.claimedBy = order;
@@ -128,21 +142,22 @@ final class CartRules {
     Map<Long, MergedLine> priced = new LinkedHashMap<>();
     for (Long option : cart.keySet()) {
       priced.put(option, cart.get(option));
-      if (!model.rows.options.containsKey(option) || checkSum(priced, c.fee()) != null) {
+      if (!model.rows.options.containsKey(option) || checkSum(call, priced) != null) {
         priced.remove(option);
       }
     }
-    Order order = draft(c, priced, checkCoupon(call, priced) == null ? coupon(call) : null);
+    Order order = draft(call, priced, checkCoupon(call, priced) == null ? coupon(call) : null);
     return ResultFormat.line(
         "quote",
         order.items.stream().map(CartRules::quoteLine).toList(),
         order.total,
         order.discount,
-        order.discount - draft(c, priced, null).discount,
+        order.discount - draft(call, priced, null).discount,
         order.fee,
         order.amount(),
         fromBalance(c, order),
         order.amount() - fromBalance(c, order),
+        order.tax == null ? null : order.tax.format(),
         firstProblem == null ? check(call, cart) : firstProblem);
   }
 
@@ -164,11 +179,11 @@ final class CartRules {
     String rejection = model.rejectIfTaken("order", c.externalId());
     rejection = rejection != null ? rejection : checkLines(cart);
     rejection = rejection != null ? rejection : checkLimits(cart, user);
-    rejection = rejection != null ? rejection : checkSum(cart, c.fee());
+    rejection = rejection != null ? rejection : checkSum(call, cart);
     rejection =
         rejection != null ? rejection : checkTotal(c.expectedTotal(), total(cart) + c.fee());
     rejection = rejection != null ? rejection : checkCoupon(call, cart);
-    return rejection != null ? rejection : checkPayment(c, draft(c, cart, coupon(call)));
+    return rejection != null ? rejection : checkPayment(c, draft(call, cart, coupon(call)));
   }
 
   private static String checkPayment(Call.Order c, Order order) {
@@ -261,13 +276,13 @@ final class CartRules {
     return null;
   }
 
-  private String checkSum(Map<Long, MergedLine> cart, long fee) {
-    BigInteger total = BigInteger.valueOf(fee);
+  private String checkSum(Call.Cart call, Map<Long, MergedLine> cart) {
+    BigInteger total = BigInteger.valueOf(call.order().fee());
     for (Map.Entry<Long, MergedLine> line : cart.entrySet()) {
       long price = unitPrice(line);
       MergedLine wanted = line.getValue();
       total = total.add(times(price, wanted.units())).add(BigInteger.valueOf(wanted.charge()));
-      if (total.compareTo(MAX_AMOUNT) > 0) {
+      if (total.compareTo(call.rates() == null ? MAX_AMOUNT : MAX_AMOUNT.shiftRight(1)) > 0) {
         return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "total of the order", price);
       }
     }
@@ -345,7 +360,8 @@ final class CartRules {
         : ResultFormat.rejection("BELOW_MINIMUM_ORDER", id, terms.minimum(), rest);
   }
 
-  private Order draft(Call.Order c, Map<Long, MergedLine> cart, Issued issued) {
+  private Order draft(Call.Cart call, Map<Long, MergedLine> cart, Issued issued) {
+    Call.Order c = call.order();
     Order order = new Order();
     order.user = model.rows.users.get(c.user());
     order.issued = issued;
@@ -356,6 +372,7 @@ final class CartRules {
     order.itemDiscounts = cart.entrySet().stream().map(this::ownDiscount).toList();
     order.items = cart.entrySet().stream().map(this::item).toList();
     applyDiscounts(order, c.discount());
+    order.tax = call.rates() == null ? null : new ModelTax(order, call.rates());
     return order;
   }
 
@@ -423,8 +440,8 @@ final class CartRules {
     return terms.atMost() == null ? part : Math.min(part, terms.atMost());
   }
 
-  /** Splits a discount among the items by the largest remainder method. */
-  private static long[] shares(long[] byItem, long discount, long goods) {
+  /** Splits a discount or a tax among the items by the largest remainder method. */
+  static long[] shares(long[] byItem, long discount, long goods) {
     long[] shares = new long[byItem.length];
     List<BigInteger> remainders = new ArrayList<>();
     List<Integer> ranked = new ArrayList<>();

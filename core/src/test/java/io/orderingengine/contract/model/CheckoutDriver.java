@@ -6,12 +6,16 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Quote;
 import io.orderingengine.order.QuoteLine;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.order.TaxedAmount;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -33,6 +37,9 @@ record CheckoutDriver(
       return format(c.claim() != null, new OrderDriver(orders, numbers).order(c));
     } else if (call instanceof Call.ChangeMetadata c) {
       return format(false, change(c));
+    } else if (call instanceof Call.FindTax c) {
+      String tax = findTax(c);
+      return () -> tax;
     } else if (call instanceof Call.ClaimCoupon c) {
       return format(true, claim(c));
     } else if (call instanceof Call.PayWithCoupon c) {
@@ -60,6 +67,7 @@ record CheckoutDriver(
             quote.paymentAmount(),
             quote.fromBalance(),
             quote.fromProvider(),
+            c.rates() == null ? null : tax(quote.tax(cart), List.of()),
             quote.problems().isEmpty() ? null : rejections.text(quote.problems().get(0)));
     return ResultFormat.withoutClaimedId(c.claim() != null, answer);
   }
@@ -68,6 +76,29 @@ record CheckoutDriver(
     long option = numbers.number(Kind.OPTION, l.optionId().value());
     return ResultFormat.line(
         l.name(), option, l.unitPrice(), l.quantity(), l.discountShare(), l.charge());
+  }
+
+  private String findTax(Call.FindTax c) {
+    List<OrderId> page = List.of(id(c.order() + 1), id(c.order()));
+    OrderTax tax =
+        (c.user() == null ? orders.taxes(page) : own(c.user()).taxes(page)).get(page.get(1));
+    return tax == null ? ResultFormat.NOTHING : tax(tax.order(), tax.refunds().values());
+  }
+
+  private static String tax(TaxBreakdown order, Collection<TaxBreakdown> refunds) {
+    return ResultFormat.line(
+        "tax",
+        order.pricesIncludeTax(),
+        taxed(order.lines()),
+        order.fee().tax(),
+        taxed(order.rates()),
+        refunds.stream().map(refund -> taxed(refund.rates())).toList());
+  }
+
+  private static List<ModelTax.Taxed> taxed(List<TaxedAmount> amounts) {
+    return amounts.stream()
+        .map(a -> new ModelTax.Taxed(a.percent(), a.gross().amount(), a.tax().amount()))
+        .toList();
   }
 
   /** Reads an order's metadata on its own and as part of a page, which must agree. */

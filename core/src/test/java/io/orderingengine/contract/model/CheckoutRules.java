@@ -31,6 +31,10 @@ record CheckoutRules(
       Order order = model.rows.orders.get(c.order());
       boolean isVisible = order != null && model.isVisible(order, c.user());
       return ResultFormat.line("metadata", isVisible ? order.metadata : Map.of());
+    } else if (call instanceof Call.FindTax c) {
+      Order order = model.rows.orders.get(c.order());
+      boolean isVisible = order != null && model.isVisible(order, c.user());
+      return isVisible && order.tax != null ? order.tax.format() : ResultFormat.NOTHING;
     } else if (call instanceof Call.ClaimCoupon c) {
       return ResultFormat.withoutClaimedId(
           true, model.onOrder("claim", c.user(), c.order(), null, c, order -> claim(order, c)));

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Generates a random sequence with metadata, quotes, replacing carts, and coupons on the payment
- * page.
+ * Generates a random sequence with metadata, tax, quotes, replacing carts, and coupons on the
+ * payment page.
  */
 final class CheckoutSequenceGenerator {
   private static final List<String> KEYS =
@@ -45,6 +45,9 @@ final class CheckoutSequenceGenerator {
           step(
               oneIn(25) ? 99 : oneOf(1, 1, 1, 2, 2, 2, third, third, third, third + 1, third + 2)));
     }
+    for (long order : List.of(1L, 2L, third)) {
+      calls.add(new Call.FindTax(caller(order), order));
+    }
     return calls;
   }
 
@@ -53,7 +56,7 @@ final class CheckoutSequenceGenerator {
     var order = new Call.Order(false, 1, List.of(line(1)), null, 0, null, null, null, 3, 0, null);
     long last = 1;
     for (long left = ReplacementRules.MAX_REPLACEMENTS - oneOf(0, 1); left > 0; left--) {
-      calls.add(new Call.Cart(order, null, Map.of(), Call.Replacing.own(last, false)));
+      calls.add(new Call.Cart(order, null, Map.of()).with(Call.Replacing.own(last, false)));
       last = Math.max(3, last + 1);
     }
     return last;
@@ -71,7 +74,7 @@ final class CheckoutSequenceGenerator {
     var order =
         new Call.Order(oneIn(3), 1, List.of(line(2)), null, 0, null, null, null, 3, 0, key());
     for (long named : List.of(2L, oneOf(1, 2, 3, 3))) {
-      var cart = new Call.Cart(order, 3L, Map.of(), Call.Replacing.orderOf(2L, named));
+      var cart = new Call.Cart(order, 3L, Map.of()).with(Call.Replacing.orderOf(2L, named));
       calls.add(new Call.Quote(cart));
       calls.add(withKey(cart));
     }
@@ -108,7 +111,7 @@ final class CheckoutSequenceGenerator {
               oneOf(0, 0, 3),
               oneOf(0, 2),
               null);
-      calls.add(new Call.Cart(order, null, metadata()));
+      calls.add(new Call.Cart(order, null, metadata()).taxed(rates(order)));
     }
   }
 
@@ -172,13 +175,12 @@ final class CheckoutSequenceGenerator {
     if (random.nextBoolean()) {
       return call;
     } else if (call instanceof Call.Cart c) {
+      if (oneIn(3)) {
+        return c.taxed(Call.Rates.random(random));
+      }
       return c.replacing() == null
-          ? new Call.Cart(c.order(), c.claim(), metadata())
-          : new Call.Cart(
-              c.order(),
-              c.claim(),
-              c.metadata(),
-              Call.Replacing.orderOf(c.replacing().owner(), oneOf(1, 2, 3, 4)));
+          ? new Call.Cart(c.order(), c.claim(), metadata()).taxed(c.rates())
+          : c.with(Call.Replacing.orderOf(c.replacing().owner(), oneOf(1, 2, 3, 4)));
     }
     var c = (Call.PayWithCoupon) call;
     return random.nextBoolean()
@@ -193,7 +195,7 @@ final class CheckoutSequenceGenerator {
     Call.Cart c = cart(namesOwner ? user() : owner);
     Call.Replacing old =
         namesOwner ? Call.Replacing.orderOf(owner, order) : Call.Replacing.own(order, oneIn(3));
-    return new Call.Cart(c.order(), c.claim(), c.metadata(), old);
+    return c.with(old);
   }
 
   private Call.Cart cart() {
@@ -218,13 +220,19 @@ final class CheckoutSequenceGenerator {
             paysNow ? oneOf(0, 0, 0, 0, 12) : oneOf(0, 0, 2, 12),
             key(),
             oneIn(10) ? oneOf(7, 10) : null);
-    return new Call.Cart(order, claim, metadata());
+    return new Call.Cart(order, claim, metadata()).taxed(rates(order));
+  }
+
+  private Call.Rates rates(Call.Order order) {
+    return order.lines().stream().anyMatch(line -> line.charge() > 0)
+        ? null
+        : Call.Rates.random(random);
   }
 
   /** Returns lines in which one option may have its own price, and rarely two prices. */
   private List<Call.Line> lines() {
     long repriced = oneOf(0, 1, 2);
-    long price = oneIn(20) ? oneOf(-1, Long.MAX_VALUE) : oneOf(0, 3, 25);
+    long price = oneIn(20) ? oneOf(-1, Long.MAX_VALUE / 2, Long.MAX_VALUE) : oneOf(0, 3, 25);
     return Stream.generate(() -> line(oneIn(25) ? 9 : oneOf(1, 2)))
         .limit(oneOf(1, 2, 3))
         .map(

@@ -54,6 +54,9 @@ final class ExchangeRules {
               part.value(),
               model.now));
       order.exchanged += part.value();
+      if (order.tax != null) {
+        order.tax.replace(part.item());
+      }
       model.restock(order, part.item().option(), c.item().restocked() ? part.units() : 0);
     }
     order.items = items;

@@ -14,32 +14,62 @@ import java.util.function.Supplier;
  *
  * @param autoTracking whether recording a payment event may turn on refund tracking
  * @param withLedger the orders that may have provider payments or exchanges
+ * @param withRefund the orders that may have refunds or exchanged units
  */
 record GroupedCallRunner(
-    EngineDriver driver, GroupCommitHarness groups, boolean autoTracking, Set<Long> withLedger)
+    EngineDriver driver,
+    GroupCommitHarness groups,
+    boolean autoTracking,
+    Set<Long> withLedger,
+    Set<Long> withRefund)
     implements CallRunner {
   GroupedCallRunner(EngineDriver driver, GroupCommitHarness groups, List<Call> calls) {
-    this(driver, groups, Call.usesAutoTracking(calls), new HashSet<>());
+    this(driver, groups, Call.usesAutoTracking(calls), new HashSet<>(), new HashSet<>());
   }
 
   @Override
   public List<Call> nextBatch(List<Call> calls) {
     int end = 1;
     trackLedger(calls.get(0));
-    if (!mustRunAlone(calls.get(0))) {
+    boolean isAlone = mustRunAlone(calls.get(0));
+    trackRefund(calls.get(0));
+    if (!isAlone) {
       while (end < calls.size()
           && !mustRunAlone(calls.get(end))
           && CallDependencies.referencesExist(calls.get(end), driver.numbers())
           && !rereadsLedger(calls.get(end), calls.subList(0, end))) {
+        trackRefund(calls.get(end));
         end++;
       }
     }
     return calls.subList(0, end);
   }
 
+  /** The clock stands still, so an order's second refund needs a later read for its sequence. */
   private boolean mustRunAlone(Call call) {
     return CallDependencies.mustRunAlone(call, driver.numbers())
-        || (autoTracking && call instanceof Call.RecordEvent);
+        || (autoTracking && call instanceof Call.RecordEvent)
+        || withRefund.contains(refundedOrder(call));
+  }
+
+  private void trackRefund(Call call) {
+    Long order = refundedOrder(call);
+    if (order != null) {
+      withRefund.add(order);
+    }
+  }
+
+  /** Returns the order whose money or units a call takes back, or null. */
+  private static Long refundedOrder(Call call) {
+    if (call instanceof Call.AsCredit c) {
+      return refundedOrder(c.refund());
+    }
+    boolean isRefund =
+        call instanceof Call.Refund
+            || call instanceof Call.RefundMoney
+            || call instanceof Call.Waive
+            || call instanceof Call.Exchange;
+    return isRefund ? ((Call.OnOrder) call).order() : null;
   }
 
   private void trackLedger(Call call) {

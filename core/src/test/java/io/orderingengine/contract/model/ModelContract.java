@@ -182,6 +182,7 @@ public abstract class ModelContract {
           "retried",
           "sent",
           "settled",
+          "tax",
           "user",
           "webhook");
 

@@ -164,7 +164,12 @@ final class ModelState {
           option, counter, name, unitPrice, quantity, newShare, charge, key, value, created);
     }
 
-    private BigInteger part(long amount, long units) {
+    Item withCharge(long newCharge) {
+      return new Item(
+          option, counter, name, unitPrice, quantity, share, newCharge, key, value, created);
+    }
+
+    BigInteger part(long amount, long units) {
       return BigInteger.valueOf(amount)
           .multiply(BigInteger.valueOf(units))
           .divide(BigInteger.valueOf(quantity));
@@ -219,6 +224,9 @@ final class ModelState {
     List<Long> itemDiscounts;
 
     final Map<String, String> metadata = new TreeMap<>();
+
+    /** The tax, or null if the cart had no rates. */
+    ModelTax tax;
 
     boolean isExpired;
 

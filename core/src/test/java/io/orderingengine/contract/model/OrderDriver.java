@@ -10,6 +10,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -33,7 +34,7 @@ final class OrderDriver {
   }
 
   Checkout cart(Call.Cart c) {
-    Checkout cart = cart(c.order());
+    Checkout cart = c.rates() == null ? cart(c.order()) : cart(c.order()).tax(rates(c.rates()));
     for (Map.Entry<String, String> entry : c.metadata().entrySet()) {
       cart = cart.metadata(entry.getKey(), entry.getValue());
     }
@@ -51,6 +52,17 @@ final class OrderDriver {
       return cart.replacingOrderOf(UserId.of(numbers.id(Kind.USER, c.owner())), old);
     }
     return c.evenIfPaid() ? cart.replacingEvenIfPaid(old) : cart.replacing(old);
+  }
+
+  private TaxRates rates(Call.Rates r) {
+    TaxRates standard =
+        r.isIncluded()
+            ? TaxRates.percentIncluded(r.standard())
+            : TaxRates.percentAdded(r.standard());
+    return standard
+        .percentFor(option(2), r.ofSecond())
+        .percentForFee(r.ofFee())
+        .rounding(r.rounding());
   }
 
   Outcome<Order> claim(Call.Claim c) {

@@ -168,6 +168,9 @@ final class OrderRules {
   }
 
   private void undo(Order order, String payment) {
+    if (order.tax != null && order.is("PAID")) {
+      order.tax.cancel(order.amount() - model.totalRefunds(order));
+    }
     if (order.is("PAID")) {
       order.modified = model.modified(order.modified);
     }

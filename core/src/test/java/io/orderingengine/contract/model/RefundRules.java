@@ -1,11 +1,13 @@
 package io.orderingengine.contract.model;
 
+import io.orderingengine.contract.model.ExchangeRules.Part;
 import io.orderingengine.contract.model.ModelState.Item;
 import io.orderingengine.contract.model.ModelState.Order;
 import io.orderingengine.contract.model.ModelState.ReturnedCount;
 import java.math.BigInteger;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,14 +60,10 @@ final class RefundRules {
     long owed = payments.surplus(order);
     long deductible = deductible(order);
     Map<Long, ReturnedCount> known = Map.copyOf(order.returned);
-    long keeps = 0;
-    for (Call.Returned line : lines) {
-      BigInteger earlier = order.worthOfReturned();
-      ExchangeRules.take(order, line);
-      keeps +=
-          model.withheld(line.kept(), order.worthOfReturned().subtract(earlier).longValueExact());
-    }
-    keeps = Math.min(keeps, model.totalRefunds(order) - before);
+    List<List<Part>> parts = new ArrayList<>();
+    lines.forEach(line -> parts.add(ExchangeRules.take(order, line)));
+    Map<Item, Long> kept = withheld(lines, parts, model.totalRefunds(order) - before);
+    long keeps = kept.values().stream().mapToLong(Long::longValue).sum();
     order.withheld += keeps;
     long deducted = Math.min(deductible, model.totalRefunds(order) - before);
     order.deducted += deducted;
@@ -81,10 +79,30 @@ final class RefundRules {
       long earlier = known.getOrDefault(item.key(), ReturnedCount.NONE).restocked();
       model.restock(order, item.option(), order.returned(item).restocked() - earlier);
     }
+    if (order.tax != null) {
+      List<Part> all = parts.stream().flatMap(List::stream).toList();
+      order.tax.refund(model.totalRefunds(order) - before, all, kept, 0);
+    }
     boolean wasUnpaid = order.is("PLACED");
     String refund = grant(order, before, owed, deducted, false);
     order.isPaidByReturn |= wasUnpaid && order.is("PAID");
     return refund;
+  }
+
+  /** Returns what the shop keeps of each item, and at most {@code most} of all items together. */
+  private Map<Item, Long> withheld(List<Call.Returned> lines, List<List<Part>> parts, long most) {
+    Map<Item, Long> kept = new LinkedHashMap<>();
+    long left = most;
+    for (int i = 0; i < lines.size(); i++) {
+      long wanted = lines.get(i).kept();
+      for (Part part : parts.get(i)) {
+        long amount = Math.min(left, model.withheld(wanted, part.value()));
+        kept.merge(part.item(), amount, Long::sum);
+        wanted -= amount;
+        left -= amount;
+      }
+    }
+    return kept;
   }
 
   private boolean isRefundable(Order order) {
@@ -154,6 +172,9 @@ final class RefundRules {
     }
     if (deducted > 0) {
       order.waivers.merge(LocalDate.ofInstant(model.now, ZoneOffset.UTC), deducted, Long::sum);
+    }
+    if (order.tax != null) {
+      order.tax.refund(amount, List.of(), Map.of(), 0);
     }
     return grant(order, before, owed, deducted, isWaiver);
   }

@@ -3,10 +3,11 @@ package io.orderingengine.contract.model;
 import io.orderingengine.payment.PaymentEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Generates a random sequence with exchanges, store credit, debts and claimed coupons. */
+/** Generates a random sequence with exchanges, store credit, debts, tax and claimed coupons. */
 record TradeSequenceGenerator(Random random) {
   private static final List<PaymentEvent.Type> EVENTS =
       Stream.of(PaymentEvent.Type.values())
@@ -47,7 +48,7 @@ record TradeSequenceGenerator(Random random) {
     for (int steps = 10 + random.nextInt(35); steps > 0; steps--) {
       calls.add(step(oneOf(1, 1, 1, 2)));
     }
-    calls.add(new Call.FindDebt(1));
+    calls.addAll(List.of(new Call.FindDebt(1), new Call.FindTax(null, 1), new Call.FindTax(1L, 2)));
     return calls;
   }
 
@@ -95,7 +96,11 @@ record TradeSequenceGenerator(Random random) {
             oneOf(0, 3),
             oneOf(0, 0, 4),
             key());
-    return new Call.Claim(order, random.nextInt(20) == 0 ? 9 : 1);
+    long coupon = random.nextInt(20) == 0 ? 9 : 1;
+    Call.Rates rates = Call.Rates.random(random);
+    return rates == null
+        ? new Call.Claim(order, coupon)
+        : new Call.Cart(order, coupon, Map.of()).taxed(rates);
   }
 
   private Call exchange(long order) {

@@ -110,8 +110,11 @@ final class UnpaidOrderRules {
   }
 
   private String checkChangeable(Order order) {
-    return payments.held(order) > 0 || order.deducted > 0
-        ? ResultFormat.rejection("COUPON_NOT_CHANGEABLE", order.id, "PARTLY_PAID")
+    if (payments.held(order) > 0 || order.deducted > 0) {
+      return ResultFormat.rejection("COUPON_NOT_CHANGEABLE", order.id, "PARTLY_PAID");
+    }
+    return order.tax != null && !order.tax.rates.isIncluded()
+        ? ResultFormat.rejection("COUPON_NOT_CHANGEABLE", order.id, "TAX_ADDED")
         : null;
   }
 
@@ -125,6 +128,7 @@ final class UnpaidOrderRules {
       coupon.usedAt = model.now;
     }
     carts.applyDiscounts(order, model.ownDiscount(order));
+    order.tax = order.tax == null ? null : new ModelTax(order, order.tax.rates);
   }
 
   private void emitChange(Order order) {
