@@ -112,8 +112,13 @@ public final class TotalsQuery {
     return new PeriodTaxes(all, total.rows());
   }
 
+  /** A shop without rates needs no query that an older store would answer with a scan. */
   private List<TaxSums> taxSums(StoreQueries queries) {
-    return OptionalTables.exists(Table.ORDER_TAXES, queries)
+    boolean hasRates =
+        !OptionalTables.read(
+                Table.ORDER_TAXES, queries, () -> queries.chunk(Table.ORDER_TAXES, 0, 1))
+            .isEmpty();
+    return hasRates
         ? queries.taxSums(period.bounds())
         : queries.paidSums(period.bounds()).stream()
             .map(sums -> new TaxSums(sums.interval(), null, sums.paid(), 0, null))
