@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * most six decimals, so 19 means 19%. Immutable and serializable.
  *
  * <p>Tax is due on what is left after all discounts. It is rounded once per rate, and then split
- * among the items and the fee that have this rate.
+ * among the items and the fee that have this rate, by largest remainder. A tie goes to the lowest
+ * option id, and last to the fee.
  */
 public final class TaxRates implements Serializable {
   private static final long serialVersionUID = 1;

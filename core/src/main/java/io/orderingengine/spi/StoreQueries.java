@@ -573,7 +573,7 @@ public interface StoreQueries {
   /**
    * Returns the amounts per tax rate for each interval in which an order was paid. The intervals
    * are those of {@link #paidSums}. The engine calls this method only if the store has {@code
-   * order_tax}. The default implementation scans all orders.
+   * order_tax} rows. The default implementation scans all orders.
    */
   default List<TaxSums> taxSums(List<Instant> bounds) {
     return new TableScans(this).taxSums(bounds);
