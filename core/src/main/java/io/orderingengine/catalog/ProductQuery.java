@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A product matches if <em>one and the same option</em> meets all conditions. So {@code
  * forSale().priceAtMost(ten)} does not find a product whose only cheap option is off sale.
- * Likewise, a word that occurs only in a SKU selects only the option with that SKU, and this option
+ * Likewise, a word that occurs only in an option's value or SKU selects only that option, which
  * must meet the other conditions. A range whose minimum exceeds its maximum matches nothing.
  */
 public final class ProductQuery {
@@ -57,12 +57,13 @@ public final class ProductQuery {
   }
 
   /**
-   * Requires each word of the text to occur in the product's name, its brand or the option's
-   * external id (SKU). Words can be in any order, and can be part of a longer word. The comparison
-   * {@linkplain SearchText#foldName ignores case and accents}. No character is a wildcard.
+   * Requires each word of the text to occur in the product's name, its brand, the option's value or
+   * the option's external id (SKU). Spaces and commas separate words. Words can be in any order,
+   * and can be part of a longer word. The comparison {@linkplain SearchText#foldName ignores case
+   * and accents}. No character is a wildcard.
    *
-   * @param text at most 255 characters, with at most 16 words of 64 characters; a blank text sets
-   *     no condition
+   * @param text any text. Only its first 255 characters count, of these the first 16 different
+   *     words, and of each word the first 64 characters. A text without words sets no condition.
    */
   public ProductQuery containing(String text) {
     List<String> words = SearchWords.of(text);
@@ -209,7 +210,8 @@ public final class ProductQuery {
             .filter(option -> option.forSale() || !fields.isOnlyForSale)
             .filter(option -> isWithin(option.price(), fields.minPrice, fields.maxPrice))
             .filter(option -> isWithin(option.stock(), fields.minStock, fields.maxStock))
-            .filter(option -> missing(missing, option.externalId()).isEmpty())
+            .filter(
+                option -> missing(missing(missing, option.value()), option.externalId()).isEmpty())
             .toList();
     return options.isEmpty() ? Optional.empty() : Optional.of(new ProductMatch(product, options));
   }

@@ -30,14 +30,14 @@ final class ProductScan {
 
   private static Comparator<Candidate> order(ProductSort sort) {
     Comparator<Candidate> byId = Comparator.comparingLong(one -> one.match.product().id().value());
-    if (sort == ProductSort.NEWEST) {
-      return Comparator.comparing((Candidate one) -> one.match.product().createdAt())
-          .thenComparing(byId)
-          .reversed();
-    }
-    return sort == ProductSort.NAME
-        ? Comparator.comparing(Candidate::name).thenComparing(byId)
-        : Comparator.comparing((Candidate one) -> one.match.lowestPrice()).thenComparing(byId);
+    Comparator<Candidate> byTime = Comparator.comparing(one -> one.match.product().createdAt());
+    Comparator<Candidate> byPrice = Comparator.comparing(one -> one.match.lowestPrice());
+    return switch (sort) {
+      case NEWEST -> byTime.thenComparing(byId).reversed();
+      case NAME -> Comparator.comparing(Candidate::name).thenComparing(byId);
+      case LOWEST_PRICE -> byPrice.thenComparing(byId);
+      case HIGHEST_PRICE -> byPrice.thenComparing(byId).reversed();
+    };
   }
 
   ProductPage in(Catalog catalog) {

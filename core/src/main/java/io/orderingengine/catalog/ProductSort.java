@@ -14,5 +14,11 @@ public enum ProductSort {
   NAME,
 
   /** By {@linkplain ProductMatch#lowestPrice the lowest matching price}, cheapest first. */
-  LOWEST_PRICE
+  LOWEST_PRICE,
+
+  /**
+   * The reverse of {@link #LOWEST_PRICE}: most expensive first, by the "from" price that a list
+   * shows for each product.
+   */
+  HIGHEST_PRICE
 }

@@ -1,8 +1,6 @@
 package io.orderingengine.catalog;
 
-import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.support.Require;
-import io.orderingengine.support.Truncate;
 import io.orderingengine.value.SearchText;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -15,38 +13,39 @@ final class SearchWords {
   private static final int MAX_WORD_LENGTH = 64;
 
   /**
-   * Matches a space or an invisible character, and the Hangul vowels, final consonants and kana
-   * voicing marks at the start of a word. Like an accent, such a character belongs to a preceding
-   * letter.
+   * Matches a space, a comma or an invisible character, and the Hangul vowels, final consonants and
+   * kana voicing marks at the start of a word. Like an accent, such a character belongs to a
+   * preceding letter.
    */
   private static final Pattern SEPARATOR =
-      Pattern.compile("[\\p{javaWhitespace}\\p{Cf}][\\u1160-\\u11FF\\u3099\\u309A]*");
+      Pattern.compile("[\\p{javaWhitespace}\\p{Cf},、][\\u1160-\\u11FF\\u3099\\u309A]*");
 
   private SearchWords() {}
 
   static List<String> of(String text) {
-    if (Require.present("text", text).isBlank()) {
-      return List.of();
-    }
-    List<String> words =
-        SEPARATOR
-            .splitAsStream(" " + SearchText.foldName(Require.text("text", text, Require.TEXT)))
-            .filter(word -> !word.isEmpty())
-            .distinct()
-            .toList();
-    if (words.size() > MAX_WORDS) {
-      throw new InvalidArgumentException(
-          "text", text, "must have at most " + MAX_WORDS + " words, but has " + words.size());
-    }
-    words.forEach(word -> requireShort(word, text));
-    return words;
+    String folded = SearchText.foldName(SearchText.trim(Require.present("text", text)));
+    return SEPARATOR
+        .splitAsStream(" " + storable(prefix(folded, Require.TEXT)))
+        .filter(word -> !word.isEmpty())
+        .map(word -> prefix(word, MAX_WORD_LENGTH))
+        .distinct()
+        .limit(MAX_WORDS)
+        .toList();
   }
 
-  private static void requireShort(String word, String text) {
-    if (word.length() > MAX_WORD_LENGTH) {
-      String rule = "must have words of at most %s characters, but has '%s'";
-      throw new InvalidArgumentException(
-          "text", text, rule.formatted(MAX_WORD_LENGTH, Truncate.value(word)));
+  /** Replaces NUL and unpaired surrogates, which no stored text contains, with spaces. */
+  private static String storable(String text) {
+    var storable = new StringBuilder();
+    text.codePoints()
+        .map(each -> each == 0 || Character.getType(each) == Character.SURROGATE ? ' ' : each)
+        .forEach(storable::appendCodePoint);
+    return storable.toString();
+  }
+
+  private static String prefix(String text, int max) {
+    if (text.length() <= max) {
+      return text;
     }
+    return text.substring(0, Character.isHighSurrogate(text.charAt(max - 1)) ? max - 1 : max);
   }
 }

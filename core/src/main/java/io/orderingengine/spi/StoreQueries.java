@@ -130,11 +130,22 @@ public interface StoreQueries {
   /**
    * Returns the query's page of exactly those products that {@link ProductQuery#match} accepts, and
    * their total. Products that tie are ordered by id: descending for the newest first, and
-   * otherwise ascending.
+   * otherwise ascending. The sort is never {@code HIGHEST_PRICE}.
    *
    * <p>The default implementation returns null. The engine then scans {@link #products}.
    */
   default @Nullable ProductSearchRows searchProducts(ProductQuery query) {
+    return null;
+  }
+
+  /**
+   * Like {@link #searchProducts}, for a query that sorts by {@code HIGHEST_PRICE}. Products that
+   * tie are ordered by descending id. The method is separate so that an older store never receives
+   * a sort that it does not implement.
+   *
+   * <p>The default implementation returns null. The engine then scans {@link #products}.
+   */
+  default @Nullable ProductSearchRows searchProductsByHighestPrice(ProductQuery query) {
     return null;
   }
 

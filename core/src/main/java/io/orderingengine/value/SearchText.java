@@ -14,6 +14,8 @@ public final class SearchText {
       Pattern.compile(
           "[\\u1100-\\u11FF\\uAC00-\\uD7A3][\\u1160-\\u11FF]+|[\\u3041-\\u30FE][\\u3099\\u309A]");
 
+  private static final int SOFT_HYPHEN = 0xAD;
+
   private SearchText() {}
 
   /**
@@ -50,15 +52,16 @@ public final class SearchText {
 
   /**
    * Returns the form in which names are compared: in one case, without accents on Latin, Greek and
-   * Cyrillic letters, with {@code ss} for {@code ß}, with composed Hangul and kana, and with plain
-   * apostrophes and spaces.
+   * Cyrillic letters, with {@code ss} for {@code ß}, with composed Hangul and kana, without soft
+   * hyphens, with ASCII for its full-width forms, with {@code x} for {@code ×}, and with plain
+   * apostrophes, quotation marks, hyphens and spaces.
    */
   public static String foldName(String text) {
     var folded = new StringBuilder(text.length());
     composed(text)
         .codePoints()
         .map(SearchText::foldCase)
-        .filter(each -> !isAccent(each))
+        .filter(each -> !isAccent(each) && each != SOFT_HYPHEN)
         .forEach(each -> folded.appendCodePoint(plain(each)));
     return folded.toString().replace("ß", "ss");
   }
@@ -88,9 +91,15 @@ public final class SearchText {
   }
 
   private static int plain(int character) {
+    if (character >= '！' && character <= '～') {
+      return character - '！' + '!';
+    }
     int base = character < BASE_LETTERS.length ? BASE_LETTERS[character] : character;
     return switch (base) {
-      case '’', '‘', 'ʼ', 'ʻ', '´' -> '\'';
+      case '’', '‘', 'ʼ', 'ʻ', '´', '′' -> '\'';
+      case '“', '”', '„', '″' -> '"';
+      case '‐', '‑', '‒', '–', '—', '−' -> '-';
+      case '×' -> 'x';
       case 'ø' -> 'o';
       case 'ł' -> 'l';
       case 'đ' -> 'd';

@@ -17,13 +17,18 @@ import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.ProductRow;
+import io.orderingengine.spi.ProductSearchRows;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.SearchText;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -86,6 +91,14 @@ public abstract class ProductQueryContract extends StoreContract {
           "{:?}",
           "🦉",
           "🦊",
+          "５００ｍＬ",
+          "500ml",
+          "Ｓｓ％［＼",
+          "27”",
+          "27\"",
+          "Ano\u00ADrak",
+          "as\u00ADsa",
+          "2×4–6",
           "Øl");
   private static final List<String> BRANDS = List.of("Acme", "acme", "Acme ", "Bö'lt%");
 
@@ -115,7 +128,8 @@ public abstract class ProductQueryContract extends StoreContract {
               ? NewProduct.named(name)
               : NewProduct.of(any(BRANDS, random), name);
       for (int i = random.nextInt(3); i >= 0; i--) {
-        var option = NewProductOption.of("o" + i, Money.of(random.nextInt(6)), random.nextInt(4));
+        String value = (random.nextBoolean() ? "o" : any(WORDS, random)) + i;
+        var option = NewProductOption.of(value, Money.of(random.nextInt(6)), random.nextInt(4));
         boolean hasSku = random.nextBoolean();
         product = product.option(hasSku ? option.externalId(any(WORDS, random) + skus++) : option);
       }
@@ -142,7 +156,7 @@ public abstract class ProductQueryContract extends StoreContract {
     }
 
     private static boolean has(Product product, ProductOption option, String word) {
-      return Stream.of(product.name(), product.brand(), option.externalId())
+      return Stream.of(product.name(), product.brand(), option.value(), option.externalId())
           .filter(Objects::nonNull)
           .anyMatch(text -> SearchText.foldName(text).contains(SearchText.foldName(word)));
     }
@@ -220,7 +234,8 @@ public abstract class ProductQueryContract extends StoreContract {
               .thenComparing(byId)
               .reversed());
     } else {
-      expected.sort(Comparator.comparing(ProductQueryContract::cheapest).thenComparing(byId));
+      var byPrice = Comparator.comparing(ProductQueryContract::cheapest).thenComparing(byId);
+      expected.sort(sort == ProductSort.LOWEST_PRICE ? byPrice : byPrice.reversed());
     }
     var page = expected.stream().skip((number - 1L) * size).limit(size).toList();
     assertThat(catalog().search(query))
@@ -230,6 +245,80 @@ public abstract class ProductQueryContract extends StoreContract {
 
   private static long cheapest(ProductMatch match) {
     return match.options().stream().mapToLong(one -> one.price().amount()).min().orElseThrow();
+  }
+
+  private ProductPage search(String text) {
+    return catalog().search(ProductQuery.all().containing(text));
+  }
+
+  @Test
+  void wordInAValueSelectsThatOption() {
+    Product anorak = add(NewProduct.named("Anorak").option(size("Blue")).option(size("Red")));
+    for (String text : List.of("blue anorak", "Anorak, Blue", "anorak，blue", "anorak、blue")) {
+      assertThat(search(text).matches())
+          .as(text)
+          .containsExactly(new ProductMatch(anorak, List.of(anorak.option("Blue"))));
+    }
+    assertThat(search("blue red").total()).isZero();
+  }
+
+  @Test
+  void typographicAndPlainCharactersFindEachOther() {
+    List<String> names = List.of("５００ｍＬ 27” Ano\u00ADrak 2×4–6′", "500ml 27\" Anorak 2x4-6'");
+    names.forEach(name -> add(NewProduct.named(name, Money.of(1), 1)));
+    assertThat(String.join(" ", names).split(" ", -1))
+        .allSatisfy(word -> assertThat(search(word).total()).isEqualTo(2));
+  }
+
+  @Test
+  void anyTextIsAcceptedAndItsFirstWordsCount() {
+    String title = IntStream.range(0, 16).mapToObj(i -> "w" + i).collect(Collectors.joining(" "));
+    Product product = add(NewProduct.named(title, Money.of(1), 1));
+    assertThat(search(title + " unknown".repeat(100)).products()).containsExactly(product);
+    assertThat(search(title + "unknown").products()).isEmpty();
+
+    ProductQuery all = ProductQuery.all();
+    assertThat(all.containing("x".repeat(65)).words()).containsExactly("x".repeat(64));
+    assertThat(all.containing("x".repeat(63) + "🦉").words()).containsExactly("x".repeat(63));
+    assertThat(all.containing("x ".repeat(127) + "yz").words()).containsExactly("x", "y");
+    assertThat(all.containing("a\0b\uD83E🦉").words()).containsExactly("a", "b", "🦉");
+  }
+
+  private void assertHighestPriceFirst(Catalog catalog) {
+    Product cheap = add(NewProduct.named("Cup").option(size("S")).option("L", Money.of(9), 1));
+    Product expensive = add(NewProduct.named("Pot", Money.of(5), 1));
+    Product medium = add(NewProduct.named("Mug", Money.of(3), 1));
+    assertThat(catalog.search(ProductQuery.all().sortedBy(ProductSort.HIGHEST_PRICE)).products())
+        .containsExactly(expensive, medium, cheap);
+  }
+
+  @Test
+  void highestPriceSortsByTheShownPrice() {
+    assertHighestPriceFirst(catalog());
+  }
+
+  @Test
+  void olderProductSearchDoesNotAnswerHighestPrice() {
+    InvocationHandler alwaysNewest =
+        (proxy, method, arguments) ->
+            method.getName().equals("searchProducts")
+                ? new ProductSearchRows(store.queries().products(new Keyset(true, null, 20)), 3)
+                : method.invoke(store.queries(), arguments);
+    OrderingStore older =
+        new ForwardingStore(store) {
+          @Override
+          public StoreQueries queries() {
+            Class<?>[] types = {StoreQueries.class};
+            return (StoreQueries)
+                Proxy.newProxyInstance(types[0].getClassLoader(), types, alwaysNewest);
+          }
+
+          @Override
+          public void close() {}
+        };
+    try (OrderingEngine other = engine(older, clock)) {
+      assertHighestPriceFirst(other.catalog());
+    }
   }
 
   @Test
@@ -282,10 +371,6 @@ public abstract class ProductQueryContract extends StoreContract {
   @Test
   void sizesAreBounded() {
     ProductQuery all = ProductQuery.all();
-    String words = IntStream.range(0, 17).mapToObj(i -> "w" + i).collect(Collectors.joining(" "));
-    assertBadArgument(() -> all.containing(words), "text", "16 words");
-    assertBadArgument(() -> all.containing("x".repeat(65)), "text", "64 characters");
-    assertBadArgument(() -> all.containing("x ".repeat(128)), "text", "255 characters");
     assertBadArgument(
         () -> all.among(Collections.nCopies(10_001, ProductId.of(1))), "ids", "10000");
     assertBadArgument(() -> all.page(0, 1), "number", "from 1");

@@ -5,6 +5,7 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductMatch;
 import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductRow;
@@ -45,7 +46,12 @@ public final class ProductReader {
 
   /** Returns the matches, or nothing if the store has no product search. */
   public Optional<ProductPage> search(ProductQuery query) {
-    return gateway.find(queries -> queries.searchProducts(query), rows -> productPage(query, rows));
+    return gateway.find(
+        queries ->
+            query.sort() == ProductSort.HIGHEST_PRICE
+                ? queries.searchProductsByHighestPrice(query)
+                : queries.searchProducts(query),
+        rows -> productPage(query, rows));
   }
 
   private static ProductPage productPage(ProductQuery query, ProductSearchRows rows) {

@@ -12,51 +12,38 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SQL of a {@link ProductQuery}, on the products {@code t} and their options {@code o}. Each
- * joined row is one option, so all conditions hold for the same option. Only ids and sort keys are
- * sorted; the caller joins the rows of one page.
+ * The SQL of a {@link ProductQuery}, on the products {@code t} and their options {@code o}. All
+ * conditions on options are in one WHERE clause, so they hold for the same option. Only ids and
+ * sort keys are sorted; the caller joins the rows of one page.
  */
 final class ProductSearchSql {
   /** The text in which words are found. A word has no space, so it never spans two columns. */
-  private static final String TEXT = "CONCAT_WS(' ', t.name, t.brand, o.external_id)";
+  private static final String TEXT =
+      "CONCAT_WS(' ', t.name, t.brand, o.option_value, o.external_id)";
 
   private final ProductQuery query;
   private final SqlSyntax syntax;
-  private final List<String> conditions = new ArrayList<>();
+  private final List<String> productConditions = new ArrayList<>();
+  private final List<String> optionConditions = new ArrayList<>();
+
+  /** The values of the product conditions, followed by the values of the option conditions. */
   private final List<Object> arguments = new ArrayList<>();
-  private final boolean joinsOptions;
+
   private final String products;
   private final String options;
 
   ProductSearchSql(ProductQuery query, SelectRunner runner) {
     this.query = query;
     syntax = runner.syntax;
-    addOptionConditions();
-    joinsOptions = !conditions.isEmpty() || query.sort() == ProductSort.LOWEST_PRICE;
     addProductConditions();
+    addOptionConditions();
     products = runner.name(Table.PRODUCTS) + " AS t";
     options = runner.name(Table.PRODUCT_OPTIONS) + " AS o";
   }
 
-  private String where() {
-    return " WHERE "
-        + (conditions.isEmpty() ? "1 = 1" : String.join(" AND ", conditions))
-        + syntax.noCacheCondition();
-  }
-
-  private String fromJoin() {
-    return " FROM " + products + " JOIN " + options + " ON o.product_id = t.id" + where();
-  }
-
-  /** Omits imported products that have no options. MySQL would turn EXISTS into a full join. */
-  private String fromProducts() {
-    return " FROM %s%s AND (SELECT MIN(o.id) FROM %s WHERE o.product_id = t.id) IS NOT NULL"
-        .formatted(products, where(), options);
-  }
-
   private void addOptionConditions() {
     if (query.isOnlyForSale()) {
-      conditions.add("o.on_sale = TRUE");
+      optionConditions.add("o.on_sale = TRUE");
     }
     add("o.price >= ?", amount(query.minPrice()));
     add("o.price <= ?", amount(query.maxPrice()));
@@ -68,15 +55,14 @@ final class ProductSearchSql {
   private void addProductConditions() {
     String brand = query.brand();
     if (brand != null) {
-      add("t.brand = " + syntax.stringPlaceholder(), syntax.toParameter(brand));
+      productConditions.add("t.brand = " + syntax.stringPlaceholder());
+      arguments.add(syntax.toParameter(brand));
     }
     List<ProductId> ids = query.ids();
     if (ids != null && ids.isEmpty()) {
-      conditions.add("1 = 0");
+      productConditions.add("1 = 0");
     } else if (ids != null) {
-      RowSelection among = RowSelection.byIds(RowIds.of(ids, ProductId::value));
-      conditions.add(among.where());
-      arguments.addAll(among.arguments().subList(0, among.arguments().size() - 1));
+      productConditions.add(RowSelection.idIn(RowIds.of(ids, ProductId::value), arguments));
     }
   }
 
@@ -86,7 +72,7 @@ final class ProductSearchSql {
 
   private void add(String condition, @Nullable Object argument) {
     if (argument != null) {
-      conditions.add(condition);
+      optionConditions.add(condition);
       arguments.add(argument);
     }
   }
@@ -106,58 +92,93 @@ final class ProductSearchSql {
     return (query.pageNumber() - 1L) * query.pageSize();
   }
 
-  /**
-   * Returns a SELECT of the page's {@code id}, {@code sort_key} and {@code total}. Without options,
-   * the total is a subquery, so that the page can stop early in an index.
-   */
+  /** Returns a SELECT of the page's {@code id}, {@code sort_key} and {@code total}. */
   String page() {
-    String total = joinsOptions ? "COUNT(*) OVER ()" : "(" + count() + ")";
-    return "SELECT t.id, "
-        + sortKey()
-        + " AS sort_key, "
-        + total
-        + " AS total"
-        + (joinsOptions ? fromJoin() + groupBy() : fromProducts())
-        + orderBy("sort_key", "t.id")
-        + syntax.pageClause(offset(), query.pageSize());
+    String matches =
+        switch (query.sort()) {
+          case NEWEST -> stopsEarly() ? indexScan() : semiJoin("t.created_at");
+          case NAME -> semiJoin(syntax.inAlphabeticalOrder("t.name"));
+          case LOWEST_PRICE, HIGHEST_PRICE -> groupedOptions();
+        };
+    return matches + orderBy("sort_key", "id") + syntax.pageClause(offset(), query.pageSize());
   }
 
   List<Object> pageArguments() {
     List<Object> all = new ArrayList<>(arguments);
-    if (!joinsOptions) {
+    if (stopsEarly()) {
       all.addAll(arguments);
     }
-
     return all;
   }
 
+  /** Returns whether an index has the order, and most options are likely to match. */
+  private boolean stopsEarly() {
+    return query.sort() == ProductSort.NEWEST
+        && query.words().isEmpty()
+        && query.minPrice() == null
+        && query.maxPrice() == null
+        && query.maxStock() == null;
+  }
+
+  /**
+   * Counts in a subquery, so that the scan ends when the page is full. MySQL would turn EXISTS into
+   * a full join.
+   */
+  private String indexScan() {
+    return "SELECT t.id, t.created_at AS sort_key, (%s) AS total%s AND (SELECT MIN(o.id)%s) IS NOT NULL"
+        .formatted(count(), fromProducts(), fromOptionsOfProduct());
+  }
+
+  /** Avoids grouping by name, which MariaDB does on disk. */
+  private String semiJoin(String sortKey) {
+    return "SELECT t.id, %s AS sort_key, COUNT(*) OVER () AS total%s AND EXISTS (SELECT 1%s)"
+        .formatted(sortKey, fromProducts(), fromOptionsOfProduct());
+  }
+
+  private String groupedOptions() {
+    return "SELECT o.product_id AS id, MIN(o.price) AS sort_key, COUNT(*) OVER () AS total"
+        + fromOptions()
+        + " GROUP BY o.product_id";
+  }
+
   String count() {
-    return "SELECT COUNT(DISTINCT o.product_id)"
-        + (conditions.isEmpty() ? " FROM " + options + where() : fromJoin());
+    return "SELECT COUNT(DISTINCT o.product_id)" + fromOptions();
   }
 
   List<Object> countArguments() {
     return arguments;
   }
 
-  private String sortKey() {
-    return switch (query.sort()) {
-      case NEWEST -> "t.created_at";
-      case NAME -> syntax.inAlphabeticalOrder("t.name");
-      case LOWEST_PRICE -> "MIN(o.price)";
-    };
+  private String fromProducts() {
+    return " FROM " + products + whereProductMatches();
   }
 
-  private String groupBy() {
-    return switch (query.sort()) {
-      case NEWEST -> " GROUP BY t.id, t.created_at";
-      case NAME -> " GROUP BY t.id, t.name";
-      case LOWEST_PRICE -> " GROUP BY t.id";
-    };
+  private String fromOptionsOfProduct() {
+    return " FROM " + options + " WHERE o.product_id = t.id" + and(optionConditions);
+  }
+
+  /** Joins the products only if a condition reads them. */
+  private String fromOptions() {
+    boolean readsProducts = !productConditions.isEmpty() || !query.words().isEmpty();
+    String tables =
+        readsProducts ? products + " JOIN " + options + " ON o.product_id = t.id" : options;
+    return " FROM " + tables + whereProductMatches() + and(optionConditions);
+  }
+
+  private String whereProductMatches() {
+    return " WHERE 1 = 1" + syntax.noCacheCondition() + and(productConditions);
+  }
+
+  private static String and(List<String> conditions) {
+    return conditions.isEmpty() ? "" : " AND " + String.join(" AND ", conditions);
   }
 
   String orderBy(String sortKey, String id) {
-    String direction = query.sort() == ProductSort.NEWEST ? " DESC" : "";
+    String direction =
+        switch (query.sort()) {
+          case NEWEST, HIGHEST_PRICE -> " DESC";
+          case NAME, LOWEST_PRICE -> "";
+        };
     return " ORDER BY " + sortKey + direction + ", " + id + direction;
   }
 }

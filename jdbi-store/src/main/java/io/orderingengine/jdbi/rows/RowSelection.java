@@ -52,19 +52,24 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
     return new RowSelection("t.id = ?", List.of("id"), List.of(id, 1));
   }
 
-  /**
-   * Selects the rows with the given ids. The list is padded to a power of two by repeating the last
-   * id, so that statement caches see few distinct SQL texts.
-   */
   static RowSelection byIds(RowIds ids) {
-    int marks = Integer.highestOneBit(2 * ids.size() - 1);
     List<Object> arguments = new ArrayList<>();
+    String in = idIn(ids, arguments);
+    arguments.add(ids.size());
+    return new RowSelection(in, List.of("id"), arguments);
+  }
+
+  /**
+   * Returns the condition for the given ids, and appends its values to {@code arguments}. The list
+   * is padded to a power of two by repeating the last id, so that statement caches see few distinct
+   * SQL texts.
+   */
+  static String idIn(RowIds ids, List<Object> arguments) {
+    int marks = Integer.highestOneBit(2 * ids.size() - 1);
     for (int i = 0; i < marks; i++) {
       arguments.add(ids.get(Math.min(i, ids.size() - 1)));
     }
-    arguments.add(ids.size());
-    String in = "t.id IN (?" + ", ?".repeat(marks - 1) + ")";
-    return new RowSelection(in, List.of("id"), arguments);
+    return "t.id IN (?" + ", ?".repeat(marks - 1) + ")";
   }
 
   static RowSelection chunk(long afterId, int limit) {

@@ -196,6 +196,11 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   @Override
+  public ProductSearchRows searchProductsByHighestPrice(ProductQuery query) {
+    return searchProducts(query);
+  }
+
+  @Override
   public List<CouponRow> coupons(Keyset keyset) {
     return rows(Table.COUPONS, RowSelection.page(keyset));
   }

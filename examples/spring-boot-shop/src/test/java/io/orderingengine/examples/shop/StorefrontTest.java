@@ -100,7 +100,9 @@ final class StorefrontTest {
     assertThat(first.html()).contains("\"/store?q=CAFE%20cup&amp;sort=LOWEST_PRICE&amp;page=2\"");
     assertThat(browser.get("/store?q=%25").text()).contains("No products found.");
     assertThat(browser.get("/store?page=0").text()).contains("Page 1 of");
-    assertThat(browser.get("/store?q=" + "x".repeat(300)).text()).contains("too long");
+    assertThat(browser.get("/store?q=" + "x".repeat(300)).text()).contains("No products found.");
+    assertThat(browser.get("/store?q=CAFE+cup&sort=HIGHEST_PRICE").text())
+        .containsSubsequence("cup 1", "cup 8", "Page 1 of 2");
   }
 
   @Test

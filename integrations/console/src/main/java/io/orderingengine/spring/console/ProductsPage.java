@@ -6,7 +6,6 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
-import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the products by name, with a search by name, brand or SKU. */
+/** Lists the products by name, with a search by name, brand, option or SKU. */
 record ProductsPage(OrderingEngine engine, PageReadLimiter reads) implements ConsolePage {
   private static final int PAGE_SIZE = 50;
   private static final int MAX_PAGES = 1_000_000;
@@ -26,13 +25,10 @@ record ProductsPage(OrderingEngine engine, PageReadLimiter reads) implements Con
     return reads.read(() -> list(context), PageReadLimiter.SCAN_TIMEOUT, context);
   }
 
-  /** Returns the query for a search text. A text beyond the query's limits matches nothing. */
+  /** Returns the query for a search text. A text of only separators matches nothing. */
   static ProductQuery containing(String text) {
-    try {
-      return ProductQuery.all().containing(String.join(" ", NameSearch.of(text).words()));
-    } catch (InvalidArgumentException tooLong) {
-      return ProductQuery.all().among(List.of());
-    }
+    ProductQuery query = ProductQuery.all().containing(text);
+    return query.words().isEmpty() && !text.isBlank() ? query.among(List.of()) : query;
   }
 
   private Html list(PageContext context) {
