@@ -5,6 +5,7 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.SearchText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,12 +16,13 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 /**
- * The catalog's queries as one hand-written SELECT each, for PostgreSQL and MySQL. The search
- * ignores case but not accents, which the seed data does not have. Like the engine, the queries
- * omit products without options.
+ * The catalog's queries as one hand-written SELECT each, for PostgreSQL and MySQL. The lists have
+ * the products for sale. Like the engine, the search ignores case and accents.
  */
 final class JdbcCatalog {
   private static final String COLUMNS =
@@ -37,28 +39,26 @@ final class JdbcCatalog {
 
   private static final String NEWEST =
       """
-      SELECT (SELECT COUNT(DISTINCT product_id) FROM ordering_product_details), %s
+      SELECT (SELECT COUNT(DISTINCT product_id) FROM ordering_product_details WHERE on_sale), %s
       FROM (SELECT * FROM ordering_product t
-            WHERE (SELECT MIN(id) FROM ordering_product_details WHERE product_id = t.id) IS NOT NULL
+            WHERE (SELECT MIN(id) FROM ordering_product_details
+                   WHERE product_id = t.id AND on_sale) IS NOT NULL
             ORDER BY created_at DESC, id DESC LIMIT 20) p
       JOIN ordering_product_details d ON d.product_id = p.id
       ORDER BY p.created_at DESC, p.id DESC, d.id"""
           .formatted(COLUMNS);
 
   private static final String CHEAPEST =
-      """
-      SELECT m.total, %s
-      FROM (SELECT t.id, MIN(o.price) AS price, COUNT(*) OVER () AS total
-            FROM ordering_product t JOIN ordering_product_details o ON o.product_id = t.id
-            WHERE o.on_sale AND (%s)
-            GROUP BY t.id ORDER BY price, t.id LIMIT 20) m
-      JOIN ordering_product p ON p.id = m.id
-      JOIN ordering_product_details d ON d.product_id = m.id
-      ORDER BY m.price, m.id, d.id""";
+      page(
+          """
+          SELECT product_id AS id, MIN(price) AS sort_key, COUNT(*) OVER () AS total
+          FROM ordering_product_details WHERE on_sale GROUP BY product_id""");
+
+  private static final String MUG =
+      String.join(formsOf("") + "*", formsOf("m"), formsOf("u"), formsOf("g"));
 
   private final DataSource pool;
   private final boolean isPostgreSql;
-  private final String cheapest;
 
   /** A page of products, and the number of matches on all pages. */
   record Found(List<Product> products, long total) {}
@@ -66,12 +66,23 @@ final class JdbcCatalog {
   JdbcCatalog(DataSource pool, boolean isPostgreSql) {
     this.pool = pool;
     this.isPostgreSql = isPostgreSql;
-    cheapest =
-        CHEAPEST.formatted(
-            COLUMNS,
-            isPostgreSql
-                ? "t.name ILIKE ? OR t.brand ILIKE ? OR o.external_id ILIKE ?"
-                : "LOWER(t.name) LIKE ? OR LOWER(t.brand) LIKE ? OR LOWER(o.external_id) LIKE ?");
+  }
+
+  /** Returns the character class of a folded letter, or of the accents for an empty text. */
+  private static String formsOf(String letter) {
+    return IntStream.rangeClosed(0, Character.MAX_VALUE)
+        .mapToObj(Character::toString)
+        .filter(form -> SearchText.foldName(form).equals(letter))
+        .collect(Collectors.joining("", "[", "]"));
+  }
+
+  private static String page(String matches) {
+    return """
+        SELECT m.total, %s FROM (%s ORDER BY sort_key, id LIMIT 20) m
+        JOIN ordering_product p ON p.id = m.id
+        JOIN ordering_product_details d ON d.product_id = m.id
+        ORDER BY m.sort_key, m.id, d.id"""
+        .formatted(COLUMNS, matches);
   }
 
   Product find(long id) throws SQLException {
@@ -82,9 +93,33 @@ final class JdbcCatalog {
     return select(NEWEST);
   }
 
-  Found cheapestForSale(String word) throws SQLException {
-    String pattern = "%" + word + "%";
-    return select(cheapest, pattern, pattern, pattern);
+  Found byName() throws SQLException {
+    String matches =
+        """
+        SELECT t.id, %s AS sort_key, COUNT(*) OVER () AS total FROM ordering_product t
+        WHERE t.id IN (SELECT product_id FROM ordering_product_details WHERE on_sale)"""
+            .formatted(isPostgreSql ? "LOWER(t.name)" : "t.name COLLATE utf8mb4_unicode_520_ci");
+    return select(page(matches));
+  }
+
+  Found cheapest() throws SQLException {
+    return select(CHEAPEST);
+  }
+
+  /**
+   * Matches each name once. The LIMIT keeps the planner from merging the subquery into the join.
+   */
+  Found cheapestMugs() throws SQLException {
+    String matches =
+        """
+        SELECT t.id, MIN(o.price) AS sort_key, COUNT(*) OVER () AS total
+        FROM (SELECT id, CONCAT_WS(' ', name, brand) %1$s ? AS named
+              FROM ordering_product LIMIT 1000000000) t
+        JOIN ordering_product_details o ON o.product_id = t.id
+        WHERE o.on_sale AND (t.named OR CONCAT_WS(' ', o.option_value, o.external_id) %1$s ?)
+        GROUP BY t.id"""
+            .formatted(isPostgreSql ? "~" : "REGEXP");
+    return select(page(matches), MUG, MUG);
   }
 
   private Found select(String sql, Object... arguments) throws SQLException {
