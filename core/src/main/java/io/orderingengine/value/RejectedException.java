@@ -1,5 +1,7 @@
 package io.orderingengine.value;
 
+import io.orderingengine.support.Require;
+
 /**
  * Thrown by {@link Outcome#orElseThrow()} if the command was rejected. The stack trace points to
  * the {@code orElseThrow} call, because a rejection itself captures no stack trace.
@@ -9,8 +11,12 @@ public final class RejectedException extends RuntimeException {
 
   private final transient Rejection reason;
 
-  RejectedException(Rejection reason) {
-    super(reason.code() + ": " + reason.message());
+  /**
+   * Creates an exception for a rejection that the application has detected, such as {@code
+   * OrderNotFound} after an empty {@code find}.
+   */
+  public RejectedException(Rejection reason) {
+    super(Require.present("reason", reason).code() + ": " + reason.message());
     this.reason = reason;
   }
 

@@ -18,4 +18,18 @@ public final class EngineJackson2Module extends SimpleModule {
     JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
     JacksonMixIns.REJECTIONS.forEach(this::setMixInAnnotation);
   }
+
+  private EngineJackson2Module(String name) {
+    super(name); // Jackson keeps only one module per name
+    JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
+    JacksonMixIns.DERIVED_FIELDS.forEach(this::setMixInAnnotation);
+  }
+
+  /**
+   * Returns a module that also writes calculated amounts, such as a refund line's {@code amount},
+   * and ignores them on reading. See docs/integrations/json.md#derived-fields.
+   */
+  public static EngineJackson2Module withDerivedFields() {
+    return new EngineJackson2Module("ordering-engine-derived-fields");
+  }
 }

@@ -2,6 +2,7 @@ package io.orderingengine.jackson;
 
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
@@ -21,6 +22,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
+import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.Reports;
@@ -199,5 +201,30 @@ final class EngineJacksonModulesTest {
       assertThat(roundTrip(coupons.stopIssuing(id).orElseThrow()))
           .noneMatch(json -> json.contains("toppedIssuing"));
     }
+  }
+
+  @Test
+  void derivedFieldsAreOptInBecauseStrictReadersFailOnThem() throws Exception {
+    Object line = JsonSamples.of(RefundLine.class);
+    assertThat(roundTrip(line)).noneMatch(json -> json.contains("amount"));
+    String derived =
+        new ObjectMapper()
+            .registerModules(new EngineJackson2Module(), EngineJackson2Module.withDerivedFields())
+            .writeValueAsString(line);
+    assertThatThrownBy(() -> jackson2.readValue(derived, RefundLine.class))
+        .hasMessageContaining("Unrecognized field \"amount\"");
+  }
+
+  @Test
+  void checkoutIsNeitherWrittenNorRead() {
+    Checkout cart = Checkout.byVisitor().item(ProductOptionId.of(7), 1);
+    String request = "{\"fields\": {\"discount\": 5}, \"discount\": 5}";
+    assertThat(jackson3.writeValueAsString(cart)).isEqualTo("{}");
+    assertThatThrownBy(() -> jackson2.writeValueAsString(cart))
+        .hasMessageContaining("No serializer");
+    assertThatThrownBy(() -> jackson2.readValue(request, Checkout.class))
+        .hasMessageContaining("Cannot construct");
+    assertThatThrownBy(() -> jackson3.readValue(request, Checkout.class))
+        .hasMessageContaining("Cannot construct");
   }
 }

@@ -8,8 +8,12 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategy;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orderingengine.event.DelayedEvents;
+import io.orderingengine.jackson.internal.JacksonMixIns;
+import io.orderingengine.value.Money;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,31 +22,39 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests every data type of the API with both Jackson versions and the usual naming strategies. */
 final class NamingStrategiesTest {
-  private static final List<Naming> NAMINGS =
-      List.of(
-          new Naming("[a-zA-Z]+", "setAside", jackson2(null), jackson3(null)),
-          new Naming(
-              "[a-z_]+",
-              "set_aside",
-              jackson2(PropertyNamingStrategies.SNAKE_CASE),
-              jackson3(tools.jackson.databind.PropertyNamingStrategies.SNAKE_CASE)),
-          new Naming(
-              "[a-z-]+",
-              "set-aside",
-              jackson2(PropertyNamingStrategies.KEBAB_CASE),
-              jackson3(tools.jackson.databind.PropertyNamingStrategies.KEBAB_CASE)));
+  private static final List<Naming> NAMINGS = namings(false);
+  private static final List<Naming> WITH_DERIVED_FIELDS = namings(true);
+
+  private static List<Naming> namings(boolean derived) {
+    return List.of(
+        new Naming("[a-zA-Z]+", "setAside", jackson2(null, derived), jackson3(null, derived)),
+        new Naming(
+            "[a-z_]+",
+            "set_aside",
+            jackson2(PropertyNamingStrategies.SNAKE_CASE, derived),
+            jackson3(tools.jackson.databind.PropertyNamingStrategies.SNAKE_CASE, derived)),
+        new Naming(
+            "[a-z-]+",
+            "set-aside",
+            jackson2(PropertyNamingStrategies.KEBAB_CASE, derived),
+            jackson3(tools.jackson.databind.PropertyNamingStrategies.KEBAB_CASE, derived)));
+  }
 
   private record Naming(String pattern, String setAside, ObjectMapper two, JsonMapper three) {}
 
-  private static ObjectMapper jackson2(PropertyNamingStrategy naming) {
+  private static ObjectMapper jackson2(PropertyNamingStrategy naming, boolean derived) {
     return new ObjectMapper()
-        .registerModules(new EngineJackson2Module(), new JavaTimeModule(), new Jdk8Module())
+        .registerModules(
+            derived ? EngineJackson2Module.withDerivedFields() : new EngineJackson2Module(),
+            new JavaTimeModule(),
+            new Jdk8Module())
         .setPropertyNamingStrategy(naming);
   }
 
-  private static JsonMapper jackson3(tools.jackson.databind.PropertyNamingStrategy naming) {
+  private static JsonMapper jackson3(
+      tools.jackson.databind.PropertyNamingStrategy naming, boolean derived) {
     return JsonMapper.builder()
-        .addModule(new EngineJackson3Module())
+        .addModule(derived ? EngineJackson3Module.withDerivedFields() : new EngineJackson3Module())
         .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .propertyNamingStrategy(naming)
         .build();
@@ -52,7 +64,7 @@ final class NamingStrategiesTest {
   @MethodSource("io.orderingengine.jackson.JsonSamples#types")
   void bothVersionsReadWhatEitherWrites(Class<?> type) throws Exception {
     Object value = JsonSamples.of(type);
-    for (Naming naming : NAMINGS) {
+    for (Naming naming : Stream.concat(NAMINGS.stream(), WITH_DERIVED_FIELDS.stream()).toList()) {
       for (String json :
           List.of(
               naming.two().writeValueAsString(value), naming.three().writeValueAsString(value))) {
@@ -76,6 +88,24 @@ final class NamingStrategiesTest {
               naming.two().convertValue(value, Map.class),
               naming.three().convertValue(value, Map.class));
       assertThat(written).allMatch(json -> json.size() == 8 && json.containsKey(naming.setAside()));
+    }
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.orderingengine.jackson.JsonSamples#types")
+  void derivedFieldsIncludeEveryAmount(Class<?> type) throws Exception {
+    Object value = JsonSamples.of(type);
+    Naming naming = WITH_DERIVED_FIELDS.get(0);
+    for (Method method : type.getMethods()) {
+      boolean isAmount = method.getReturnType() == Money.class && method.getParameterCount() == 0;
+      if (isAmount && JacksonMixIns.scalar(type) == null) {
+        long amount = ((Money) method.invoke(value)).amount();
+        assertThat(
+                List.of(
+                    naming.two().writeValueAsString(value),
+                    naming.three().writeValueAsString(value)))
+            .allMatch(json -> json.contains("\"%s\":%s".formatted(method.getName(), amount)));
+      }
     }
   }
 }

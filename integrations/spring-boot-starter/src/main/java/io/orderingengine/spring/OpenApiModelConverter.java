@@ -1,6 +1,7 @@
 package io.orderingengine.spring;
 
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.NamingBase;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.orderingengine.jackson.internal.JacksonMixIns;
 import io.orderingengine.value.Money;
@@ -14,6 +15,7 @@ import io.swagger.v3.core.jackson.ModelResolver;
 import io.swagger.v3.oas.models.media.BooleanSchema;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
+import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,9 +36,18 @@ final class OpenApiModelConverter implements ModelConverter {
           Money.class, "An amount in minor units, such as cents.",
           PageRequest.class, "A page token: n20 is the newest 20 items, and o20 the oldest 20.");
 
+  private final boolean hasDerivedFields;
+
+  OpenApiModelConverter(boolean hasDerivedFields) {
+    this.hasDerivedFields = hasDerivedFields;
+  }
+
   static boolean isEngineType(Class<?> type) {
     return type.getName().startsWith("io.orderingengine.")
-        && (type.isRecord() || type == Outcome.class || type == Rejection.class);
+        && (type.isRecord()
+            || JacksonMixIns.MIX_INS.containsKey(type)
+            || type == Outcome.class
+            || type == Rejection.class);
   }
 
   static boolean isScalar(Class<?> type) {
@@ -75,11 +86,13 @@ final class OpenApiModelConverter implements ModelConverter {
     chain.forEachRemaining(converters::add);
     converters.stream()
         .filter(ModelResolver.class::isInstance)
+        .map(ModelResolver.class::cast)
         .findFirst()
         .ifPresent(
             resolver ->
                 converters.add(
-                    converters.indexOf(resolver), new EngineTypeConverter(resolver.isOpenapi31())));
+                    converters.indexOf(resolver),
+                    new EngineTypeConverter(resolver, hasDerivedFields)));
     return next(type, context, converters.iterator());
   }
 
@@ -96,7 +109,8 @@ final class OpenApiModelConverter implements ModelConverter {
    * The converter that is inserted directly before Swagger's resolver. Handles the engine types
    * that the application's converters have not handled.
    */
-  private record EngineTypeConverter(boolean is31) implements ModelConverter {
+  private record EngineTypeConverter(ModelResolver resolver, boolean hasDerivedFields)
+      implements ModelConverter {
     @Override
     public @Nullable Schema<?> resolve(
         AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> chain) {
@@ -112,13 +126,51 @@ final class OpenApiModelConverter implements ModelConverter {
         return outcome(java.containedTypeOrUnknown(0), context);
       }
       if (java.hasRawClass(Rejection.class)) {
-        return rejection();
+        return addProperties(Rejection.class, rejection(), context);
       }
       Schema<?> schema = next(type, context, chain);
-      if (schema != null && java.getRawClass().isRecord()) {
-        new OpenApiRecordCustomizer(is31).complete(java.getRawClass(), definition(schema, context));
+      if (schema == null) {
+        return null;
+      }
+      Schema<?> definition =
+          addProperties(java.getRawClass(), definition(schema, context), context);
+      if (java.getRawClass().isRecord()) {
+        new OpenApiRecordCustomizer(resolver.isOpenapi31())
+            .complete(java.getRawClass(), definition);
+      } else if (type.isResolveAsRef()
+          && schema.getName() != null
+          && context.getDefinedModels().containsKey(schema.getName())) {
+        // In OpenAPI 3.1, the resolver inlines a class in which it has found no properties.
+        return new Schema<>().$ref(schema.getName());
       }
       return schema;
+    }
+
+    /** Adds the properties that only the mix-ins declare, unless the schema already has them. */
+    private Schema<?> addProperties(
+        Class<?> type, Schema<?> schema, ModelConverterContext context) {
+      for (Method accessor : JacksonMixIns.addedProperties(type, hasDerivedFields)) {
+        String name = jsonName(accessor.getName());
+        if (schema.getProperties() == null || !schema.getProperties().containsKey(name)) {
+          var property =
+              new AnnotatedType(accessor.getGenericReturnType())
+                  .ctxAnnotations(accessor.getAnnotations())
+                  .schemaProperty(true)
+                  .propertyName(name)
+                  .resolveAsRef(true);
+          schema.addProperty(name, context.resolve(property));
+          schema.addRequiredItem(name);
+          schema.setType("object");
+          schema.addType("object");
+        }
+      }
+      return schema;
+    }
+
+    private String jsonName(String name) {
+      return resolver.objectMapper().getPropertyNamingStrategy() instanceof NamingBase naming
+          ? naming.translate(name)
+          : name;
     }
 
     /**
@@ -159,11 +211,11 @@ final class OpenApiModelConverter implements ModelConverter {
      * Returns the schema of a serialized {@code Outcome}. Used where {@link ProblemResponses} does
      * not unwrap the outcome.
      */
-    private static Schema<?> outcome(JavaType value, ModelConverterContext context) {
+    private Schema<?> outcome(JavaType value, ModelConverterContext context) {
       Schema<?> schema = new ObjectSchema().addRequiredItem("accepted");
       schema.addProperty("accepted", new BooleanSchema());
       schema.addProperty("value", context.resolve(new AnnotatedType(value).resolveAsRef(true)));
-      schema.addProperty("reason", rejection());
+      schema.addProperty("reason", addProperties(Rejection.class, rejection(), context));
       return schema;
     }
 

@@ -46,6 +46,8 @@ import org.springframework.util.unit.DataSize;
  *     deleted.
  * @param problemDetails Whether the engine's rejections and exceptions are returned as problem
  *     details (RFC 9457).
+ * @param jsonDerivedFields Whether JSON has each rejection's code and message, and calculated
+ *     amounts such as a refund line's amount.
  * @param maxCartSize Maximum size of a request body that contains checkout items, on Spring MVC.
  */
 @ConfigurationProperties("ordering-engine")
@@ -70,6 +72,7 @@ record OrderingEngineProperties(
     @DefaultValue("true") boolean jobs,
     @DurationUnit(SECONDS) @Nullable Duration forgetKeysAfter,
     @DefaultValue("true") boolean problemDetails,
+    @DefaultValue("false") boolean jsonDerivedFields,
     @DefaultValue("1MB") DataSize maxCartSize) {
   OrderingEngineProperties {
     if (forgetKeysAfter != null && forgetKeysAfter.compareTo(Duration.ZERO) <= 0) {

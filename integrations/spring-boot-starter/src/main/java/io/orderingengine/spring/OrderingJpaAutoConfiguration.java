@@ -8,7 +8,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
 
-/** Coordinates the engine's tables with Hibernate's schema management. */
+/** Coordinates the engine's tables with Hibernate's schema management, and checks its mapping. */
 @AutoConfiguration(after = OrderingEngineAutoConfiguration.class)
 @ConditionalOnClass({AbstractEntityManagerFactoryBean.class, SchemaFilterProvider.class})
 @ConditionalOnBean(OrderingEngineAutoConfiguration.class)
@@ -17,5 +17,10 @@ class OrderingJpaAutoConfiguration {
   static HibernateSchemaCoordinator orderingEngineHibernateSchema(
       ConfigurableListableBeanFactory beans) {
     return new HibernateSchemaCoordinator(beans);
+  }
+
+  @Bean
+  static BinaryColumnCheck orderingEngineBinaryColumnCheck() {
+    return new BinaryColumnCheck();
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.spring;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -7,6 +8,7 @@ import io.orderingengine.value.Position;
 import io.orderingengine.value.Rejection;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -18,6 +20,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,11 +80,44 @@ public final class SampleRecords {
     return records.stream();
   }
 
+  /** Returns the records, and every other data type that a call of the engine can return. */
+  public static Set<Class<?>> recordsAndResults() throws IOException {
+    Set<Class<?>> types = new LinkedHashSet<>();
+    collectResults(OrderingEngine.class, types);
+    types.removeIf(
+        type -> type.isInterface() || type.isEnum() || AutoCloseable.class.isAssignableFrom(type));
+    records().forEach(types::add);
+    return types;
+  }
+
+  private static void collectResults(Type type, Set<Class<?>> found) {
+    if (type instanceof ParameterizedType generic) {
+      collectResults(generic.getRawType(), found);
+      Stream.of(generic.getActualTypeArguments()).forEach(each -> collectResults(each, found));
+    } else if (type instanceof Class<?> known && isEngineType(known) && found.add(known)) {
+      Stream.of(known.getMethods())
+          .filter(method -> !Modifier.isStatic(method.getModifiers()))
+          .forEach(method -> collectResults(method.getGenericReturnType(), found));
+    }
+  }
+
+  private static boolean isEngineType(Class<?> type) {
+    return type.getName().startsWith("io.orderingengine.");
+  }
+
   /**
-   * Creates a sample record. Nullable and optional components are left empty unless {@code whole}
+   * Creates a sample instance. Nullable and optional components are left empty unless {@code whole}
    * is true.
    */
   public static Object sample(Class<?> type, boolean whole) throws ReflectiveOperationException {
+    if (!type.isRecord()) {
+      Constructor<?> constructor = type.getConstructors()[0];
+      List<Object> arguments = new ArrayList<>();
+      for (Type parameter : constructor.getGenericParameterTypes()) {
+        arguments.add(value(parameter, whole));
+      }
+      return constructor.newInstance(arguments.toArray());
+    }
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class[]::new);
     Object[] values = new Object[components.length];
@@ -125,12 +161,14 @@ public final class SampleRecords {
       return LocalDate.of(2026, 3, 1);
     } else if (type == ZoneId.class) {
       return ZoneId.of("Asia/Seoul");
+    } else if (type == Throwable.class) {
+      return new IllegalStateException("text");
     } else if (type == Duration.class) {
       return Duration.ofDays(7);
-    } else if (type instanceof Class<?> known && known.isRecord()) {
-      return sample(known, whole);
     } else if (type instanceof Class<?> known && known.isEnum()) {
       return known.getEnumConstants()[0];
+    } else if (type instanceof Class<?> known && isEngineType(known)) {
+      return sample(known, whole);
     }
     return "text";
   }

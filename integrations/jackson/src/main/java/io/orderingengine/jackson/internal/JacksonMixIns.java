@@ -21,18 +21,28 @@ import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.DelayedEvents;
+import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.RefundLine;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Charges;
+import io.orderingengine.report.TaxTotals;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import io.orderingengine.value.Rejection;
+import java.lang.reflect.Method;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +73,7 @@ public final class JacksonMixIns {
           entry(DelayedEvents.class, DelayedEventsMixIn.class),
           entry(ProductPage.class, ProductPageMixIn.class),
           entry(ProductMatch.class, ProductMatchMixIn.class),
+          entry(TaxTotals.class, TaxTotalsMixIn.class),
           entry(OrderItem.class, OrderItemMixIn.class),
           entry(RecordedPaymentEvent.class, RecordedPaymentEventMixIn.class));
 
@@ -70,7 +81,30 @@ public final class JacksonMixIns {
   public static final Map<Class<?>, Class<?>> REJECTIONS =
       Map.of(Rejection.class, RejectionMixIn.class);
 
+  /** The opt-in fields. A strict reader without these mix-ins fails on them. */
+  public static final Map<Class<?>, Class<?>> DERIVED_FIELDS =
+      Map.of(
+          Rejection.class, RejectionMixIn.class,
+          RefundLine.class, RefundLineMixIn.class,
+          ItemizedRefund.class, ItemizedRefundMixIn.class,
+          Order.class, OrderMixIn.class,
+          OrderAccount.class, OrderAccountMixIn.class,
+          Charges.class, ChargesMixIn.class,
+          Amounts.class, AmountsMixIn.class);
+
   private JacksonMixIns() {}
+
+  /** Returns the mix-ins' methods that add a property to the type's components and getters. */
+  public static List<Method> addedProperties(Class<?> type, boolean hasDerivedFields) {
+    return (hasDerivedFields ? Stream.of(MIX_INS, DERIVED_FIELDS) : Stream.of(MIX_INS))
+        .flatMap(mixIns -> mixIns.entrySet().stream())
+        .filter(mixIn -> mixIn.getKey().isAssignableFrom(type))
+        .flatMap(mixIn -> Stream.of(mixIn.getValue().getDeclaredMethods()))
+        .filter(method -> method.isAnnotationPresent(JsonProperty.class))
+        .filter(method -> !method.getName().matches("is[A-Z].*"))
+        .sorted(Comparator.comparing(Method::getName))
+        .toList();
+  }
 
   /**
    * Returns {@code Long} or {@code String} if the type is serialized as a JSON scalar, otherwise
@@ -229,5 +263,46 @@ public final class JacksonMixIns {
 
     @JsonProperty(access = READ_ONLY)
     abstract Money lowestPrice();
+  }
+
+  private interface RefundLineMixIn {
+    @JsonProperty(access = READ_ONLY)
+    Money amount();
+  }
+
+  private interface ItemizedRefundMixIn {
+    @JsonProperty(access = READ_ONLY)
+    Money charges();
+  }
+
+  private interface OrderMixIn {
+    @JsonProperty(access = READ_ONLY)
+    Money refundableAmount();
+  }
+
+  private interface OrderAccountMixIn {
+    @JsonProperty(access = READ_ONLY)
+    Money outstanding();
+  }
+
+  private interface ChargesMixIn {
+    @JsonProperty(access = READ_ONLY)
+    Money net();
+  }
+
+  private interface AmountsMixIn {
+    @JsonProperty(access = READ_ONLY)
+    Money total();
+  }
+
+  private interface TaxTotalsMixIn {
+    @JsonProperty(access = READ_ONLY)
+    Money gross();
+
+    @JsonProperty(access = READ_ONLY)
+    Money tax();
+
+    @JsonProperty(access = READ_ONLY)
+    Money net();
   }
 }

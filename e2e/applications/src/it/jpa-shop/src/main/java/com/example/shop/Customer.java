@@ -1,11 +1,14 @@
 package com.example.shop;
 
+import io.orderingengine.spring.JpaConverters;
+import io.orderingengine.user.UserId;
+import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 
-/** A customer entity that shares its id with a user of the engine. */
+/** A customer entity that refers to a user of the engine. */
 @Entity
 class Customer {
   @Id
@@ -14,13 +17,16 @@ class Customer {
 
   private String name;
 
+  // tag::jpaConverter[]
+  @Convert(converter = JpaConverters.UserIdConverter.class)
+  private UserId userId;
+
+  // end::jpaConverter[]
+
   protected Customer() {}
 
-  Customer(String name) {
+  Customer(String name, UserId userId) {
     this.name = name;
-  }
-
-  Long getId() {
-    return id;
+    this.userId = userId;
   }
 }

@@ -19,9 +19,9 @@ class SignUpService {
   // tag::jpaSignUp[]
   @Transactional
   public UserId signUp(String name) {
-    Customer customer = customers.save(new Customer(name));
-    NewUser user = NewUser.named(name).id(UserId.of(customer.getId()));
-    return engine.users().register(user).orElseThrow().id();
+    UserId userId = engine.users().register(NewUser.named(name)).orElseThrow().id();
+    customers.save(new Customer(name, userId));
+    return userId;
   }
   // end::jpaSignUp[]
 }

@@ -1,7 +1,9 @@
 package com.example.manual;
 
 import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.coupon.CouponId;
+import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.ReturnedItem;
@@ -89,10 +91,20 @@ class OpenApiSampleController {
     return new Page<>(items, Optional.empty()).map(SampleRecords.Unusual.class::cast);
   }
 
+  @GetMapping("/products")
+  ProductPage products() throws Exception {
+    return (ProductPage) SampleRecords.sample(ProductPage.class, true);
+  }
+
+  @GetMapping("/credit-note")
+  ItemizedRefund creditNote() throws Exception {
+    return (ItemizedRefund) SampleRecords.sample(ItemizedRefund.class, true);
+  }
+
   @GetMapping("/samples")
   Map<String, Object> samples(@RequestParam boolean whole) throws Exception {
     Map<String, Object> samples = new HashMap<>();
-    for (Class<?> type : SampleRecords.records().toList()) {
+    for (Class<?> type : SampleRecords.recordsAndResults()) {
       samples.put(type.getName(), SampleRecords.sample(type, whole));
     }
     return samples;

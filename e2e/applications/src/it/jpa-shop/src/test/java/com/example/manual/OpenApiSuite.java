@@ -22,6 +22,7 @@ import io.swagger.v3.core.util.Json31;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,9 @@ abstract class OpenApiSuite {
 
   @Value("${local.server.port}")
   private int port;
+
+  @Value("${ordering-engine.json-derived-fields:false}")
+  private boolean hasDerivedFields;
 
   private ShopHttpClient http;
   private OpenApiDocument api;
@@ -104,6 +108,35 @@ abstract class OpenApiSuite {
   }
 
   @Test
+  void productPageMatchesSchema() {
+    assertDocumented("get /products", 200, http.get("/products"));
+    JsonNode schemas = api.root().requiredAt("/components/schemas");
+    assertThat(schemas.at("/ProductPage/properties/matches/items/$ref").asText())
+        .endsWith("/ProductMatch");
+    assertThat(schemas.at("/ProductMatch/properties/product/$ref").asText()).endsWith("/Product");
+    assertThat(api.operation("get /products").at("/responses/200").findPath("$ref").asText())
+        .endsWith("/ProductPage");
+  }
+
+  @Test
+  void problemOfQuoteHasItsCodeIfEnabled() {
+    JsonResponse quote = http.post("/cart/quote", "", cart(21));
+    assertDocumented("post /cart/quote", 200, quote);
+    assertThat(quote.at("$.problems[*].code"))
+        .isEqualTo(hasDerivedFields ? List.of("OUT_OF_STOCK") : List.of());
+    JsonNode problem = api.root().requiredAt("/components/schemas/Quote/properties/problems/items");
+    assertThat(problem.path("properties").has("code")).isEqualTo(hasDerivedFields);
+  }
+
+  @Test
+  void lineOfCreditNoteHasItsAmountIfEnabled() {
+    JsonResponse note = http.get("/credit-note");
+    assertDocumented("get /credit-note", 200, note);
+    assertThat(parse(note.response().body()).requiredAt("/lines/0").has("amount"))
+        .isEqualTo(hasDerivedFields);
+  }
+
+  @Test
   void errorResponsesMatchSchema() {
     assertDocumented(CHECKOUT, 400, buy(0));
     assertDocumented(CHECKOUT, 404, http.post("/users/999999/orders", "api-nobody", cart(1)));
@@ -160,10 +193,10 @@ abstract class OpenApiSuite {
   }
 
   @Test
-  void everyRecordMatchesSchemaWithAndWithoutOptionalValues() throws Exception {
+  void everyResultMatchesSchemaWithAndWithoutOptionalValues() throws Exception {
     var all = new ObjectSchema();
     Map<String, Object> schemas = new HashMap<>();
-    for (Class<?> type : SampleRecords.records().toList()) {
+    for (Class<?> type : SampleRecords.recordsAndResults()) {
       var resolved =
           ModelConverters.getInstance(is31).resolveAsResolvedSchema(new AnnotatedType(type));
       // Accept any JSON for Page, because the raw type has no item schema.
@@ -177,6 +210,19 @@ abstract class OpenApiSuite {
       String json = http.get("/samples?whole=" + whole).response().body();
       assertThat(parse(json).size()).isEqualTo(all.getProperties().size()).isGreaterThan(80);
       assertThat(document.violations(mapper.valueToTree(all), json)).isEmpty();
+      // An empty schema accepts any JSON, so compare the names too.
+      JsonNode documented = mapper.valueToTree(all.getProperties());
+      for (Map.Entry<String, JsonNode> sample : parse(json).properties()) {
+        if (!sample.getKey().equals(Page.class.getName())) {
+          assertThat(names(documented.get(sample.getKey()).path("properties")))
+              .as(sample.getKey())
+              .isEqualTo(names(sample.getValue()));
+        }
+      }
     }
+  }
+
+  private static List<String> names(JsonNode object) {
+    return object.properties().stream().map(Map.Entry::getKey).sorted().toList();
   }
 }

@@ -93,6 +93,25 @@ class ShopApplicationTests {
   }
 
   @Test
+  void statelessCartTakesNoPriceFromTheRequest() {
+    String items = "[{\"optionId\": %s, \"quantity\": 2, \"unitPrice\": 1}]".formatted(mug);
+    String order = "{\"items\": %s, \"shown\": %s, \"fee\": 0, \"discount\": 9}";
+    assertThat(http.post("/cart/quote", "", items).at("$.paymentAmount")).isEqualTo(520);
+    assertThat(http.post("/my/orders", "low", order.formatted(items, 2)).status()).isEqualTo(409);
+    assertThat(http.post("/my/orders", "none", order.formatted(items, null)).status())
+        .isEqualTo(400);
+    Object id = http.post("/my/orders", "shown", order.formatted(items, 520)).at("$.id");
+    assertThat(http.get("/my/orders/" + id).at("$.paymentAmount")).isEqualTo(520);
+  }
+
+  @Test
+  void emptyFindIsReturnedAsProblemDetail() {
+    JsonResponse foreign = http.get("/my/orders/" + buy("foreign", mug, 1).at("$.id"));
+    assertThat(foreign.status()).isEqualTo(404);
+    assertThat(foreign.at("$.code")).isEqualTo("ORDER_NOT_FOUND");
+  }
+
+  @Test
   void oversizedCartIsRejected() {
     String path = "/users/" + ada + "/orders";
     String cart = "[" + " ".repeat(1 << 20) + "]";

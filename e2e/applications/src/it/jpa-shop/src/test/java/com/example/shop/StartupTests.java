@@ -102,7 +102,7 @@ class StartupTests {
     assertThat(log.getAll())
         .contains("create table customer")
         .doesNotContainPattern(ENGINE_TABLE_DDL)
-        .doesNotContain(WARNING);
+        .doesNotContain(WARNING, "as bytes", "cannot check the entities");
   }
 
   @Test
@@ -145,7 +145,9 @@ class StartupTests {
       assertThat(context.getBean(OrderingEngine.class).users().search("Ada", 10)).hasSize(1);
     }
     try (var context = start("create", Reset.class)) {
-      assertThat(context.getBean(SignUpService.class).signUp("Bob")).isEqualTo(UserId.of(1));
+      var users = context.getBean(OrderingEngine.class).users();
+      assertThat(users.search("Ada", 10)).isEmpty();
+      assertThat(users.find(context.getBean(SignUpService.class).signUp("Bob"))).isPresent();
       assertThat(log.getAll()).containsOnlyOnce(WARNING);
     }
   }
