@@ -13,6 +13,7 @@ import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -40,8 +41,8 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.print.PrintOptions;
 
 /**
- * Tests the layout of the order page, the order list and the packing slips, and saves its pictures
- * in {@code target}.
+ * Tests the layout of the order page, the order list, the report and the packing slips, and saves
+ * its pictures in {@code target}.
  */
 @Tag("everything")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -176,7 +177,7 @@ final class OrderPageInBrowserTest {
     visit.browser.executeCdpCommand(
         "Emulation.setScriptExecutionDisabled", Map.of("value", !hasJavaScript));
     try {
-      visit.open("/ordering-engine/act?do=refund&id=" + id);
+      open("act?do=refund&id=" + id, "[name=amount]");
       visit.fill("amount", "5");
       visit.press("Preview");
       visit.awaitText("$5.00 through the provider");
@@ -268,5 +269,38 @@ final class OrderPageInBrowserTest {
                 .results())
         .as("two short slips, and one of two sheets")
         .hasSize(4);
+
+    visit.press("Ship 3 orders");
+    visit.awaitText("Shipped\n3");
+  }
+
+  @Test
+  void reportOfAMillionDollarsShowsEveryColumnOnALaptop() throws IOException {
+    NewProduct piano = NewProduct.named("Piano", Money.of(5_000_000), 99);
+    ProductOptionId option = engine.catalog().add(piano).orElseThrow().onlyOption().id();
+    OrderId id =
+        paid(
+            cart ->
+                cart.item(option, 30)
+                    .addDiscount(Money.of(12_000_000))
+                    .addFee(Money.of(4_000_000))
+                    .tax(TaxRates.percentAdded(19)));
+    engine.orders().refundItems(id, List.of(ReturnedItem.toStock(option, 3))).orElseThrow();
+    engine
+        .payments()
+        .record(id, PaymentEvent.reversed("pi_3Qx" + id, "dispute", Money.of(1_500_000)))
+        .orElseThrow();
+    visit.emulateScreen(1_280, "light");
+    for (String language : List.of("en", "ko")) {
+      visit.emulateLanguage(language);
+      open("reports", ".wide");
+      visit.screenshotOfPage("report-" + language);
+      assertThat(visit.browser.findElements(By.cssSelector(".wide")))
+          .hasSize(3)
+          .allSatisfy(
+              table ->
+                  assertThat(table.getDomProperty("scrollWidth"))
+                      .isEqualTo(table.getDomProperty("clientWidth")));
+    }
   }
 }

@@ -92,7 +92,7 @@ record BulkAction(
             Message.ORDERS, shown.size(), Message.TOTAL_REFUND, refund(DisplayedOrder.sum(shown))),
         html.hint(command.hint),
         rest,
-        form(html, Map.of("orders", DisplayedOrder.encode(shown)), command.button, shown.size()),
+        form(command, html, shown, back(html)),
         table(html, found.orders().stream().limit(MAX_LISTED)),
         shown.size() > MAX_LISTED ? html.hint(Message.AND_MORE, shown.size() - MAX_LISTED) : null);
   }
@@ -140,7 +140,19 @@ record BulkAction(
                 .toList());
   }
 
-  private Html form(LocalizedHtml html, Map<String, Object> state, Message button, int orders) {
+  /** Renders the form that applies a command to exactly these orders and versions. */
+  static Html form(BulkCommand command, LocalizedHtml html, List<DisplayedOrder> shown, Html back) {
+    Map<String, Object> state = Map.of("orders", DisplayedOrder.encode(shown));
+    return form(command, html, state, command.button, shown.size(), back);
+  }
+
+  private static Html form(
+      BulkCommand command,
+      LocalizedHtml html,
+      Map<String, Object> state,
+      Message button,
+      int orders,
+      Html back) {
     PageContext context = html.context();
     Map<String, Object> fields = new TreeMap<>(context.parameters(OrderListFilter.FIELDS));
     fields.putAll(state);
@@ -157,7 +169,7 @@ record BulkAction(
         button == Message.CANCEL_COUNT || button == Message.REFUND_COUNT
             ? html.note()
             : Html.NOTHING,
-        html.buttons(command.title, context.translate(button, count), back(html)));
+        html.buttons(command.title, context.translate(button, count), back));
   }
 
   private Html back(LocalizedHtml html) {
@@ -232,7 +244,9 @@ record BulkAction(
                 Message.REMAINING,
                 remaining),
             run.refunded.isPositive() ? html.hint(Message.BULK_REFUND_HINT) : null,
-            remaining == 0 ? back(html) : form(html, run.fields(), Message.CONTINUE, remaining)),
+            remaining == 0
+                ? back(html)
+                : form(command, html, run.fields(), Message.CONTINUE, remaining, back(html))),
         run.untracked.isEmpty()
             ? null
             : html.section(
@@ -256,11 +270,18 @@ record BulkAction(
           run.remaining.isEmpty() && rows.size() < MAX_LOOKUPS
               ? engine.orders().find(order.id())
               : Optional.empty();
-      rows.add(List.of(link(order.id()), now.<Object>map(Order::state).orElse("")));
+      rows.add(
+          List.of(link(order.id()), now.map(found -> state(found, html.context())).orElse("")));
     }
     return html.section(
         Message.SKIPPED,
         html.hint(Message.SKIPPED_HINT),
         html.table(List.of(Message.ORDER, Message.STATUS), rows));
+  }
+
+  private Object state(Order order, PageContext context) {
+    return ReplacedOrders.among(engine, List.of(order)).contains(order)
+        ? ReplacedOrders.badge(context)
+        : order.state();
   }
 }

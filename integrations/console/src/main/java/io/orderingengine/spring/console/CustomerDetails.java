@@ -93,6 +93,7 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
         engine
             .orders()
             .page(OrderQuery.all().ofUser(user.id()), html.pageRequest("orders", NEWEST));
+    ReplacedOrders replaced = ReplacedOrders.among(engine, orders.items());
     List<OrderWithAccount> listed = OrderWithAccount.read(engine, orders.items()).toList();
     return html.section(
         Message.ORDERS,
@@ -104,15 +105,15 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.REFUNDED,
                 Message.REFUND_PENDING,
                 Message.CREATED),
-            listed.stream().map(this::row).toList()),
+            listed.stream().map(each -> row(each, replaced)).toList()),
         html.nextPageLink(more, orders));
   }
 
-  private List<@Nullable Object> row(OrderWithAccount listed) {
+  private List<@Nullable Object> row(OrderWithAccount listed, ReplacedOrders replaced) {
     Order order = listed.order();
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-        OrderDetails.status(html.context(), listed),
+        replaced.status(html.context(), listed),
         order.paymentAmount(),
         listed.nonZero(OrderAccount::refunds),
         RefundsPage.pending(engine, order).stream()

@@ -56,7 +56,7 @@ record OrderDetails(
             Map.of("class", "heading"),
             tag("h2", form.name()),
             " ",
-            status(html.context(), books),
+            status(),
             subtitle(),
             successor(),
             openPaymentWarning(),
@@ -117,7 +117,7 @@ record OrderDetails(
             Message.ORDER,
             LocalizedHtml.link(EntityType.ORDER, order().id().value()),
             Message.STATUS,
-            status(html.context(), books),
+            status(),
             Message.CUSTOMER,
             customer(engine, order()),
             Message.ORDER_TOTAL,
@@ -127,6 +127,12 @@ record OrderDetails(
             dueLabel(),
             nullIfZero(order().toPay())),
         openPaymentWarning());
+  }
+
+  private Object status() {
+    return successor().isEmpty()
+        ? status(html.context(), books)
+        : ReplacedOrders.badge(html.context());
   }
 
   /** Returns the order's state, with a mark for an amount due that the state does not tell. */

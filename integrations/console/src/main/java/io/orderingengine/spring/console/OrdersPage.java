@@ -46,6 +46,7 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
       return html.section(
           Message.ORDERS, Html.alert("problem", context.describe(invalid)), filter.form(html));
     }
+    ReplacedOrders replaced = ReplacedOrders.among(engine, found.orders());
     Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
     return html.section(
         Message.ORDERS,
@@ -63,7 +64,7 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
                     Message.ITEMS,
                     Message.TOTAL),
                 OrderWithAccount.read(engine, found.orders())
-                    .map(each -> row(context, each))
+                    .map(each -> row(context, each, replaced))
                     .toList()),
         found.next() != null && found.orders().size() < PAGE_SIZE
             ? Html.note("notice", context.translate(Message.SEARCH_UNFINISHED))
@@ -146,13 +147,13 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     return id <= 0 ? null : LocalizedHtml.link(type, id, name.apply(id).orElse("" + id));
   }
 
-  private List<Object> row(PageContext context, OrderWithAccount listed) {
+  private List<Object> row(PageContext context, OrderWithAccount listed, ReplacedOrders replaced) {
     Order order = listed.order();
     return List.of(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         order.createdAt(),
         OrderDetails.customer(engine, order),
-        OrderDetails.status(context, listed),
+        replaced.status(context, listed),
         DisplayedItems.of(engine, order).summary(),
         order.paymentAmount());
   }

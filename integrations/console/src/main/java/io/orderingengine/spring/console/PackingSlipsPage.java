@@ -75,10 +75,25 @@ record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clock cloc
                 List.of(
                     context.translate(Message.MORE_SLIPS),
                     " ",
-                    html.link(
-                        LocalizedHtml.url(PATH, filter, "from", next.token()),
-                        Message.NEXT_SLIPS))),
-        html.link(LocalizedHtml.url("orders", filter), Message.BACK));
+                    nextSlips(LocalizedHtml.url(PATH, filter, "from", next.token()), context))),
+        shipment(
+            found.orders(), html, html.link(LocalizedHtml.url("orders", filter), Message.BACK)));
+  }
+
+  /** Links to a new tab, because going back would load a form for other orders than the printed. */
+  private static Html nextSlips(String url, PageContext context) {
+    return tag("a", Map.of("href", url, "target", "_blank"), context.translate(Message.NEXT_SLIPS));
+  }
+
+  private static Html shipment(List<Order> orders, LocalizedHtml html, Html back) {
+    if (orders.isEmpty() || !html.context().mayTake(BulkCommand.SHIP.code)) {
+      return back;
+    }
+    List<DisplayedOrder> printed = orders.stream().map(BulkCommand.SHIP::toDisplayed).toList();
+    return tag(
+        "div",
+        html.hint(Message.SHIP_SLIPS_HINT),
+        BulkAction.form(BulkCommand.SHIP, html, printed, back));
   }
 
   private Map<OrderId, Map<String, String>> metadata(List<Order> orders) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -51,8 +52,7 @@ final class PageReadLimiter {
    *
    * @param fallback builds the fallback from the error message
    */
-  Html read(
-      Supplier<Html> read, UnaryOperator<Html> fallback, Duration timeout, PageContext context) {
+  <T> T read(Supplier<T> read, Function<Html, T> fallback, Duration timeout, PageContext context) {
     Long startNanos = tryAcquire();
     if (startNanos == null) {
       return fallback.apply(
@@ -87,7 +87,7 @@ final class PageReadLimiter {
    * Runs the read and then frees its slot. A read therefore counts against the limit until it ends,
    * even if its caller has timed out.
    */
-  private Html readAndRelease(Supplier<Html> read, Long startNanos) {
+  private <T> T readAndRelease(Supplier<T> read, Long startNanos) {
     try {
       return read.get();
     } finally {

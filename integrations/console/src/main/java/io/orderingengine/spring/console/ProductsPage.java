@@ -7,10 +7,12 @@ import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.value.Money;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the products by name, with a search by name, brand, option or SKU. */
@@ -49,8 +51,32 @@ record ProductsPage(OrderingEngine engine, PageReadLimiter reads) implements Con
             "products",
             html.field("name", Message.PRODUCT_SEARCH, ""),
             html.dropDown("stock", Message.STOCK, stocks, stock)),
-        html.table(COLUMNS, page.products().stream().map(each -> row(each, context)).toList()),
+        stock.equals("low")
+            ? lowStock(page, html)
+            : html.table(
+                COLUMNS, page.products().stream().map(each -> row(each, context)).toList()),
         number < page.pageCount() ? html.link(next, Message.MORE) : null);
+  }
+
+  /** Renders the products with a further column, because their total stock hides a low option. */
+  private static Html lowStock(ProductPage page, LocalizedHtml html) {
+    List<List<@Nullable Object>> rows = new ArrayList<>();
+    for (var match : page.matches()) {
+      List<@Nullable Object> cells = new ArrayList<>(row(match.product(), html.context()));
+      cells.add(
+          Html.tag(
+              "span",
+              Map.of("class", "links"),
+              match.options().stream().map(ProductsPage::unitsLeft).toList()));
+      rows.add(cells);
+    }
+    return html.table(
+        Stream.concat(COLUMNS.stream(), Stream.of(Message.RUNS_OUT_NEXT)).toList(), rows);
+  }
+
+  private static Html unitsLeft(ProductOption option) {
+    String name = option.value().isEmpty() ? "" : option.value() + ": ";
+    return LocalizedHtml.link(EntityType.OPTION, option.id().value(), name + option.stock());
   }
 
   private static List<@Nullable Object> row(Product product, PageContext context) {

@@ -5,6 +5,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Duration;
@@ -30,6 +31,9 @@ final class RecentOrderAnalyzer {
    * many recent orders, and there must be this many earlier orders to compare with.
    */
   private static final int MIN_SURGE_ORDERS = 20;
+
+  /** The fewest orders of an option from which an hour or less is extrapolated. */
+  private static final int MIN_TREND_ORDERS = 5;
 
   private static final int SURGE_FACTOR = 5;
 
@@ -67,12 +71,30 @@ final class RecentOrderAnalyzer {
    * @param recent the orders of the last few minutes
    * @param time the length of the period that these orders cover
    * @param surges the options and coupons that are surging in these orders
+   * @param ordersOfLastHour the number of sampled orders in the last hour, by option id
    */
-  record OrderTrends(List<Order> recent, Duration time, List<Surge> surges) {
-    /** Returns an option's sales rate in units per hour, extrapolated from the recent orders. */
+  record OrderTrends(
+      List<Order> recent, Duration time, List<Surge> surges, Map<Long, Long> ordersOfLastHour) {
+    /** Returns whether the last hour has enough orders of an option to extrapolate its sales. */
+    boolean hasTrend(ProductOptionId option) {
+      return ordersOfLastHour.getOrDefault(option.value(), 0L) >= MIN_TREND_ORDERS;
+    }
+
+    /**
+     * Returns an option's units per hour, extrapolated from the recent orders, or 0 if they are too
+     * few.
+     */
     double unitsPerHour(ProductOptionId option) {
-      long units =
+      List<Order> orders =
           recent.stream()
+              .filter(RecentOrderAnalyzer::takesStock)
+              .filter(order -> options(order).anyMatch(id -> id == option.value()))
+              .toList();
+      if (orders.size() < MIN_TREND_ORDERS) {
+        return 0;
+      }
+      long units =
+          orders.stream()
               .flatMap(order -> order.items().stream())
               .filter(item -> item.optionId().equals(option))
               .mapToLong(item -> item.quantity())
@@ -94,13 +116,21 @@ final class RecentOrderAnalyzer {
     Instant start = now.minusSeconds(seconds);
     List<Order> recent = all.stream().filter(each -> each.createdAt().isAfter(start)).toList();
     List<Order> earlier = all.subList(recent.size(), all.size());
+    Instant hourAgo = now.minus(Duration.ofHours(1));
+    List<Order> lastHour =
+        all.stream().filter(each -> takesStock(each) && each.createdAt().isAfter(hourAgo)).toList();
     return new OrderTrends(
         recent,
         Duration.ofSeconds(seconds),
         Stream.concat(
                 surges(EntityType.OPTION, RecentOrderAnalyzer::options, recent, earlier),
                 surges(EntityType.COUPON, this::coupon, recent, earlier))
-            .toList());
+            .toList(),
+        count(lastHour, RecentOrderAnalyzer::options));
+  }
+
+  private static boolean takesStock(Order order) {
+    return order.status() != OrderStatus.CANCELLED;
   }
 
   /**

@@ -9,20 +9,35 @@ import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Totals;
 import io.orderingengine.value.Money;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shows and exports the totals of a period. */
-record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
+/**
+ * Shows and exports the totals of a period. The tax is read last, in the time that the totals
+ * leave.
+ *
+ * @param taxTurn lets one tax report run at a time, so that abandoned reads cannot take the
+ *     connections that the totals need
+ */
+record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Semaphore taxTurn)
     implements ConsolePage {
   private static final List<TotalsColumn> FIGURES = List.of(TotalsColumn.values());
   private static final List<Message> PARTS = List.of(Message.BALANCE, Message.PROVIDERS);
+
+  ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock) {
+    this(engine, reads, clock, new Semaphore(1, /* fair= */ true));
+  }
+
+  /** The sections above and below the tax. If the totals could not be read, there are no days. */
+  private record Sections(Html summary, @Nullable Html days) {}
 
   /** Returns the tiles for the headline figures, such as sales and refunds. */
   static List<DashboardTile> tiles(Totals totals, PageContext context) {
@@ -48,11 +63,19 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
           form(context.parameters("first", "last"), html));
     }
     Html form = form(period.parameters(), html);
-    return reads.read(
-        () -> report(period, form, html),
-        problem -> html.section(Message.REPORTS, form, problem),
-        PageReadLimiter.SCAN_TIMEOUT,
-        context);
+    long start = clock.millis();
+    Sections totals =
+        reads.read(
+            () -> report(period, form, html),
+            problem -> new Sections(html.section(Message.REPORTS, form, problem), null),
+            PageReadLimiter.SCAN_TIMEOUT,
+            context);
+    if (totals.days() == null) {
+      return totals.summary();
+    }
+    Duration left = PageReadLimiter.SCAN_TIMEOUT.minusMillis(Math.max(0, clock.millis() - start));
+    Html tax = new TaxReport(engine, period, context).sectionWithin(left, taxTurn);
+    return tag("div", totals.summary(), tax, totals.days());
   }
 
   private ReportPeriod period(PageContext context) {
@@ -74,7 +97,7 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         tag("button", Map.of("formaction", "reports.csv"), context.translate(Message.EXPORT)));
   }
 
-  private Html report(ReportPeriod period, Html form, LocalizedHtml html) {
+  private Sections report(ReportPeriod period, Html form, LocalizedHtml html) {
     PageContext context = html.context();
     PeriodTotals totals = totals(period, context.zone());
     Map<LocalDate, Money> waived = WaivedAmounts.of(engine, period, context.zone());
@@ -83,8 +106,7 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     if (allWaived != null) {
       tiles.add(DashboardTile.of(context, Message.WAIVED, allWaived));
     }
-    return tag(
-        "div",
+    return new Sections(
         html.section(
             Message.REPORTS,
             form,
@@ -92,7 +114,6 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
             totals.days().size() == 1 ? null : DailySalesChart.of(totals.days(), context),
             split(totals.total(), html),
             html.hint(Message.REPORT_HINT, context.zone())),
-        new TaxReport(engine, period, context).section(),
         html.section(
             Message.BY_DAY,
             byDay(totals, waived, ChargeColumns.read(engine, period, context.zone()), html),

@@ -80,19 +80,20 @@ record SalesSection(
 
   /**
    * Returns how long each option's stock lasts at least. The engine counts sales per product, so
-   * the estimate assumes that all of them go to this option. It uses the highest of the sales rates
-   * of the last day, the last hour and the last few minutes.
+   * the estimate assumes that all of them go to this option. It uses the last day's sales rate, or
+   * a higher rate of the last hour or the last few minutes if that period has several orders of the
+   * option.
    */
   private Map<ProductOptionId, Duration> durations(
       List<BestSeller> lastDay, Map<ProductId, Long> lastHour) {
     Map<ProductOptionId, Duration> durations = new HashMap<>();
     for (BestSeller seller : lastDay) {
-      double ofProduct =
-          Math.max(
-              (double) seller.units() / DAY.toHours(),
-              lastHour.getOrDefault(seller.product().id(), 0L).doubleValue());
+      double ofDay = (double) seller.units() / DAY.toHours();
+      double ofHour = lastHour.getOrDefault(seller.product().id(), 0L).doubleValue();
       for (ProductOption option : seller.product().options()) {
-        double hours = option.stock() / Math.max(ofProduct, latest.unitsPerHour(option.id()));
+        double trend =
+            latest.hasTrend(option.id()) ? Math.max(ofHour, latest.unitsPerHour(option.id())) : 0;
+        double hours = option.stock() / Math.max(ofDay, trend);
         durations.put(option.id(), Duration.ofSeconds((long) (hours * HOUR.toSeconds())));
       }
     }

@@ -7,10 +7,15 @@ import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.value.Money;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -45,16 +50,51 @@ record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context
     return engine.reports().taxes(period.first(), period.last(), context.zone());
   }
 
-  /** Returns null if the period has no rates, or if a decorator does not forward the query. */
-  @Nullable Html section() {
+  /** Returns the section, or a notice if its read fails or times out. */
+  Html sectionWithin(Duration timeout, Semaphore turn) {
+    try {
+      return new BackgroundRead<Html>("ordering-engine-console", () -> sectionInTurn(timeout, turn))
+          .get(timeout);
+    } catch (CompletionException failure) {
+      return notice(failure.getCause() instanceof TimeoutException ? null : failure.getCause());
+    }
+  }
+
+  private Html sectionInTurn(Duration timeout, Semaphore turn) {
+    try {
+      if (!turn.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+        return notice(null);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return notice(e);
+    }
+    try {
+      return section();
+    } finally {
+      turn.release();
+    }
+  }
+
+  private Html notice(@Nullable Throwable failure) {
+    var html = new LocalizedHtml(context);
+    return html.section(
+        Message.TAX_BY_RATE,
+        Html.note("notice", context.translate(Message.TAX_REPORT_MISSING)),
+        failure == null ? null : Html.note("problem", context.describe(failure)),
+        export(html));
+  }
+
+  /** Returns nothing if the period has no rates, or if a decorator does not forward the query. */
+  private Html section() {
     List<TaxTotals> rates;
     try {
       rates = read().total();
     } catch (UnsupportedOperationException notForwarded) {
-      return null;
+      return Html.NOTHING;
     }
     if (rates.stream().allMatch(rate -> rate.percent() == null)) {
-      return null;
+      return Html.NOTHING;
     }
     var html = new LocalizedHtml(context);
     List<Message> titles = new ArrayList<>(List.of(Message.TAX_RATE));
@@ -63,7 +103,11 @@ record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context
         Message.TAX_BY_RATE,
         ReportsPage.wide(html.table(titles, rates.stream().map(TaxReport::shown).toList())),
         html.hint(Message.TAX_REPORT_HINT),
-        tag("p", Map.of("class", "links"), html.export(FILE, period.parameters())));
+        export(html));
+  }
+
+  private Html export(LocalizedHtml html) {
+    return tag("p", Map.of("class", "links"), html.export(FILE, period.parameters()));
   }
 
   /** Exports one row per day and rate. */

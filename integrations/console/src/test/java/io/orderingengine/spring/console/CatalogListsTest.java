@@ -12,12 +12,17 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CatalogListsTest {
   private final ConsoleFixture shop = ConsoleFixture.inDollars(InMemoryStore.create());
@@ -152,5 +157,59 @@ final class CatalogListsTest {
     assertThat(shop.text("act?do=option-external-id&id=" + mug))
         .contains("|SKU|MUG|", "New SKU")
         .doesNotContainIgnoringCase("external ID");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en, Low stock", "ko, 곧 품절"})
+  void lowStockListNamesTheLowOptions(String language, String column) throws Exception {
+    Money price = Money.of(1);
+    Product anorak =
+        add(
+            NewProduct.named("Anorak")
+                .option("S", price, 0)
+                .option("M", price, 88)
+                .option("L", price, 2)
+                .option("XL", price, 1));
+    shop.engine.catalog().setForSale(anorak.option("XL").id(), false).orElseThrow();
+    shop.language = language;
+
+    String page = shop.page("products?stock=low");
+
+    assertThat(ConsoleFixture.textOf(page))
+        .contains("|" + column + "|Anorak|")
+        .endsWith("|91|S: 0|L: 2|");
+    assertThat(ConsoleFixture.linkOf(page, "L: 2"))
+        .isEqualTo(EntityType.OPTION.url(anorak.option("L").id().value()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // orders, units per order, minutes since, cancelled, low
+    "1, 2, 0, false, false",
+    "1, 2, 30, false, false",
+    "1, 20, 0, false, false",
+    "4, 1, 0, false, false",
+    "5, 1, 0, true, false",
+    "5, 1, 0, false, true",
+    "5, 1, 30, false, true",
+    "5, 1, 180, false, false",
+    "1, 30, 180, false, true"
+  })
+  void fewOrdersAreNotExtrapolatedToADay(
+      int orders, int units, int minutes, boolean cancelsOne, boolean isLow) throws Exception {
+    ProductOptionId cap = add(NewProduct.named("Cap", Money.of(1), 42)).onlyOption().id();
+    Checkout cart = Checkout.by(shop.customer("Ada", 99)).item(cap, units);
+    List<Order> sold =
+        Stream.generate(() -> shop.engine.orders().checkout(cart).orElseThrow())
+            .limit(orders)
+            .toList();
+    if (cancelsOne) {
+      shop.engine.orders().cancel(sold.get(0).id()).orElseThrow();
+    }
+    shop.advanceTime(Duration.ofMinutes(minutes));
+
+    String page = shop.loadedPage("");
+
+    assertThat(page.substring(page.indexOf("Low stock")).contains("Cap")).isEqualTo(isLow);
   }
 }

@@ -29,6 +29,7 @@ import java.time.ZoneOffset;
 import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -213,8 +214,15 @@ final class ConsoleFixture {
         .toList();
   }
 
-  String orderPage(OrderId order) throws Exception {
-    return page(EntityType.ORDER.url(order.value()));
+  String orderPage(OrderId order) {
+    return loadedPage(EntityType.ORDER.url(order.value()));
+  }
+
+  /** Reloads a page that exceeds its time limit, as the first page of a cold, busy JVM can. */
+  String loadedPage(String address) {
+    String timeout = Message.TOO_SLOW.in(Locale.forLanguageTag(language)).replace("%d", "\\d+");
+    return Waits.await("the page loads within its time limit")
+        .until(() -> page(address), Pattern.compile(timeout).asPredicate().negate());
   }
 
   /**

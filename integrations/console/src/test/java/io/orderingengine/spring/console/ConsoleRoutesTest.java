@@ -102,7 +102,7 @@ class ConsoleRoutesTest {
         .contains("<figcaption>Orders per minute</figcaption><b>1</b>")
         .contains("<figcaption>Rejections per minute</figcaption><b>1</b>")
         .contains("Out of stock");
-    assertThat(page("")).contains(">Mug</a>", "2 min").doesNotContain("group commit");
+    assertThat(page("")).contains(">Mug</a>", ">48 h<").doesNotContain("group commit");
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.TaxRates;
+import io.orderingengine.order.UserOrders;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.report.Reports;
@@ -60,6 +61,7 @@ final class OlderApplicationsTest {
           "search",
           "charges",
           "taxes",
+          "successors",
           "refunds");
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -77,6 +79,7 @@ final class OlderApplicationsTest {
           try {
             Object result = method.invoke(target, arguments);
             return result instanceof Orders
+                    || result instanceof UserOrders
                     || result instanceof Payments
                     || result instanceof Reports
                     || result instanceof Coupons
@@ -166,6 +169,19 @@ final class OlderApplicationsTest {
     assertThat(shop.text("packing-slips")).contains("|SH-S|Shirt, S|10|", "No address");
     assertThat(shop.text("")).contains("|Shirt, S|0|");
     assertThat(shop.text("products?name=sh-s")).contains("|Shirt|");
+    assertThat(shop.text("products?stock=low")).contains("|S: 0|").doesNotContain("M: 10");
+    assertThat(shop.performAction("packing-slips")).contains("|Shipped|1|");
+  }
+
+  @Test
+  void replacedOrderIsListedAsCancelledThroughOlderDecorators() throws Exception {
+    ConsoleFixture shop = withDecorators();
+    Checkout cart = Checkout.by(shop.customer("Ada", 0)).item(shop.mug(50), 1);
+    Order old = shop.engine.orders().place(cart).orElseThrow();
+    shop.engine.orders().place(cart.replacing(old.id())).orElseThrow();
+
+    assertThat(shop.loadedPage("orders")).contains(">Cancelled</span>");
+    assertThat(shop.orderPage(old.id())).contains(">Replaced</span>");
   }
 
   private static void runReleasedActions(ConsoleFixture shop) throws Exception {
@@ -265,7 +281,9 @@ final class OlderApplicationsTest {
             if (result instanceof Outcome<?> outcome && outcome.isAccepted()) {
               accepted.add(method.getName());
             }
-            return result instanceof Orders || result instanceof Payments
+            return result instanceof Orders
+                    || result instanceof UserOrders
+                    || result instanceof Payments
                 ? mailing(method.getReturnType(), result, accepted)
                 : result;
           } catch (InvocationTargetException failure) {

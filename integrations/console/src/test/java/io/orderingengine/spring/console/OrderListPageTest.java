@@ -9,6 +9,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.user.UserId;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class OrderListPageTest {
   private final ConsoleFixture shop = new ConsoleFixture();
@@ -111,5 +114,37 @@ final class OrderListPageTest {
   void customFilterValuesFromUrlAreShownInForm() throws Exception {
     assertThat(shop.page("orders?hours=48")).contains("value=\"48\" selected=\"\">Last 48 h<");
     assertThat(shop.page("orders?status=PAID")).contains("value=\"PAID\" selected=\"\">PAID<");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en, Replaced, Cancelled", "ko, 대체됨, 취소됨"})
+  void replacedOrderIsCancelledOnlyInTheExport(String language, String replaced, String cancelled)
+      throws Exception {
+    Orders orders = shop.engine.orders();
+    Checkout cart = Checkout.by(ada).item(mug, 1);
+    Checkout other = Checkout.by(shop.customer("Bo", 0)).item(mug, 3);
+    OrderId old = orders.place(cart).orElseThrow().id();
+    buy(cart.replacing(old));
+    orders.place(other.replacing(orders.place(other).orElseThrow().id())).orElseThrow();
+    orders.cancel(buy(Checkout.by(ada).item(mug, 2)).id()).orElseThrow();
+    shop.language = language;
+
+    assertThat(ConsoleFixture.textOf(shop.loadedPage("orders")))
+        .contains(
+            "|Ada|" + replaced + "|1 ×", "|Bo|" + replaced + "|3 ×", "|Ada|" + cancelled + "|2 ×");
+    assertThat(shop.text(EntityType.CUSTOMER.url(ada.value())))
+        .contains("|" + old + "|" + replaced + "|");
+    assertThat(shop.orderPage(old)).contains(">" + replaced + "</span>");
+    assertThat(shop.page("orders.csv")).contains(cancelled).doesNotContain(replaced);
+  }
+
+  @Test
+  void bulkShipmentNamesASkippedOrderAsReplaced() throws Exception {
+    Checkout cart = Checkout.by(ada).item(mug, 1);
+    OrderId old = buy(cart).id();
+    String form = shop.page("act?do=ship-orders&page=" + old);
+    buy(cart.replacingEvenIfPaid(old));
+
+    assertThat(ConsoleFixture.textOf(shop.submitForm(form))).contains("|" + old + "|Replaced|");
   }
 }

@@ -223,16 +223,18 @@ final class OverviewPageTest {
   @Test
   void timeUntilSoldOutIsEstimatedForLowStock() throws Exception {
     console.engine.orders().checkout(cart("L", 1)).orElseThrow();
-    console.engine.orders().checkout(cart("M", 2)).orElseThrow();
+    for (int i = 0; i < 5; i++) {
+      console.engine.orders().checkout(cart("M", 1)).orElseThrow();
+    }
     String page = console.page("");
     assertThat(page).containsSubsequence("Best sellers", ">Acme Shirt</a>", link("L", "L"));
     assertThat(page.substring(page.indexOf("Low stock")))
         .containsSubsequence(
             link("L", "Acme Shirt, L"),
             link("S", "Acme Shirt, S"),
-            ">60 min<",
+            ">12 h<",
             link("M", "Acme Shirt, M"),
-            ">99 min<");
+            ">39 min<");
   }
 
   private String link(String size, String text) {

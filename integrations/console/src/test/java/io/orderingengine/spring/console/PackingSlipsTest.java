@@ -11,12 +11,16 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class PackingSlipsTest {
   private static final List<String> KEYS =
@@ -61,9 +65,8 @@ final class PackingSlipsTest {
 
     String page = shop.page(linkOf(shop.page(ShippingList.URL), "Packing slips"));
 
-    assertThat(page)
-        .doesNotContain("<nav", "<button", "<b>Ada")
-        .contains("dir=\"auto\">12 Mill Road");
+    assertThat(page).doesNotContain("<nav", "<b>Ada").contains("dir=\"auto\">12 Mill Road");
+    assertThat(page.substring(page.indexOf("class=\"slip\""))).doesNotContain("<button");
     assertThat(textOf(page))
         .containsSubsequence(
             "|Order " + partly + "|",
@@ -123,5 +126,40 @@ final class PackingSlipsTest {
 
     assertThat(shop.exported("Items")).isEqualTo("4 × Mug");
     assertThat(shop.page("orders.csv")).contains(",\"1 × Mug\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en, Skipped", "ko, 건너뜀"})
+  void formShipsOnlyTheOrdersThatAreStillAsPrinted(String language, String skipped)
+      throws Exception {
+    shop.language = language;
+    OrderId packed = partlyShipped();
+    OrderId moved = orders.checkout(cart).orElseThrow().id();
+    String printed = shop.page("packing-slips");
+    orders.changeMetadata(moved, Map.of("city", "York")).orElseThrow();
+    OrderId late = orders.checkout(cart).orElseThrow().id();
+
+    String result = textOf(shop.submitForm(printed));
+
+    assertThat(result).contains("|" + skipped + "|1|", "|" + moved + "|");
+    assertThat(Stream.of(packed, moved, late).map(id -> orders.find(id).orElseThrow().state()))
+        .containsExactly(
+            OrderState.SHIPPED, OrderState.AWAITING_SHIPMENT, OrderState.AWAITING_SHIPMENT);
+    assertThat(textOf(shop.submitForm(printed))).isEqualTo(result);
+  }
+
+  @Test
+  void formRequiresOrdersAndTheRightToShip() throws Exception {
+    assertThat(shop.page("packing-slips")).doesNotContain("<form");
+    partlyShipped();
+    assertThat(shop.page("packing-slips")).contains("<form");
+
+    var hidden = new ActionRules(Money.ZERO, null, Set.of("ship"), KEYS);
+    assertThat(ConsoleFixture.withRules(store, hidden).page("packing-slips"))
+        .contains("MUG-1")
+        .doesNotContain("<form");
+    shop.user = "kim";
+    shop.role = "ADMIN";
+    assertThat(shop.page("packing-slips")).contains("MUG-1").doesNotContain("<form");
   }
 }
