@@ -43,7 +43,8 @@ final class ProductSearchSql {
 
   private void addOptionConditions() {
     if (query.isOnlyForSale()) {
-      optionConditions.add("o.on_sale = TRUE");
+      // With "= TRUE", MySQL expects few matches, and chooses a slower join.
+      optionConditions.add("o.on_sale <> FALSE");
     }
     add("o.price >= ?", amount(query.minPrice()));
     add("o.price <= ?", amount(query.maxPrice()));
