@@ -32,12 +32,14 @@ final class ProductScan {
     Comparator<Candidate> byId = Comparator.comparingLong(one -> one.match.product().id().value());
     Comparator<Candidate> byTime = Comparator.comparing(one -> one.match.product().createdAt());
     Comparator<Candidate> byPrice = Comparator.comparing(one -> one.match.lowestPrice());
-    return switch (sort) {
-      case NEWEST -> byTime.thenComparing(byId).reversed();
-      case NAME -> Comparator.comparing(Candidate::name).thenComparing(byId);
-      case LOWEST_PRICE -> byPrice.thenComparing(byId);
-      case HIGHEST_PRICE -> byPrice.thenComparing(byId).reversed();
-    };
+    if (sort == ProductSort.NEWEST) {
+      return byTime.thenComparing(byId).reversed();
+    }
+    if (sort == ProductSort.NAME) {
+      return Comparator.comparing(Candidate::name).thenComparing(byId);
+    }
+    Comparator<Candidate> lowestFirst = byPrice.thenComparing(byId);
+    return sort == ProductSort.LOWEST_PRICE ? lowestFirst : lowestFirst.reversed();
   }
 
   ProductPage in(Catalog catalog) {
