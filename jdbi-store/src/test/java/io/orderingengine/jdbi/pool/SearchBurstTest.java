@@ -67,7 +67,10 @@ class SearchBurstTest {
   private final List<Connection> borrowed = new ArrayList<>();
   private final AtomicInteger blocked = new AtomicInteger();
   private final CountDownLatch end = new CountDownLatch(1);
+
+  @SuppressWarnings("ThreadLocalUsage") // each test has its own pool
   private final ThreadLocal<Connection> transaction = new ThreadLocal<>();
+
   private final HikariDataSource pool = new HikariDataSource();
   private MugShopFixture shop;
 
