@@ -121,7 +121,8 @@ public class PromotionBenchmark {
 
     @Setup(Level.Iteration)
     public void takeTurn() {
-      promotion = Promotion.values()[iterations++ % Promotion.values().length];
+      List<Promotion> all = List.of(Promotion.values());
+      promotion = all.get(iterations++ % all.size());
     }
 
     private void count() {
