@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
-import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
@@ -25,14 +24,12 @@ import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the manual's advice on store credit, replacements and amounts due to its end. */
@@ -126,6 +123,34 @@ final class AmountsDuePageTest {
   }
 
   @Test
+  void spentCreditLeavesADebtAfterTheDashboardRefund() {
+    ship(1, true);
+    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+    engine.balances().withdraw(ada.id(), PRICE, "spent").orElseThrow();
+    payments.record(order, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
+
+    assertThat(payments.collect(order, "credit-to-card").rejection())
+        .containsInstanceOf(InsufficientBalance.class);
+    assertThat(engine.reports().reversedOrders(PageRequest.oldestFirst(9)).items())
+        .map(Order::toPay)
+        .containsExactly(PRICE);
+  }
+
+  @Test
+  void creditThatIsWithdrawnBeforeTheDashboardRefundCannotBeSpent() {
+    ship(1, true);
+    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+    engine.balances().withdraw(ada.id(), PRICE, order + "/hold").orElseThrow();
+    assertThat(orders.checkout(Checkout.by(ada.id()).item(mug.id(), 1)).rejection())
+        .containsInstanceOf(InsufficientBalance.class);
+
+    payments.record(order, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
+    engine.balances().topUp(ada.id(), PRICE, order + "/release").orElseThrow();
+    payments.collect(order, order + "/credit-to-card").orElseThrow();
+    assertEnd(1_000, 0);
+  }
+
+  @Test
   void creditOfAPartlyRefundedOrderIsPaidOutAndALaterReturnIsRefundedInFull() {
     ship(2, true);
     orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
@@ -174,6 +199,25 @@ final class AmountsDuePageTest {
     assertEnd(1_000, 0);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void discountIsWaivedIfTheOrderCanNeitherChangeItsCouponNorBeReplaced(boolean isAccepted) {
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
+    order = orders.place(cart).orElseThrow().id();
+    if (isAccepted) {
+      orders.acceptUnpaid(order).orElseThrow();
+    } else {
+      receive(order, "pi_1", 400);
+    }
+    assertThat(orders.applyCoupon(order, shop.coupon(ada, 100).id()).isAccepted()).isFalse();
+    assertThat(orders.place(cart.replacing(order)).isAccepted()).isFalse();
+
+    orders.waive(order, Money.of(100), "discount").orElseThrow();
+    shop.payByCard(order);
+    orders.ship(order).orElseThrow();
+    assertEnd(0, 900);
+  }
+
   @Test
   void brokenMugIsReplaced() {
     ship(1, true);
@@ -184,61 +228,5 @@ final class AmountsDuePageTest {
     orders.ship(order, NewShipment.ofRest().reference("1Z-2"), "parcel-2").orElseThrow();
     assertThat(shop.stock(mug)).isOne();
     assertEnd(0, 1_000);
-  }
-
-  // tag::otherPrice[]
-  /** Takes the old units back, and orders the new ones with the same way of paying. */
-  Order exchangeAtNewPrice(OrderId old, List<ReturnedItem> returned, Checkout cart, String key) {
-    Refund refund = orders.asStoreCredit().refundItems(old, returned, key).orElseThrow();
-    Order next = orders.place(cart.fromBalance(refund.toBalance()), key).orElseThrow();
-    boolean wasInvoice = refund.deducted().isPositive();
-    return wasInvoice ? orders.acceptUnpaid(next.id()).orElseThrow() : next;
-  }
-
-  // end::otherPrice[]
-
-  private Order exchangeForPot(long price) {
-    Checkout pot = Checkout.by(ada.id()).item(shop.product("Pot", price, 1).id(), 1);
-    Order next = exchangeAtNewPrice(order, oneMug(), pot, "swap");
-    assertThat(exchangeAtNewPrice(order, oneMug(), pot, "swap")).isEqualTo(next);
-    return next;
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = {700, 1_500})
-  void paidOrderIsExchangedAtAnotherPrice(long price) {
-    ship(1, true);
-    Order next = exchangeForPot(price);
-    assertThat(next.toPay()).isEqualTo(Money.of(Math.max(0, price - 1_000)));
-    if (price > 1_000) {
-      receive(next.id(), "pi_2", 500);
-    } else {
-      engine.balances().withdraw(ada.id(), Money.of(300), "the difference").orElseThrow();
-    }
-    orders.ship(next.id()).orElseThrow();
-    assertEnd(1_000, price);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1, 0, 1000", "2, 0, 2000", "1, 400, 600", "2, 1400, 600", "1, 0, 0"})
-  void invoiceIsExchangedAtAnotherPriceWhileItsTransferIsOnTheWay(
-      long mugs, long instalment, long lateTransfer) {
-    ship(mugs, false);
-    receive(order, "first transfer", instalment);
-    Order next = exchangeForPot(1_500);
-    orders.ship(next.id()).orElseThrow();
-    shop.clock().advance(Duration.ofDays(3));
-    receive(order, "late transfer", lateTransfer);
-    engine.maintenance().runOnce();
-
-    for (PendingRefund excess : payments.pendingRefunds(order)) {
-      payments.settleAsStoreCredit(excess.id(), "credit-" + excess.id()).orElseThrow();
-    }
-    Order rest = collectWhatIsThere(orders.find(next.id()).orElseThrow(), "excess");
-    long cost = 1_000 * (mugs - 1) + 1_500;
-    assertThat(rest.toPay()).isEqualTo(Money.of(cost - instalment - lateTransfer));
-    receive(next.id(), "last transfer", rest.toPay().amount());
-    assertThat(orders.find(next.id()).orElseThrow().state()).isEqualTo(OrderState.SHIPPED);
-    assertEnd(Math.max(0, instalment - 1_000 * (mugs - 1)), cost);
   }
 }

@@ -1,6 +1,7 @@
 package io.orderingengine.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.BestSeller;
@@ -11,6 +12,7 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.PriceChanged;
 import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductMatch;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
@@ -26,6 +28,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.RejectedException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -186,16 +189,24 @@ final class CatalogPageTest {
         .containsInstanceOf(ExternalIdTaken.class);
   }
 
+  private ProductOption moveSku(ProductId polo) {
+    // tag::move[]
+    ProductOption old = catalog.setForSale(large, false).orElseThrow();
+    catalog.changeOptionExternalId(large, null).orElseThrow(); // frees SHIRT-L
+    NewProductOption size = NewProductOption.of("L", old.price(), old.stock());
+    ProductOption right = catalog.addOption(polo, size.externalId("SHIRT-L")).orElseThrow();
+    // end::move[]
+    return right;
+  }
+
   @Test
   void skuMovesToAnotherProductWhileOrdersStay() {
     Order order = buy(large, 2).orElseThrow();
     Product polo = catalog.add(NewProduct.named("Polo", Money.of(3_000), 1)).orElseThrow();
-    NewProductOption size = NewProductOption.of("L", Money.of(2_200), 28).externalId("SHIRT-L");
-    // tag::move[]
-    catalog.setForSale(large, false).orElseThrow();
-    catalog.changeOptionExternalId(large, null).orElseThrow(); // frees SHIRT-L
-    ProductOption right = catalog.addOption(polo.id(), size).orElseThrow();
-    // end::move[]
+    assertThatThrownBy(() -> moveSku(ProductId.of(404_404))).isInstanceOf(RejectedException.class);
+    assertThat(buy(large, 1).rejection()).contains(new NotForSale(large));
+
+    ProductOption right = moveSku(polo.id());
     assertThat(catalog.findOptionByExternalId("SHIRT-L")).contains(right);
     assertThat(buy(large, 1).rejection()).contains(new NotForSale(large));
     engine.orders().ship(order.id()).orElseThrow();

@@ -163,6 +163,17 @@ final class GuestMergeRecipeTest {
   }
 
   @Test
+  void transferForARejectedPaymentReturnsToTheAccount() {
+    Order order = place(visitor, 0);
+    link(ada);
+    collectBalances(ada.id());
+    engine.balances().transfer(ada.id(), visitor.id(), Money.of(60), "due").orElseThrow();
+
+    assertThat(engine.orders().pay(order.id()).isAccepted()).isFalse();
+    collectAndAssertBooks(60, 0);
+  }
+
+  @Test
   void crashAfterTheTransferCanBeRetried() {
     link(ada);
     engine = CommandInterceptor.after(1, engine, CommandInterceptor::crash);

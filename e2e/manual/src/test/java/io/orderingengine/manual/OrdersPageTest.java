@@ -104,21 +104,6 @@ final class OrdersPageTest {
   }
 
   @Test
-  void codeAndRefundFollowTheLinesOwnPrice() {
-    ProductOption mug = shop.product("Mug", 1_000, 5);
-    // tag::ownPrice[]
-    Checkout cart = Checkout.by(ada.id()).itemAtPrice(mug.id(), 1, Money.of(3_000)); // engraved
-    // end::ownPrice[]
-    Coupon code = engine.coupons().create(NewCoupon.percent(10, 1)).orElseThrow();
-    Order order = engine.orders().checkout(cart.claimCoupon(code.id())).orElseThrow();
-    assertThat(order.discountAmount()).isEqualTo(Money.of(300));
-    engine.orders().ship(order.id()).orElseThrow();
-    List<ReturnedItem> back = List.of(ReturnedItem.discarded(mug.id(), 1));
-    assertThat(engine.orders().refundItems(order.id(), back).orElseThrow().amount())
-        .isEqualTo(Money.of(2_700));
-  }
-
-  @Test
   void cardOrderShowsItsQuote() {
     Checkout cart =
         Checkout.by(ada.id())

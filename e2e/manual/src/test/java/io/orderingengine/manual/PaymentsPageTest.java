@@ -144,7 +144,9 @@ final class PaymentsPageTest {
     Order order = placeOrder();
     // tag::points[]
     Order chosen = engine.orders().payFromBalance(order.id(), Money.of(500)).orElseThrow();
-    gateway.charge(chosen.id(), chosen.toPay());
+    if (chosen.toPay().isPositive()) { // the points may have paid everything
+      gateway.charge(chosen.id(), chosen.toPay());
+    }
     // end::points[]
     assertEquals(Money.of(7_500), chosen.toPay());
   }

@@ -1,6 +1,7 @@
 package io.orderingengine.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
@@ -10,6 +11,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.User;
+import io.orderingengine.value.RejectedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +99,7 @@ final class SqlRecipesTest {
     assertThat(rows("parcel")).hasSize(1).first().asString().startsWith(underway.id() + " ");
 
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug.id(), 1));
+    assertThatThrownBy(() -> approve(5, refused.id(), one)).isInstanceOf(RejectedException.class);
     approve(5, there.id(), one);
     approve(5, there.id(), one);
     assertThat(shop.balance(ada)).isEqualTo(80_000);

@@ -12,6 +12,7 @@ import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.RejectedException;
 import java.util.List;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
@@ -103,6 +104,15 @@ final class TransactionRecipesTest {
 
     assertThat(order.toPay()).isEqualTo(Money.of(750));
     assertThat(shop.balance(eve)).isZero();
+  }
+
+  @Test
+  void giftCardRemainsRedeemableAfterARejectedTopUp() {
+    application.execute(GIFT_CARDS);
+    addGiftCard("CARD");
+    assertThatThrownBy(() -> redeem(UserId.of(404_404), "CARD"))
+        .isInstanceOf(RejectedException.class);
+    assertThat(redeem(bob.id(), "CARD")).isTrue();
   }
 
   @Test

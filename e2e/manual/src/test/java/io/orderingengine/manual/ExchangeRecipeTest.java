@@ -1,0 +1,185 @@
+package io.orderingengine.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orderingengine.MaintenanceTask;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.Totals;
+import io.orderingengine.testing.ShopFixtures;
+import io.orderingengine.user.User;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.RejectedException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Follows docs/integrations/recipes.md#exchanging-at-another-price, with each command rejected. */
+final class ExchangeRecipeTest {
+  private final JdbiShop application = new JdbiShop();
+  private final Jdbi jdbi = application.jdbi;
+  private final OrderingEngine engine = application.engine;
+  private final Payments payments = engine.payments();
+  private final ShopFixtures shop = application.fixtures;
+  private final User ada = shop.user("Ada", 0);
+  private final ProductOption mug = shop.product("Mug", 1_000, 3);
+  private final List<ReturnedItem> oneMug = List.of(ReturnedItem.toStock(mug.id(), 1));
+  private Orders orders = engine.orders();
+
+  @AfterEach
+  void close() {
+    try (application) {
+      assertThat(engine.audit().drifts()).isEmpty();
+    }
+  }
+
+  // tag::otherPrice[]
+  /** Orders the new units and takes the old ones back, or throws and changes nothing. */
+  Order exchangeAtNewPrice(OrderId old, List<ReturnedItem> returned, Checkout cart, String key) {
+    return jdbi.inTransaction(
+        handle -> {
+          OrderId id = orders.place(cart, key).orElseThrow().id();
+          Refund refund = orders.asStoreCredit().refundItems(old, returned, key).orElseThrow();
+          Order next = orders.payFromBalance(id, refund.toBalance()).orElseThrow();
+          boolean wasInvoice = refund.deducted().isPositive();
+          return wasInvoice ? orders.acceptUnpaid(id).orElseThrow() : next;
+        });
+  }
+
+  // end::otherPrice[]
+
+  private OrderId shipped(long mugs, long paid) {
+    OrderId order = orders.place(cart(mug, mugs)).orElseThrow().id();
+    receive(order, "first payment", paid);
+    orders.acceptUnpaid(order).orElseThrow();
+    return orders.ship(order).orElseThrow().id();
+  }
+
+  private Checkout cart(ProductOption option, long units) {
+    return Checkout.by(ada.id()).item(option.id(), units);
+  }
+
+  private void receive(OrderId id, String payment, long amount) {
+    payments.record(id, PaymentEvent.received(payment, Money.of(amount))).orElseThrow();
+  }
+
+  private Order exchangeForPot(OrderId old, long price) {
+    Checkout pot = cart(shop.product("Pot", price, 1), 1);
+    Order next = exchangeAtNewPrice(old, oneMug, pot, "swap");
+    assertThat(exchangeAtNewPrice(old, oneMug, pot, "swap")).as("a retry").isEqualTo(next);
+    return next;
+  }
+
+  private void assertEnd(long refunds, long net, long balance) {
+    LocalDate today = LocalDate.ofInstant(application.clock.instant(), ZoneOffset.UTC);
+    Totals totals = engine.reports().totals(today.minusDays(30), today, ZoneOffset.UTC).total();
+    assertThat(totals.refunds().total()).isEqualTo(Money.of(refunds));
+    assertThat(totals.net().total()).isEqualTo(Money.of(net));
+    assertThat(shop.balance(ada)).isEqualTo(balance);
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0));
+    assertThat(engine.reports().unpaidInvoices(PageRequest.oldestFirst(1)).items()).isEmpty();
+  }
+
+  private void assertChangesNothing(OrderId old, Checkout cart, String code) {
+    Order before = engine.orders().find(old).orElseThrow();
+    assertThatThrownBy(() -> exchangeAtNewPrice(old, oneMug, cart, "swap"))
+        .isInstanceOfSatisfying(
+            RejectedException.class, e -> assertThat(e.reason().code()).isEqualTo(code));
+    assertThat(engine.orders().page(OrderQuery.all(), PageRequest.newestFirst(9)).items())
+        .containsExactly(before);
+    assertThat(shop.balance(ada)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"700, 0, 300", "1500, 500, 0"})
+  void creditPaysTheNewOrder(long price, long due, long balance) {
+    Order next = exchangeForPot(shipped(1, 1_000), price);
+    assertThat(next.toPay()).isEqualTo(Money.of(due));
+    if (due > 0) {
+      shop.payByCard(next.id());
+    }
+    orders.ship(next.id()).orElseThrow();
+    assertEnd(1_000, price, balance);
+  }
+
+  @Test
+  void creditStaysInTheBalanceIfTheDifferenceIsNeverPaid() {
+    exchangeForPot(shipped(1, 1_000), 1_500);
+    application.clock.advance(Duration.ofHours(1));
+    engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow();
+    assertEnd(1_000, 0, 1_000);
+  }
+
+  @Test
+  void soldOutReplacementLeavesTheMoneyRefundableToTheCard() {
+    OrderId old = shipped(1, 1_000);
+    assertChangesNothing(old, cart(shop.product("Pot", 1_500, 0), 1), "OUT_OF_STOCK");
+
+    orders.refundItems(old, oneMug).orElseThrow();
+    assertThat(payments.pendingRefunds(old))
+        .map(PendingRefund::amount)
+        .containsExactly(mug.price());
+  }
+
+  @Test
+  void returnedUnitsStillCountTowardAPurchaseLimit() {
+    ProductOption pot = shop.product("Pot", 1_500, 1);
+    engine.catalog().limitPerCustomer(List.of(mug.id(), pot.id()), 1).orElseThrow();
+    assertChangesNothing(shipped(1, 1_000), cart(pot, 1), "CUSTOMER_LIMIT_REACHED");
+  }
+
+  @Test
+  void rejectedReturnLeavesNoNewOrder() {
+    OrderId old = shipped(1, 1_000);
+    orders.refundItems(old, oneMug).orElseThrow();
+    assertChangesNothing(old, cart(shop.product("Pot", 1_500, 1), 1), "TOO_MANY_RETURNED");
+  }
+
+  @Test
+  void rejectedPaymentUndoesTheCreditAndTheNewOrder() {
+    OrderId old = shipped(1, 1_000);
+    Runnable becomeOverdue = () -> application.clock.advance(Duration.ofHours(1));
+    orders = CommandInterceptor.after(2, engine, becomeOverdue).orders();
+    assertChangesNothing(old, cart(shop.product("Pot", 1_500, 1), 1), "NOT_PAYABLE");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, 1000", "2, 0, 2000", "1, 400, 600", "2, 1400, 600", "1, 0, 0"})
+  void invoiceIsExchangedWhileItsTransferIsOnTheWay(long mugs, long instalment, long lateTransfer) {
+    OrderId old = shipped(mugs, instalment);
+    OrderId next = exchangeForPot(old, 1_500).id();
+    orders.ship(next).orElseThrow();
+    application.clock.advance(Duration.ofDays(3));
+    receive(old, "late transfer", lateTransfer);
+
+    for (PendingRefund excess : payments.pendingRefunds(old)) {
+      payments.settleAsStoreCredit(excess.id(), "credit-" + excess.id()).orElseThrow();
+      payments.collect(next, excess.amount(), "excess-" + excess.id()).orElseThrow();
+    }
+    long cost = 1_000 * (mugs - 1) + 1_500;
+    assertThat(orders.find(next).orElseThrow().toPay())
+        .isEqualTo(Money.of(cost - instalment - lateTransfer));
+    assertThat(shop.payByCard(next).state()).isEqualTo(OrderState.SHIPPED);
+    assertEnd(Math.max(0, instalment - 1_000 * (mugs - 1)), cost, 0);
+  }
+}

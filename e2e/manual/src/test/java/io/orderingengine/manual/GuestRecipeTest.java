@@ -1,0 +1,152 @@
+package io.orderingengine.manual;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.CouponSoldOut;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.SearchText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs the snippets of docs/integrations/recipes.md that register, limit and erase guests. */
+@ExtendWith(OrderingEngineExtension.class)
+final class GuestRecipeTest {
+  private static final String ADA = "ada@example.com";
+
+  private final TestShop shop;
+  private final OrderingEngine engine;
+  private final Orders orders;
+  private final Checkout cart;
+
+  GuestRecipeTest(TestShop shop) {
+    this.shop = shop;
+    engine = shop.engine();
+    orders = engine.orders();
+    ProductOptionId mug = shop.product("Mug", 1_000, 20).id();
+    cart = Checkout.byVisitor().item(mug, 1).metadata("address", "12 Mill Road");
+  }
+
+  // tag::guest[]
+  /** Returns the session's only guest, with the latest name and email address. */
+  UserId guestOf(UUID token, String name, String email) {
+    NewUser guest = NewUser.named(name).email(email).externalId("guest-" + token);
+    UserId id = engine.users().register(guest).orElseThrow().id();
+    return engine.users().change(id, name, email).orElseThrow().id();
+  }
+
+  // end::guest[]
+
+  // tag::welcome[]
+  /** Returns the welcome coupon of an email address, and creates it on the first call. */
+  CouponId welcomeCouponOf(String email) {
+    byte[] address = SearchText.trim(email).toLowerCase(Locale.ROOT).getBytes(UTF_8);
+    String id = "welcome-" + UUID.nameUUIDFromBytes(address);
+    var unused = engine.coupons().create(NewCoupon.percent(10, 1).externalId(id)); // may exist
+    return engine.coupons().findByExternalId(id).orElseThrow().id();
+  }
+
+  // end::welcome[]
+
+  // tag::usersWith[]
+  /** Returns the account and the guests with exactly this email address. */
+  List<UserId> usersWith(String email) {
+    return engine.users().search(email, 1_000).stream() // also finds longer addresses
+        .filter(user -> email.equalsIgnoreCase(user.email()))
+        .map(User::id)
+        .toList();
+  }
+
+  // end::usersWith[]
+
+  private Checkout inNewSession(String email) {
+    return cart.user(guestOf(UUID.randomUUID(), "Ada", email));
+  }
+
+  private Outcome<Order> welcome(String email) {
+    return orders.place(inNewSession(email).claimCoupon(welcomeCouponOf(email)));
+  }
+
+  @Test
+  void rejectedGuestCorrectsHerDetailsAndStaysOneUser() {
+    UUID token = UUID.randomUUID();
+    Checkout tooCheap = cart.user(guestOf(token, "Ad", "typo@example.com"));
+    assertThat(orders.place(tooCheap.expectPayment(Money.ZERO)).isAccepted()).isFalse();
+
+    Order order = orders.place(cart.user(guestOf(token, "Ada Byron", ADA))).orElseThrow();
+
+    assertThat(order.userId()).isEqualTo(tooCheap.userId());
+    assertThat(List.of("byron", ADA, "@example.com"))
+        .allSatisfy(
+            text ->
+                assertThat(engine.users().search(text, 9))
+                    .map(User::id)
+                    .containsExactly(order.userId()));
+    assertThat(orders.forUser(inNewSession(ADA).userId()).find(order.id())).isEmpty();
+  }
+
+  @Test
+  void sharedCouponWorksAgainInEachSession() {
+    CouponId code = engine.coupons().create(NewCoupon.percent(10, 500)).orElseThrow().id();
+    orders.place(inNewSession(ADA).claimCoupon(code)).orElseThrow();
+    assertThat(orders.place(inNewSession(ADA).claimCoupon(code)).isAccepted()).isTrue();
+  }
+
+  @Test
+  void addressGetsItsCouponOnceInAllSessions() {
+    List<Order> placed = shop.race(10).run(unused -> welcome(ADA)).values(Order.class);
+    assertThat(placed).map(Order::toPay).containsExactly(Money.of(900));
+    shop.payByCard(placed.get(0).id());
+
+    assertThat(welcome(" Ada@Example.com").rejection()).containsInstanceOf(CouponSoldOut.class);
+    assertThat(welcome("bob@example.com").isAccepted()).isTrue();
+  }
+
+  @Test
+  void rejectedExpiredAndReplacedOrdersLeaveTheCouponUsable() {
+    Checkout welcomed = inNewSession(ADA).claimCoupon(welcomeCouponOf(ADA));
+    assertThat(orders.place(welcomed.expectPayment(Money.ZERO)).isAccepted()).isFalse();
+    orders.place(welcomed).orElseThrow();
+    shop.clock().advance(Duration.ofHours(1));
+    shop.runMaintenance();
+
+    Order asGuest = welcome(ADA).orElseThrow();
+    Checkout loggedIn =
+        welcomed.user(shop.user("Ada", 0).id()).replacingOrderOf(asGuest.userId(), asGuest.id());
+    assertThat(orders.place(loggedIn).orElseThrow().toPay()).isEqualTo(Money.of(900));
+  }
+
+  @Test
+  void guestsAreErasedSeparatelyFromTheAccount() {
+    UserId account = engine.users().register(NewUser.named("Ada").email(ADA)).orElseThrow().id();
+    OrderId asGuest = welcome(ADA).orElseThrow().id();
+    OrderId ofNada = orders.place(inNewSession("n" + ADA)).orElseThrow().id();
+    engine.users().erase(account).orElseThrow();
+    assertThat(orders.metadata(asGuest)).containsKey("address");
+
+    usersWith(ADA).forEach(user -> engine.users().erase(user).orElseThrow());
+    engine.coupons().changeExternalId(welcomeCouponOf(ADA), null).orElseThrow();
+
+    assertThat(orders.metadata(asGuest)).isEmpty();
+    assertThat(orders.metadata(ofNada)).containsKey("address");
+    assertThat(usersWith(ADA)).isEmpty();
+  }
+}

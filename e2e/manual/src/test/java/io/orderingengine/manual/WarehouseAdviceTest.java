@@ -1,0 +1,81 @@
+package io.orderingengine.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.OutOfStock;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.NotRefundable;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TooManyShipped;
+import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.TestShop;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Follows docs/operations/shipping.md and stock.md where a step of their advice is rejected. */
+@ExtendWith(OrderingEngineExtension.class)
+final class WarehouseAdviceTest {
+  private final TestShop shop;
+  private final Orders orders;
+  private final Catalog catalog;
+  private final ProductOption medium;
+  private final Checkout cart;
+
+  WarehouseAdviceTest(TestShop shop) {
+    this.shop = shop;
+    orders = shop.engine().orders();
+    catalog = shop.engine().catalog();
+    medium = shop.product("Shirt M", 1_000, 2);
+    cart = Checkout.by(shop.user("Ada", 10_000).id()).item(medium.id(), 2);
+  }
+
+  @Test
+  void unpaidOrderWithALostUnitIsCancelledAfterACount() {
+    OrderId order = orders.place(cart).orElseThrow().id();
+    List<ReturnedItem> lost = List.of(ReturnedItem.discarded(medium.id(), 1));
+    assertThat(orders.refundItems(order, lost).rejection()).containsInstanceOf(NotRefundable.class);
+
+    catalog.setStockOnHand(medium.id(), 1).orElseThrow();
+    orders.cancel(order).orElseThrow();
+    assertThat(shop.stock(medium)).isOne();
+  }
+
+  @Test
+  void parcelWithExchangedUnitsIsRecordedAfterTheyWereSoldAgain() {
+    ProductOption large = shop.product("Shirt L", 1_000, 2);
+    OrderId order = orders.checkout(cart).orElseThrow().id();
+    orders.exchange(order, ReturnedItem.toStock(medium.id(), 2), large.id(), "to L").orElseThrow();
+    orders.checkout(cart).orElseThrow();
+    ReturnedItem unsent = ReturnedItem.toStock(large.id(), 2);
+    assertThat(orders.exchange(order, unsent, medium.id(), "to M").rejection())
+        .containsInstanceOf(OutOfStock.class);
+
+    catalog.adjustStock(medium.id(), 2, "parcel").orElseThrow();
+    orders.exchange(order, unsent, medium.id(), "to M").orElseThrow();
+    orders.ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
+
+    assertThat(catalog.setStockOnHand(medium.id(), 0).orElseThrow().shortage()).isEqualTo(2);
+    assertThat(shop.stock(large)).isEqualTo(2);
+  }
+
+  @Test
+  void acceptedOrderKeepsItsUnitsAfterARejectedShipmentUntilItIsCancelled() {
+    OrderId order = orders.place(cart).orElseThrow().id();
+    orders.acceptUnpaid(order).orElseThrow();
+    assertThat(orders.ship(order, NewShipment.of(medium.id(), 3), "parcel").rejection())
+        .containsInstanceOf(TooManyShipped.class);
+    shop.clock().advance(Duration.ofDays(30));
+    shop.runMaintenance();
+    assertThat(shop.stock(medium)).isZero();
+
+    orders.cancel(order).orElseThrow();
+    assertThat(shop.stock(medium)).isEqualTo(2);
+  }
+}
