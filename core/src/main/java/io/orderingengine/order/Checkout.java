@@ -159,8 +159,9 @@ public final class Checkout implements Serializable {
   }
 
   /**
-   * Adds units of a product option at a price of your own, such as for a trade customer, a timed
-   * sale or an engraving. The price replaces the catalog's. Discounts and refunds follow it.
+   * Adds units of a product option at a price of your own, such as for a trade customer or a timed
+   * sale. The price replaces the catalog's. Discounts and refunds follow it. An option has one
+   * price in a checkout, so sell an extra, such as an engraving, as an item of its own.
    *
    * <p><b>Calculate the price on your server.</b> If you take it from a request, customers choose
    * their own prices.
@@ -207,6 +208,9 @@ public final class Checkout implements Serializable {
    * Sets the quantity of a product option, as a cart page does. An item keeps its position, its
    * {@linkplain #itemAtPrice price}, and the total of its discounts and charges. An option that the
    * checkout lacks is added at the catalog's price.
+   *
+   * <p>These amounts are not recalculated: a discount for three units can make a single unit free.
+   * Keep them out of a session's cart, and add them to a copy for each quote and order.
    *
    * @param quantity 0 to {@link #MAX_QUANTITY}; zero removes the item with its price, discounts and
    *     charges

@@ -24,8 +24,8 @@ import java.util.List;
  *     store without the table {@code refund_item}
  * @param fee the order's fee in a cancellation, and otherwise zero
  * @param unallocated the part that belongs to no item: all of a refund without lines, or an amount
- *     that was withheld earlier and that a cancellation pays out. Negative if an earlier refund of
- *     a plain amount has already paid a part of the lines or the fee
+ *     that was withheld earlier and that a cancellation pays out. Negative if, after a refund of a
+ *     plain amount, the lines and the fee exceed what is left to refund
  */
 public record ItemizedRefund(
     long id,

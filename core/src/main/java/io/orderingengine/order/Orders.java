@@ -362,7 +362,7 @@ public interface Orders {
    * Removes the coupon of an order that awaits payment, and gives it back to the user. An order
    * without a coupon is left unchanged. A coupon {@linkplain
    * io.orderingengine.coupon.NewCoupon#withoutDiscount without a discount} is never removed or
-   * replaced; cancel the order instead.
+   * replaced; {@linkplain Checkout#replacing replace} the order instead.
    *
    * <p>Rejections: the first four of {@link #applyCoupon}.
    */
@@ -468,10 +468,12 @@ public interface Orders {
 
   /**
    * Refunds an amount, such as the delivery fee or a goodwill credit, for a paid order. No units
-   * are returned. Even if units are returned later, the order's refunds never exceed its payment
-   * amount. For an order that was accepted unpaid, the refund reduces the amount due, as with
+   * are returned. For an order that was accepted unpaid, the refund reduces the amount due, as with
    * {@link #refundItems}. If that waives the whole price of an unshipped order, the order awaits
    * shipment like a free order.
+   *
+   * <p>A later return does not deduct this amount, unless the order's refunds would exceed its
+   * payment amount. To deduct it, see docs/guide/refunds.md#a-return-after-a-refund.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotRefundable}, {@link TooMuchRefunded}, {@link AmountOutOfRange}.

@@ -46,6 +46,8 @@ public interface Users {
    * until you withdraw it. Texts passed to {@code withReason} and the references of shipments are
    * kept too; docs/operations/personal-data.md shows how to clear them.
    *
+   * <p>Orders that the same person placed as another user, such as a guest, are not affected.
+   *
    * <p>An erased user's orders accept no metadata until {@link #change} gives the user a name. The
    * metadata of many orders takes several commits, so repeat the call if it throws.
    *
