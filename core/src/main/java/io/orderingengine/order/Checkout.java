@@ -191,7 +191,7 @@ public final class Checkout implements Serializable {
         optionId,
         "must have one price in a checkout, but option "
             + optionId
-            + " has two: use two options, such as a plain and an engraved one");
+            + " has two: sell an extra as an item of its own, because two options have separate stocks");
   }
 
   /** Adds items at the catalog's prices. Items with the same product option are merged. */

@@ -44,9 +44,8 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
     }
     String why =
         cause == Cause.PARTLY_PAID
-            ? "it is partly paid through a provider or waived"
-            : "it is unknown what the coupon has bought";
-    return "The coupon of order %s cannot be changed, because %s; cancel it and place a new order."
-        .formatted(orderId, why);
+            ? "it is partly paid through a provider or waived; waive the discount instead"
+            : "it is unknown what the coupon has bought; place a cart that replaces the order";
+    return "The coupon of order %s cannot be changed, because %s.".formatted(orderId, why);
   }
 }
