@@ -593,7 +593,7 @@
     <profile>
       <id>everything</id>
       <modules>
-        <module>examples/spring-boot-shop</module>
+        <module>e2e/shop</module>
         <module>benchmarks/soak</module>
         <module>e2e/console</module>
         <module>e2e/applications</module>
@@ -615,7 +615,7 @@
     <profile>
       <id>checks</id>
       <modules>
-        <module>examples/spring-boot-shop</module>
+        <module>e2e/shop</module>
         <module>benchmarks/soak</module>
         <module>e2e/console</module>
         <module>e2e/applications</module>
@@ -752,11 +752,11 @@
       </build>
     </profile>
 
-    <!-- mvn -q -P shop: the profile with the same id in examples/spring-boot-shop/pom.xml runs the shop. -->
+    <!-- mvn -q -P shop: the profile with the same id in e2e/shop/pom.xml runs the shop. -->
     <profile>
       <id>shop</id>
       <modules>
-        <module>examples/spring-boot-shop</module>
+        <module>e2e/shop</module>
       </modules>
       <properties>
         <compile.phase>none</compile.phase>

@@ -146,5 +146,24 @@
         </plugins>
       </build>
     </profile>
+    <!-- The example shop's pom has no linters. e2e/shop runs all others, but the formatter works only below its module. -->
+    <profile>
+      <id>checks</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <configuration>
+              <java>
+                <includes combine.children="append">
+                  <include>spring-boot-shop/src/*/java/**/*.java</include>
+                </includes>
+              </java>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

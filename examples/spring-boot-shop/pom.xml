@@ -5,39 +5,32 @@
   <modelVersion>4.0.0</modelVersion>
 
   <parent>
-    <groupId>io.orderingengine</groupId>
-    <artifactId>ordering-engine-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <groupId>org.springframework.boot</groupId>
+    <artifactId>spring-boot-starter-parent</artifactId>
+    <version>4.1.3</version>
+    <relativePath />
   </parent>
 
-  <artifactId>ordering-engine-spring-boot-shop</artifactId>
-  <name>Ordering Engine: a shop on Spring Boot</name>
-  <description>A web shop on the ordering engine, with a storefront and a live sale.</description>
+  <groupId>com.example</groupId>
+  <artifactId>shop</artifactId>
+  <version>1.0-SNAPSHOT</version>
+  <description>A web shop on the Ordering Engine.</description>
 
   <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <checkstyle.skip>true</checkstyle.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <spring.version>7.0.11</spring.version>
+    <java.version>17</java.version>
+    <ordering-engine.version>0.1.0-SNAPSHOT</ordering-engine.version>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>org.springframework.boot</groupId>
-        <artifactId>spring-boot-dependencies</artifactId>
-        <version>${spring-boot-4.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>
       <groupId>io.orderingengine</groupId>
       <artifactId>ordering-engine-spring-boot-starter</artifactId>
+      <version>${ordering-engine.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.orderingengine</groupId>
+      <artifactId>ordering-engine-stripe</artifactId>
+      <version>${ordering-engine.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -49,7 +42,11 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-jdbc</artifactId>
+      <artifactId>spring-boot-starter-security</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-session-jdbc</artifactId>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
@@ -68,15 +65,9 @@
     </dependency>
 
     <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <version>${selenium.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-support</artifactId>
-      <version>${selenium.version}</version>
+      <groupId>io.orderingengine</groupId>
+      <artifactId>ordering-engine-in-memory-store</artifactId>
+      <version>${ordering-engine.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -85,50 +76,19 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.orderingengine</groupId>
-      <artifactId>ordering-engine-in-memory-store</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
-  <profiles>
-    <!-- For mvn -q -P shop. Extends the profile with the same id in the root pom. -->
-    <profile>
-      <id>shop</id>
-      <properties>
-        <compile.phase>compile</compile.phase>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>shop</id>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>java</goal>
-                </goals>
-                <configuration>
-                  <mainClass>io.orderingengine.examples.shop.ShopApplication</mainClass>
-                  <cleanupDaemonThreads>false</cleanupDaemonThreads>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
+  <build>
+    <finalName>shop</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

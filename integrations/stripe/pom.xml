@@ -97,4 +97,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- mvn -q -P shop needs this module. -->
+    <profile>
+      <id>shop</id>
+      <properties>
+        <compile.phase>compile</compile.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -1,4 +1,7 @@
-/** A Spring Boot web shop: a storefront at {@code /store}, and a live sale on a single page. */
+/**
+ * A web shop on Spring Boot. Read {@code checkout.CheckoutFlow} first, and then {@code
+ * storefront.Pricing} and {@code storefront.CheckoutController}.
+ */
 @NullMarked
 package io.orderingengine.examples.shop;
 

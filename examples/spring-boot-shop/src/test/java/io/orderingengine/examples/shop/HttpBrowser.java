@@ -3,7 +3,6 @@ package io.orderingengine.examples.shop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.order.OrderId;
 import java.net.CookieManager;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -17,76 +16,106 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.web.util.HtmlUtils;
 
-/** One browser session over HTTP, which keeps its cookie and follows redirects. */
-final class HttpBrowser {
+/** One browser session over HTTP, which keeps its cookie and follows redirects within the shop. */
+public final class HttpBrowser {
   private static final Pattern HIDDEN =
-      Pattern.compile("type=\"hidden\" name=\"(key|amount)\" value=\"([^\"]*)\"");
+      Pattern.compile("type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)\"");
+  private static final String CSRF = "_csrf";
 
   private final String address;
+  private final boolean isScript;
   private final HttpClient client =
-      HttpClient.newBuilder()
-          .cookieHandler(new CookieManager())
-          .followRedirects(HttpClient.Redirect.NORMAL)
-          .build();
+      HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
 
-  /** A page that stays open, so that its checkout form can be sent later, or twice. */
-  record Tab(String path, String html) {
-    String text() {
+  /**
+   * A page that stays open, so that its form can be sent later, or twice.
+   *
+   * @param path the path within the shop, or the URL of another site
+   */
+  public record Tab(int status, String path, String html) {
+    public String text() {
       return HtmlUtils.htmlUnescape(html.replaceAll("<[^>]*>", " ")).replaceAll("\\s+", " ");
     }
 
-    OrderId order() {
+    /** Returns the id of the order that this page shows. */
+    public long order() {
       assertThat(path).as(text()).matches("/store/orders/\\d+");
-      return OrderId.of(Long.parseLong(path.substring(path.lastIndexOf('/') + 1)));
+      return Long.parseLong(path.substring(path.lastIndexOf('/') + 1));
+    }
+
+    public Map<String, String> hiddenFields() {
+      Map<String, String> fields = new HashMap<>();
+      HIDDEN.matcher(html).results().forEach(found -> fields.put(found.group(1), found.group(2)));
+      return fields;
     }
   }
 
-  HttpBrowser(String address) {
+  private HttpBrowser(String address, boolean isScript) {
     this.address = address;
+    this.isScript = isScript;
   }
 
-  Tab get(String path) {
-    return tab(send(request(path)));
+  public static HttpBrowser of(String address) {
+    return new HttpBrowser(address, false);
   }
 
-  Tab post(String path, Map<String, ?> fields) {
-    return tab(send(form(path, fields)));
+  /** Returns a client that sends neither a CSRF token nor an {@code Origin}. */
+  public static HttpBrowser script(String address) {
+    return new HttpBrowser(address, true);
   }
 
-  int status(String path, Map<String, ?> fields) {
-    return send(form(path, fields)).statusCode();
+  public Tab get(String path) {
+    return send(request(path));
+  }
+
+  /** Sends a form of a page that has just been opened. */
+  public Tab post(String path, Map<String, ?> typed) {
+    Map<String, Object> fields = new HashMap<>(typed);
+    if (!isScript) {
+      fields.put(CSRF, get("/store/sign-up").hiddenFields().get(CSRF));
+    }
+    return postOnly(path, fields);
   }
 
   /** Fills in and sends the checkout form of a page. */
-  Tab checkOut(Tab checkout, Map<String, String> typed) {
-    Map<String, String> fields = new HashMap<>(typed);
-    HIDDEN
-        .matcher(checkout.html())
-        .results()
-        .forEach(found -> fields.put(found.group(1), found.group(2)));
-    return post("/store/checkout", fields);
+  public Tab checkOut(Tab checkout, Map<String, String> typed) {
+    Map<String, String> fields = checkout.hiddenFields();
+    fields.putAll(typed);
+    if (isScript) {
+      fields.remove(CSRF);
+    }
+    return postOnly("/store/checkout", fields);
   }
 
-  private HttpRequest.Builder form(String path, Map<String, ?> fields) {
+  /** Sends exactly these fields. */
+  public Tab postOnly(String path, Map<String, ?> fields) {
     String body =
         fields.entrySet().stream()
             .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue().toString(), UTF_8))
             .collect(Collectors.joining("&"));
-    return request(path)
-        .header("Content-Type", "application/x-www-form-urlencoded")
-        .POST(HttpRequest.BodyPublishers.ofString(body));
+    HttpRequest.Builder request =
+        isScript ? request(path) : request(path).header("Origin", address);
+    return send(
+        request
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.ofString(body)));
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(address + path)).timeout(Duration.ofMinutes(1));
+    return HttpRequest.newBuilder(URI.create(address + path))
+        .header("Accept", "text/html")
+        .timeout(Duration.ofMinutes(1));
   }
 
-  private static Tab tab(HttpResponse<String> response) {
-    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-    return new Tab(response.uri().getPath(), response.body());
-  }
-
-  private HttpResponse<String> send(HttpRequest.Builder request) {
-    return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+  private Tab send(HttpRequest.Builder request) {
+    var response = client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+    String next = response.headers().firstValue("Location").orElse(null);
+    if (next == null) {
+      return new Tab(response.statusCode(), response.uri().getPath(), response.body());
+    }
+    String url = response.uri().resolve(next).toString();
+    return url.startsWith(address + "/")
+        ? get(url.substring(address.length()))
+        : new Tab(response.statusCode(), url, "");
   }
 }

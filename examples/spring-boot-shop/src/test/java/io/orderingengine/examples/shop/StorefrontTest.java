@@ -3,40 +3,43 @@ package io.orderingengine.examples.shop;
 import static io.orderingengine.order.OrderState.AWAITING_PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.examples.shop.HttpBrowser.Tab;
-import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.order.TaxRates;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.SpringApplication;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Tests the storefront over HTTP: its routes, its pages and their statements. */
+/** Tests the storefront over HTTP, with its login and its sessions in the database. */
 final class StorefrontTest {
-  private static final Map<String, String> CONTACT =
+  private static final String PASSWORD = "correct horse";
+  private static RunningShop shop;
+  private static OrderingEngine engine;
+
+  private final HttpBrowser browser = shop.newBrowser();
+  private final ProductOptionId lastMug = shop.product("Last mug", 9_00, 1);
+  private final ProductOptionId plate = shop.product("Plate", 9_00, 50);
+  private final String email = "ada" + plate + "@example.org";
+  private final Map<String, String> contact =
       Map.of(
           "email",
-          "ada@example.org",
+          email,
           "name",
-          "Ada",
+          "Ada Byron",
           "street",
           "12 Mill Road",
           "postcode",
@@ -45,22 +48,11 @@ final class StorefrontTest {
           "Portland",
           "country",
           "US");
-  private static ConfigurableApplicationContext shop;
-  private static OrderingEngine engine;
-
-  private final HttpBrowser browser = newBrowser();
-  private final ProductOptionId lastMug = product("Last mug", 30_00, 1);
-  private final ProductOptionId plate = product("Plate", 9_00, 50);
 
   @BeforeAll
   static void open() {
-    shop =
-        SpringApplication.run(
-            ShopApplication.class,
-            "--server.port=0",
-            "--ordering-engine.jobs=false",
-            "--spring.datasource.url=jdbc:h2:mem:storefront");
-    engine = shop.getBean(OrderingEngine.class);
+    shop = new RunningShop();
+    engine = shop.engine;
   }
 
   @AfterAll
@@ -73,281 +65,283 @@ final class StorefrontTest {
   }
 
   @Test
-  void visitorsCartSurvivesLoginAndBecomesOrderWithAddress() {
-    add(lastMug);
-    assertThat(enter("WELCOME").text())
-        .contains("Code −$5.00", "Delivery $4.00", "Tax $2.32", "Total $31.32");
-    Tab checkout = logIn();
-    assertThat(checkout.text()).contains("Total $31.32").doesNotContain("Log in");
+  void cartWithCodeSurvivesLoginAndIsPaidAtProvider() {
+    engine.coupons().create(NewCoupon.percent(10, 5).externalId("SPRING")).orElseThrow();
+    add(plate, 1);
+    assertThat(browser.post("/store/cart/code", Map.of("code", " spring\u00a0")).text())
+        .contains("Code −$0.90", "Delivery $4.00", "Tax $0.97", "Total $13.07");
+    Tab checkout = signUp(browser, email);
+    assertThat(checkout.html()).contains("$13.07", "value=\"" + email);
     assertThat(browser.checkOut(checkout, with("city", " ")).text())
         .contains("Fill in every field");
 
-    OrderId order = browser.checkOut(checkout, CONTACT).order();
-    assertThat(payByCard(order).text()).contains("Thank you!");
-    assertThat(engine.orders().metadata(order)).isEqualTo(CONTACT);
+    long order = browser.checkOut(checkout, contact).order();
+    assertThat(act(order, "pay").path()).isEqualTo("https://provider.example/pay/" + order);
+    webhook(order);
+
+    assertThat(browser.get("/store/orders/" + order).text()).contains("This order is confirmed.");
+    assertThat(engine.orders().metadata(OrderId.of(order))).isEqualTo(contact);
     assertThat(browser.get("/store/checkout").text()).contains("Nothing yet.");
   }
 
   @Test
-  void productsAreSearchedSortedAndPaged() {
-    for (int i = 1; i <= 9; i++) {
-      product("Café cup " + i, 20_00 - i, 1);
-    }
-    Tab first = browser.get("/store?q=CAFE+cup&sort=LOWEST_PRICE");
-    assertThat(first.text())
-        .containsSubsequence("cup 9", "cup 2", "Page 1 of 2", "Next")
-        .doesNotContain("cup 1", "Previous");
-    assertThat(first.html()).contains("\"/store?q=CAFE%20cup&amp;sort=LOWEST_PRICE&amp;page=2\"");
-    assertThat(browser.get("/store?q=%25").text()).contains("No products found.");
-    assertThat(browser.get("/store?page=0").text()).contains("Page 1 of");
-    assertThat(browser.get("/store?q=" + "x".repeat(300)).text()).contains("No products found.");
-    assertThat(browser.get("/store?q=CAFE+cup&sort=HIGHEST_PRICE").text())
-        .containsSubsequence("cup 1", "cup 8", "Page 1 of 2");
+  void secondPurchaseLeavesOrderWhoseDebitIsUnderWay() {
+    long first = buy(plate);
+    act(first, "pay");
+    assertThat(browser.get("/store/cart").text()).as("she has only looked").contains("Plate");
+    shop.paymentsUnderWay.add(OrderId.of(first));
+
+    long second = buy(lastMug);
+
+    assertThat(find(first).state()).isEqualTo(AWAITING_PAYMENT);
+    assertThat(find(second).items()).extracting(OrderItem::optionId).containsExactly(lastMug);
+    assertThat(browser.get("/store/orders/" + first).text())
+        .contains("Your payment is under way")
+        .doesNotContain("Pay $");
   }
 
   @Test
-  void schoolCodeDiscountsOnlyItsProducts() {
-    add(plate);
-    assertThat(enter("SCHOOL").text()).contains("Your code is for other products.");
-    var pencils = engine.catalog().findOptionByExternalId("PENCILS-SET-OF-6").orElseThrow();
-    assertThat(add(pencils.id()).text()).contains("Code −$1.00", "Total $18.24");
-  }
-
-  @Test
-  void receiptAndCreditNotesShowBothRates() {
-    add(plate);
-    OrderId order =
-        buy(engine.catalog().findOptionByExternalId("PENCILS-SET-OF-6").orElseThrow().id());
-    assertThat(payByCard(order).text())
-        .contains(
-            "Plate 8% $9.00",
-            "set of 6 5% $5.00",
-            "Delivery 8% $4.00 Tax $1.29 Total $19.29",
-            "5% $5.00 $0.25 $5.25 8% $13.00 $1.04 $14.04");
-
-    engine
-        .orders()
-        .refundItems(order, List.of(ReturnedItem.toStock(plate, 1).keep(Money.of(1_08))))
-        .orElseThrow();
-
-    assertThat(act(order, "cancel").text())
-        .containsSubsequence(
-            "Credit note 1",
-            "Plate 8% $8.64 Refund $8.64 Includes $0.64 tax.",
-            "Gross 8% $8.00 $0.64 $8.64 Credit note 2",
-            "set of 6 5% $5.25 Delivery 8% $4.32 Adjustment $1.08 Refund $10.65",
-            "5% $5.00 $0.25 $5.25 8% $5.00 $0.40 $5.40");
-  }
-
-  @Test
-  void receiptAddsUpWithIncludedTaxAndWithoutRates() {
-    logIn();
-    UserId user = engine.orders().find(buy(plate)).orElseThrow().userId();
-    Checkout cart = Checkout.by(user).item(plate, 1).addFee(Money.of(2_00));
-    OrderId included =
-        engine.orders().checkout(cart.tax(TaxRates.percentIncluded(10))).orElseThrow().id();
-    OrderId charged =
-        engine.orders().checkout(cart.addCharge(plate, Money.of(72))).orElseThrow().id();
-
-    assertThat(act(included, "cancel").text())
-        .contains("Delivery 10% $2.00 Included tax $1.00 Total $11.00", "Includes $1.00 tax.");
-    assertThat(act(charged, "cancel").text())
-        .contains("Delivery $2.00 Tax $0.72 Total $11.72", "Includes $0.72 tax.")
-        .doesNotContain("Tax rate");
-  }
-
-  @Test
-  void doubleClickPlacesAndPaysOneOrder() {
-    add(lastMug);
+  void whileProviderIsDownOrderIsNotReplacedButCanBeCancelled() {
+    long order = buy(plate);
+    act(order, "pay");
     Tab checkout = browser.get("/store/checkout");
-    var click = CompletableFuture.supplyAsync(() -> browser.checkOut(checkout, CONTACT).order());
-    OrderId order = browser.checkOut(checkout, CONTACT).order();
-    assertThat(click.join()).isEqualTo(order);
-
-    var payment = CompletableFuture.supplyAsync(() -> payByCard(order));
-    assertThat(List.of(payByCard(order), payment.join()))
-        .allMatch(tab -> tab.text().contains("Thank you!"));
-    assertThat(engine.payments().history(order)).hasSize(1);
-  }
-
-  @Test
-  void orderPaidWithPointsIsChanged() {
-    logIn();
-    OrderId paid = buy(lastMug);
-    assertThat(act(paid, "points").text()).contains("Change items");
-    assertThat(act(paid, "change").text()).contains("Changing order " + paid);
-    assertThat(browser.post("/store/cart/empty", Map.of()).text()).contains("Nothing yet.");
-
-    act(paid, "change");
-    OrderId changed = buy(plate);
-    assertThat(myOrders().text())
-        .contains("Order " + changed + " $46.44")
-        .doesNotContain("is cancelled");
-    assertThat(browser.get("/store/orders?cancelled=true").text())
-        .contains("Order " + paid + " $36.72 Replaced");
-  }
-
-  @Test
-  void addressFormChangesOnlyAddressAndOnlyUntilShipment() {
-    OrderId order = buy(plate);
-    payByCard(order);
-    String path = "/store/orders/" + order + "/address";
-    Map<String, String> form = with("street", "21 Mill Road");
-    form.put("email", "other@example.org");
-    browser.post(path, form);
-    assertThat(myOrders().text())
-        .contains("To ada@example.org: Order " + order + " now goes to Ada, 21 Mill Road");
-
-    engine.orders().ship(order).orElseThrow();
-    assertThat(browser.post(path, with("street", "Too late")).text())
-        .contains("can no longer be changed", "21 Mill Road")
-        .doesNotContain("Cancel", "Too late");
-    assertThat(act(order, "cancel").text()).contains("can no longer be cancelled");
-  }
-
-  @Test
-  void cancellationSendsMail() {
-    OrderId order = buy(plate);
-    act(order, "cancel");
-    act(order, "cancel");
-    assertThat(myOrders().text()).containsOnlyOnce("Order " + order + " is cancelled.");
-  }
-
-  @Test
-  void otherSessionsCannotUseOrder() {
-    OrderId order = buy(plate);
-    HttpBrowser other = newBrowser();
-    other.post("/store/login", Map.of("name", "Grace"));
-    for (String action : List.of("card", "address", "change", "points", "cancel")) {
-      String path = "/store/orders/" + order + "/" + action;
-      assertThat(other.status(path, with("card", "4242"))).isEqualTo(404);
+    shop.isProviderDown = true;
+    try {
+      assertThat(browser.checkOut(checkout, contact).text()).contains("is not available");
+      assertThat(find(order).state()).isEqualTo(AWAITING_PAYMENT);
+      assertThat(act(order, "pay").text()).contains("is not available", "Cancel order");
+      assertThat(act(order, "cancel").text()).contains("Cancelled");
+      assertThat(browser.get("/store/cart").text()).contains("Plate");
+    } finally {
+      shop.isProviderDown = false;
     }
-    assertThat(engine.orders().find(order).orElseThrow().state()).isEqualTo(AWAITING_PAYMENT);
   }
 
   @Test
-  void usersTextStaysText() {
-    String text = "\"></textarea><i>${1}[[${2}]]";
-    ProductOptionId odd = product(text, 1_00, 1);
-    add(odd);
-    add(shop.getBean(CatalogInitializer.class).namePlate());
-    browser.post("/store/cart/engraving", Map.of("text", text));
-    Tab cart = enter(text);
+  void staffFindGuestByNameAndEmail() {
+    add(plate, 1);
+    browser.checkOut(browser.get("/store/checkout"), with("name", "Hedy Kiesler")).order();
+
+    HttpBrowser staff = shop.newBrowser();
+    assertThat(logIn(staff, "staff", RunningShop.STAFF_PASSWORD).path())
+        .startsWith("/ordering-engine");
+    assertThat(staff.get("/ordering-engine/find?q=kiesler").text()).contains("Hedy Kiesler");
+    assertThat(staff.get("/ordering-engine/find?q=" + email).text()).contains("Hedy Kiesler");
+  }
+
+  @Test
+  void guestsOrderStaysInMyOrdersAndOnOtherDevices() {
+    long order = buy(plate);
+    webhook(order);
+
+    assertThat(signUp(browser, email).text()).contains("Order " + order);
+
+    HttpBrowser phone = shop.newBrowser();
+    assertThat(logIn(phone, email.toUpperCase(Locale.ROOT), PASSWORD).text())
+        .contains("Order " + order);
+    assertThat(phone.post("/store/orders/" + order + "/cancel", Map.of()).text())
+        .contains("Credit note");
+  }
+
+  @Test
+  void guestsOrderIsNotLinkedToAccountWithAnotherEmail() {
+    long order = buy(plate);
+    assertThat(signUp(browser, "other-" + email).path()).isEqualTo("/store/checkout");
+    assertThat(browser.get("/store/orders").text()).contains("Order " + order);
+
+    browser.post("/store/logout", Map.of());
+
+    assertThat(browser.get("/store/cart").text()).contains("Nothing yet.");
+    assertThat(logIn(browser, "other-" + email, PASSWORD).text()).contains("No orders here.");
+  }
+
+  @Test
+  void nextCustomerGetsNeitherCartNorAddressNorOrders() {
+    long order = buy(plate);
+    browser.checkOut(signUp(browser, email), with("city", ""));
+
+    assertThat(signUp(browser, "other-" + email).text()).contains("No orders here.");
+
+    assertThat(browser.get("/store/orders/" + order).status()).isEqualTo(404);
+    assertThat(add(lastMug, 1).text()).doesNotContain("Plate");
+    assertThat(browser.get("/store/checkout").html()).doesNotContain("Mill Road");
+  }
+
+  @Test
+  void correctedAddressSurvivesAnotherUnit() {
+    long order = buy(plate);
+    browser.post("/store/orders/" + order + "/address", with("street", "21 Dock Lane"));
+    add(plate, 1);
+    assertThat(browser.get("/store/checkout").html()).contains("21 Dock Lane");
+  }
+
+  @Test
+  void backWithEditedStreetCorrectsOrder() {
+    add(lastMug, 1);
     Tab checkout = browser.get("/store/checkout");
-    Tab payment = browser.checkOut(checkout, with("street", text));
-    payByCard(payment.order());
-    for (Tab tab : List.of(browser.get(productPage(odd)), cart, checkout, payment, myOrders())) {
-      assertThat(tab.html()).doesNotContain("<i>");
-      assertThat(tab.text()).contains(text);
+    long order = browser.checkOut(checkout, contact).order();
+
+    Tab corrected = browser.checkOut(checkout, with("street", "21 Dock Lane"));
+
+    assertThat(corrected.order()).isEqualTo(order);
+    assertThat(corrected.text()).contains("21 Dock Lane");
+  }
+
+  @Test
+  void pageThatShowsAnotherItemAtSamePriceIsShownAgain() {
+    add(plate, 1);
+    Tab checkout = browser.get("/store/checkout");
+    add(plate, -1);
+    add(lastMug, 1);
+
+    Tab again = browser.checkOut(checkout, contact);
+
+    assertThat(again.html()).contains("out of date", "Last mug", "12 Mill Road");
+    assertThat(browser.get("/store/orders").text()).contains("No orders here.");
+  }
+
+  @Test
+  void doubleClicksPlaceAndCancelOneOrder() {
+    add(lastMug, 1);
+    Tab checkout = browser.get("/store/checkout");
+    List<Tab> placed = twice(() -> browser.checkOut(checkout, contact));
+    long order = placed.get(0).order();
+    assertThat(placed.get(1).order()).isEqualTo(order);
+    webhook(order);
+
+    assertThat(twice(() -> act(order, "cancel")))
+        .extracting(Tab::html)
+        .allMatch(html -> html.contains("Credit note") && !html.contains("role=\"alert\""));
+  }
+
+  @Test
+  void soldOutItemIsNamed() {
+    add(lastMug, 2);
+    assertThat(browser.get("/store/cart").text()).contains("We have only 1 of Last mug left.");
+    add(lastMug, -1);
+    Tab checkout = browser.get("/store/checkout");
+    engine.catalog().adjustStock(lastMug, -1).orElseThrow();
+
+    assertThat(browser.checkOut(checkout, contact).text())
+        .contains("Nothing was changed. Last mug is sold out.");
+  }
+
+  @Test
+  void oddAddressesGetPagesOfShop() {
+    for (String path : List.of("/", "/store?sort=price", "/store?page=0", "/store?page=2000000")) {
+      assertThat(browser.get(path).text()).as(path).contains("Search");
+    }
+    for (String path :
+        List.of("/store?page=x", "/store/products/x", "/store/orders?from=x", "/x")) {
+      assertThat(browser.get(path).text())
+          .as(path)
+          .contains("My orders")
+          .doesNotContain("Whitelabel");
     }
   }
 
   @Test
-  void statementsPerPageDoNotGrowWithProductsLinesOrOrders() {
-    logIn();
-    Map<String, Long> few = statementsPerPage("Few", 1);
-    browser.post("/store/login", Map.of("name", "Another " + plate)); // who can use the code again
-    for (int i = 0; i < 11; i++) {
-      payByCard(buy(plate));
+  void changeItemsLeavesOutRefundedUnitsAndNeedsEnoughPoints() {
+    signUp(browser, email);
+    add(lastMug, 1);
+    long paid = buy(plate);
+    UserId user = find(paid).userId();
+    engine.balances().topUp(user, Money.of(30_00)).orElseThrow();
+    assertThat(act(paid, "points").text()).contains("Change items").doesNotContain("Keep the");
+    var refunded = List.of(ReturnedItem.toStock(lastMug, 1).neverShipped());
+    engine.orders().refundItems(OrderId.of(paid), refunded).orElseThrow();
+
+    assertThat(act(paid, "change").text()).contains("Changing order").doesNotContain("Last mug");
+    add(plate, 2);
+    assertThat(browser.checkOut(browser.get("/store/checkout"), contact).text())
+        .contains("Nothing was changed. You do not have enough points.");
+    add(plate, -1);
+
+    assertThat(browser.checkOut(browser.get("/store/checkout"), contact).text())
+        .contains("This order is confirmed.", "2 × Plate");
+    assertThat(engine.balances().find(user).orElseThrow().amount()).isEqualTo(Money.of(6_24));
+    assertThat(browser.get("/store/cart").text()).contains("Nothing yet.");
+  }
+
+  @Test
+  void strangersStayOutOfOrdersAndConsole() {
+    long order = buy(plate);
+    HttpBrowser visitor = shop.newBrowser();
+    HttpBrowser customer = shop.newBrowser();
+    signUp(customer, email); // the guest's address, but not her session
+
+    for (HttpBrowser stranger : List.of(visitor, customer)) {
+      assertThat(stranger.get("/store/orders/" + order).status()).isEqualTo(404);
+      for (String action : List.of("pay", "address", "change", "points", "cancel")) {
+        String path = "/store/orders/" + order + "/" + action;
+        assertThat(stranger.post(path, contact).status()).as(action).isEqualTo(404);
+      }
     }
-    Map<String, Long> many = statementsPerPage("Many", 12);
-
-    many.forEach((page, count) -> assertThat(count).as(page).isBetween(1L, few.get(page)));
-    Matcher older =
-        Pattern.compile("/store/orders\\?cancelled=false&amp;from=[^\"]+")
-            .matcher(myOrders().html());
-    assertThat(older.find()).isTrue();
-    assertThat(browser.get(older.group().replace("&amp;", "&")).text()).contains("1 × Plate");
+    assertThat(visitor.get("/ordering-engine").path()).isEqualTo("/store/login");
+    assertThat(customer.get("/ordering-engine/orders").status()).isEqualTo(403);
+    assertThat(browser.postOnly("/store/orders/" + order + "/cancel", Map.of()).status())
+        .as("without a CSRF token")
+        .isEqualTo(403);
+    assertThat(find(order).state()).isEqualTo(AWAITING_PAYMENT);
   }
 
-  /** Buys new products in one order, cancels it, and measures each page on the way. */
-  private Map<String, Long> statementsPerPage(String name, int products) {
-    List<ProductOptionId> options =
-        IntStream.range(0, products).mapToObj(i -> product(name + i, 20_00, 5)).toList();
-    options.forEach(this::add);
-    enter("WELCOME");
-    Map<String, Long> counts = new LinkedHashMap<>();
-    counts.put("products", statements("/store?q=" + name));
-    counts.put("product", statements(productPage(options.get(0))));
-    counts.put("cart", statements("/store/cart"));
-    counts.put("checkout", statements("/store/checkout"));
-    OrderId order = browser.checkOut(browser.get("/store/checkout"), CONTACT).order();
-    counts.put("payment", statements("/store/orders/" + order));
-    counts.put("cart after Back", statements("/store/cart"));
-    payByCard(order);
-    counts.put("my orders", statements("/store/orders"));
-    act(order, "cancel");
-    counts.put("credit note", statements("/store/orders/" + order));
-    counts.put("cancelled orders", statements("/store/orders?cancelled=true"));
-    return counts;
+  @Test
+  void loginNeedsPasswordOfAccountThatIsNotErased() {
+    signUp(browser, email);
+    UserId user = find(buy(plate)).userId();
+    HttpBrowser other = shop.newBrowser();
+    Map<String, String> again = Map.of("name", "Eve", "email", email, "password", "another one");
+
+    assertThat(other.post("/store/sign-up", again).text()).contains("has an account already");
+    assertThat(engine.users().search(email)).hasSize(1);
+    for (String password : List.of("", "another one", "x".repeat(100))) {
+      assertThat(logIn(other, email, password).text()).contains("is wrong");
+      assertThat(logIn(other, "staff", password).text()).contains("is wrong");
+    }
+    engine.users().erase(user).orElseThrow();
+    assertThat(logIn(other, email, PASSWORD).text()).contains("is wrong");
   }
 
-  /** Returns the number of statements that H2 runs for a page, without session settings. */
-  private long statements(String path) {
-    JdbcClient database = shop.getBean(JdbcClient.class);
-    database.sql("SET QUERY_STATISTICS TRUE").update();
-    browser.get(path);
-    long count =
-        database
-            .sql(
-                """
-                SELECT COALESCE(SUM(execution_count), 0) FROM information_schema.query_statistics
-                WHERE NOT REGEXP_LIKE(sql_statement, '^(SET |CALL LOCK_TIMEOUT|COMMIT|ROLLBACK)')
-                """)
-            .query(Long.class)
-            .single();
-    database.sql("SET QUERY_STATISTICS FALSE").update();
-    return count;
+  private static Tab signUp(HttpBrowser browser, String email) {
+    browser.post("/store/sign-up", Map.of("name", "Ada", "email", email, "password", PASSWORD));
+    return logIn(browser, email, PASSWORD);
   }
 
-  private static HttpBrowser newBrowser() {
-    return new HttpBrowser(
-        "http://localhost:" + shop.getEnvironment().getProperty("local.server.port"));
+  private static Tab logIn(HttpBrowser browser, String name, String password) {
+    return browser.post("/store/login", Map.of("name", name, "password", password));
   }
 
-  private static ProductOptionId product(String name, long price, long stock) {
-    NewProduct product = NewProduct.named(name, Money.of(price), stock);
-    return engine.catalog().add(product).orElseThrow().onlyOption().id();
+  private static List<Tab> twice(Supplier<Tab> click) {
+    var first = CompletableFuture.supplyAsync(click);
+    return List.of(click.get(), first.join());
   }
 
-  private static String productPage(ProductOptionId option) {
-    return "/store/products/" + engine.catalog().findOption(option).orElseThrow().productId();
-  }
-
-  private static Map<String, String> with(String field, String value) {
-    Map<String, String> form = new HashMap<>(CONTACT);
+  private Map<String, String> with(String field, String value) {
+    Map<String, String> form = new HashMap<>(contact);
     form.put(field, value);
     return form;
   }
 
-  private Tab add(ProductOptionId option) {
-    return browser.post("/store/cart/items", Map.of("option", option));
+  private Tab add(ProductOptionId option, int units) {
+    return browser.post("/store/cart/items", Map.of("option", option, "units", units));
   }
 
-  private Tab enter(String code) {
-    return browser.post("/store/cart/code", Map.of("code", code));
+  private long buy(ProductOptionId option) {
+    add(option, 1);
+    return browser.checkOut(browser.get("/store/checkout"), contact).order();
   }
 
-  private Tab logIn() {
-    return browser.post("/store/login", Map.of("name", "Ada " + plate));
-  }
-
-  private OrderId buy(ProductOptionId option) {
-    add(option);
-    return browser.checkOut(browser.get("/store/checkout"), CONTACT).order();
-  }
-
-  private Tab payByCard(OrderId order) {
-    return browser.post("/store/orders/" + order + "/card", Map.of("card", "4242"));
-  }
-
-  private Tab act(OrderId order, String action) {
+  private Tab act(long order, String action) {
     return browser.post("/store/orders/" + order + "/" + action, Map.of());
   }
 
-  /** Delivers the waiting events, so that the page shows their mails. */
-  private Tab myOrders() {
-    assertThat(engine.maintenance().runOnce(MaintenanceTask.EVENTS).failures()).isEmpty();
-    return browser.get("/store/orders");
+  private static Order find(long order) {
+    return engine.orders().find(OrderId.of(order)).orElseThrow();
+  }
+
+  private static void webhook(long id) {
+    Order order = find(id);
+    PaymentEvent paid = PaymentEvent.received("card-" + id, order.toPay());
+    engine.payments().record(order.id(), paid).orElseThrow();
   }
 }

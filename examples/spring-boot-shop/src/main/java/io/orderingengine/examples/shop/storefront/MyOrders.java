@@ -14,22 +14,30 @@ import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.UserOrders;
-import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Position;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
+import org.springframework.web.server.ResponseStatusException;
 
-/** Shows, pays, cancels and corrects a customer's own orders. */
+/**
+ * Shows, cancels and corrects a customer's own orders, including those that she placed as a guest.
+ */
 @Component
-final class MyOrders {
+public final class MyOrders {
   static final PageRequest FIRST_PAGE = PageRequest.newestFirst(10);
 
   /** A replaced order is a cancelled order, so this query leaves it out before the paging. */
@@ -46,38 +54,49 @@ final class MyOrders {
   private static final OrderQuery ENDED = OrderQuery.all().inState(CANCELLED, EXPIRED);
 
   private final OrderingEngine engine;
-  private final CardProvider cards;
 
-  MyOrders(OrderingEngine engine, CardProvider cards) {
+  MyOrders(OrderingEngine engine) {
     this.engine = engine;
-    this.cards = cards;
   }
 
   /** An order with its metadata, and the order that has replaced it, if any. */
   record Entry(Order order, Map<String, String> metadata, @Nullable OrderId successor) {
-    public Address address() {
-      return Address.of(metadata);
-    }
-
-    /** Returns whether points have paid the order, and nothing has shipped. */
-    public boolean canChange() {
-      return order.canCancel()
-          && order.state() == AWAITING_SHIPMENT
-          && !order.heldFromProviders().isPositive();
+    public Contact contact() {
+      return Contact.of(metadata);
     }
   }
 
-  /** Returns a page of the current or the cancelled orders, in three calls. */
-  Page<Entry> page(UserId user, boolean isCancelled, PageRequest request) {
-    Page<Order> page = engine.orders().forUser(user).page(isCancelled ? ENDED : CURRENT, request);
-    return new Page<>(entries(user, page.items()), page.next());
+  /** Returns the current or the cancelled orders, by merging one page of each user. */
+  Page<Entry> page(List<UserId> users, boolean isCancelled, @Nullable Position after) {
+    PageRequest request = after == null ? FIRST_PAGE : FIRST_PAGE.after(after);
+    List<Order> all = new ArrayList<>();
+    boolean hasMore = false;
+    for (UserId user : users) {
+      Page<Order> page = engine.orders().forUser(user).page(isCancelled ? ENDED : CURRENT, request);
+      all.addAll(page.items());
+      hasMore |= page.next().isPresent();
+    }
+    all.sort(Comparator.comparing(MyOrders::position).reversed());
+    List<Order> shown = all.subList(0, Math.min(all.size(), request.size()));
+    Optional<PageRequest> next =
+        hasMore || all.size() > shown.size()
+            ? Optional.of(request.after(position(shown.get(shown.size() - 1))))
+            : Optional.empty();
+    return new Page<>(entries(shown), next);
   }
 
-  List<Entry> entries(UserId user, List<Order> orders) {
-    UserOrders own = engine.orders().forUser(user);
+  private static Position position(Order order) {
+    return new Position(order.createdAt(), order.id().value());
+  }
+
+  List<Entry> entries(List<Order> orders) {
     List<OrderId> ids = orders.stream().map(Order::id).toList();
-    Map<OrderId, Map<String, String>> metadata = own.metadata(ids);
-    Map<OrderId, OrderId> successors = own.successors(ids);
+    Map<OrderId, Map<String, String>> metadata = engine.orders().metadata(ids);
+    Map<OrderId, OrderId> successors = new HashMap<>();
+    orders.stream()
+        .map(Order::userId)
+        .distinct()
+        .forEach(user -> successors.putAll(engine.orders().forUser(user).successors(ids)));
     return orders.stream()
         .map(
             order ->
@@ -86,9 +105,15 @@ final class MyOrders {
         .toList();
   }
 
-  /** Returns the order only if it is this user's. The other methods rely on that check. */
-  Optional<Order> find(UserId user, OrderId id) {
-    return engine.orders().forUser(user).find(id);
+  /**
+   * Returns an order of these users, or responds with 404. The other methods rely on this check.
+   */
+  public Order find(List<UserId> users, OrderId id) {
+    return engine
+        .orders()
+        .find(id)
+        .filter(order -> users.contains(order.userId()))
+        .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
   }
 
   List<ItemizedRefund> creditNotes(Order order) {
@@ -104,37 +129,28 @@ final class MyOrders {
     return engine.balances().find(user).orElseThrow().amount();
   }
 
-  /** Charges a card. If another tab replaces the order meanwhile, the engine refunds the card. */
-  void payByCard(Order order, String card) {
-    if (order.state() == AWAITING_PAYMENT) {
-      String payment =
-          cards
-              .tryCharge(card, order.toPay(), "order-" + order.id() + "-" + card)
-              .orElseThrow(() -> new CustomerException("Your card was declined. Try another one."));
-      engine
-          .payments()
-          .record(order.id(), PaymentEvent.received(payment, order.toPay()))
-          .orElseThrow();
-    }
-  }
-
   void payWithPoints(Order order) {
     if (order.state() == AWAITING_PAYMENT) {
       own(order).pay(order.id(), "points-" + order.id()).orElseThrow();
     }
   }
 
+  /** Cancels the order. The key makes the second request of a double click a replay. */
   void cancel(Order order) {
-    own(order).cancel(order.id()).orElseThrow();
+    if (order.status() != OrderStatus.CANCELLED) {
+      own(order).cancel(order.id(), order.id() + "/cancel").orElseThrow();
+    }
   }
 
   /** Changes only the address, and only if nothing has shipped by the time of the commit. */
-  void changeAddress(Order order, Address address) {
-    if (!order.canCancel()) {
+  void changeAddress(Order order, Contact contact) {
+    // tag::address[]
+    if (!order.canCancel()) { // a parcel has left
       throw new CustomerException("The address of this order can no longer be changed.");
     }
     UserOrders unchanged = engine.orders().ifVersion(order.version()).forUser(order.userId());
-    unchanged.changeMetadata(order.id(), address.metadata()).orElseThrow();
+    unchanged.changeMetadata(order.id(), contact.address()).orElseThrow();
+    // end::address[]
   }
 
   private UserOrders own(Order order) {

@@ -1,109 +1,95 @@
 package io.orderingengine.examples.shop.storefront;
 
+import io.orderingengine.examples.shop.payment.PaymentUnavailableException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.user.UserId;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.springframework.http.HttpStatus;
-import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.SessionAttribute;
-import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.servlet.view.RedirectView;
 
-/** "My orders", and an order's page, which is the payment page while the order is unpaid. */
-@Controller
+/** "My orders", and an order's page, from which the customer pays. */
+@PageController
 @RequestMapping("/store/orders")
 final class OrderController {
   private static final String ORDER = "redirect:/store/orders/{id}";
 
   private final MyOrders orders;
-  private final Carts carts;
+  private final CardPayments cards;
+  private final Visit visit;
+  private final Problems problems;
 
-  OrderController(MyOrders orders, Carts carts) {
+  OrderController(MyOrders orders, CardPayments cards, Visit visit, Problems problems) {
     this.orders = orders;
-    this.carts = carts;
+    this.cards = cards;
+    this.visit = visit;
+    this.problems = problems;
   }
 
   @GetMapping
   String list(
-      @SessionAttribute Visit visit,
       @RequestParam(defaultValue = "false") boolean cancelled,
-      @RequestParam Optional<String> from,
+      @RequestParam Optional<PageRequest> from,
       Model model) {
-    UserId user = visit.user();
-    if (user != null) {
-      PageRequest request = from.map(PageRequest::of).orElse(MyOrders.FIRST_PAGE);
-      Page<MyOrders.Entry> page = orders.page(user, cancelled, request);
-      model.addAttribute("entries", page.items()).addAttribute("user", user);
-      model.addAttribute("older", page.next().map(PageRequest::token).orElse(null));
-    }
-    model.addAttribute("cancelled", cancelled);
+    Page<MyOrders.Entry> page =
+        orders.page(visit.users(), cancelled, from.map(PageRequest::after).orElse(null));
+    model.addAttribute("entries", page.items()).addAttribute("cancelled", cancelled);
+    model.addAttribute("older", page.next().map(PageRequest::token).orElse(null));
     return "orders";
   }
 
+  /** Shows an order. The provider sends the customer back to this page. */
   @GetMapping("/{id}")
-  String show(@SessionAttribute Visit visit, @PathVariable OrderId id, Model model) {
-    Order order = find(visit, id);
-
-    model.addAttribute("entry", orders.entries(order.userId(), List.of(order)).get(0));
+  String show(@PathVariable OrderId id, Model model) {
+    try {
+      model.addAttribute("isUnderWay", cards.isUnderWay(find(id)));
+      visit.cart(); // empties the cart if the customer has finished the payment page
+    } catch (PaymentUnavailableException failure) {
+      model.addAttribute("problem", problems.of(failure));
+    }
+    Order order = find(id); // the provider may have reported a payment just now
+    model.addAttribute("entry", orders.entries(List.of(order)).get(0));
     model.addAttribute("creditNotes", orders.creditNotes(order));
     model.addAttribute("tax", orders.tax(order)); // read later, so that it covers every note
     model.addAttribute("points", orders.points(order.userId()));
-    model.addAttribute("units", carts.refresh(visit).units());
     return "order";
   }
 
-  @PostMapping("/{id}/card")
-  String payByCard(
-      @SessionAttribute Visit visit, @PathVariable OrderId id, @RequestParam String card) {
-    orders.payByCard(find(visit, id), card);
-    return ORDER;
+  @PostMapping("/{id}/pay")
+  RedirectView pay(@PathVariable OrderId id) {
+    var page = new RedirectView(cards.page(find(id)).orElse("/store/orders/" + id));
+    page.setExpandUriTemplateVariables(false); // the provider's URL is no template
+    return page;
   }
 
   @PostMapping("/{id}/points")
-  String payWithPoints(@SessionAttribute Visit visit, @PathVariable OrderId id) {
-    orders.payWithPoints(find(visit, id));
+  String payWithPoints(@PathVariable OrderId id) {
+    orders.payWithPoints(find(id));
     return ORDER;
   }
 
   @PostMapping("/{id}/cancel")
-  String cancel(@SessionAttribute Visit visit, @PathVariable OrderId id) {
-    orders.cancel(find(visit, id));
+  String cancel(@PathVariable OrderId id) {
+    orders.cancel(find(id));
     return ORDER;
   }
 
   @PostMapping("/{id}/address")
-  String changeAddress(
-      @SessionAttribute Visit visit,
-      @PathVariable OrderId id,
-      @RequestParam Map<String, String> fields) {
-    orders.changeAddress(find(visit, id), Address.of(fields));
+  String changeAddress(@PathVariable OrderId id, @RequestParam Map<String, String> fields) {
+    orders.changeAddress(find(id), Contact.of(fields));
+    visit.dropDraft();
     return ORDER;
   }
 
-  @PostMapping("/{id}/change")
-  String changeItems(@SessionAttribute Visit visit, @PathVariable OrderId id) {
-    carts.startChange(visit, find(visit, id));
-    return "redirect:/store/cart";
-  }
-
-  /** Finds an order of the customer, or one that this visit has placed as a guest. */
-  private Order find(Visit visit, OrderId id) {
-    return Stream.of(visit.customer, visit.guest)
-        .filter(Objects::nonNull)
-        .flatMap(user -> orders.find(user, id).stream())
-        .findFirst()
-        .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
+  private Order find(OrderId id) {
+    return orders.find(visit.users(), id);
   }
 }

@@ -1,47 +1,65 @@
 package io.orderingengine.examples.shop.storefront;
 
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.BelowMinimumOrder;
+import io.orderingengine.examples.shop.payment.PaymentUnavailableException;
 import io.orderingengine.order.Quote;
-import io.orderingengine.order.QuoteLine;
 import io.orderingengine.value.RejectedException;
 import io.orderingengine.value.Rejection;
 import java.util.List;
+import org.springframework.stereotype.Component;
 
 /** Words for customers. A rejection's own message is written for developers. */
+@Component
 final class Problems {
-  private Problems() {}
+  private final Catalog catalog;
+  private final Amounts amounts;
 
-  static List<String> of(Quote quote) {
-    return quote.problems().stream().map(problem -> text(problem, quote.lines())).toList();
+  Problems(OrderingEngine engine, Amounts amounts) {
+    this.catalog = engine.catalog();
+    this.amounts = amounts;
   }
 
-  static String of(RuntimeException failure) {
+  List<String> of(Quote quote) {
+    return quote.problems().stream().map(this::text).toList();
+  }
+
+  String of(RuntimeException failure) {
     if (failure instanceof RejectedException rejected) {
-      return "Nothing was changed. " + text(rejected.reason(), List.of());
+      return "Nothing was changed. " + text(rejected.reason());
+    }
+    if (failure instanceof PaymentUnavailableException) {
+      return "Our payment provider is not available. Try again in a few minutes.";
     }
     return failure instanceof CustomerException
         ? String.valueOf(failure.getMessage())
         : "Nothing was changed. A field is empty or too long.";
   }
 
-  private static String text(Rejection reason, List<QuoteLine> lines) {
+  private String text(Rejection reason) {
     if (reason instanceof OutOfStock stock) {
-      return "%s has only %s left.".formatted(name(stock.optionId(), lines), stock.available());
+      String item = name(stock.optionId());
+      return stock.available() == 0
+          ? item + " is sold out. Remove it from your cart."
+          : "We have only %s of %s left. Order fewer.".formatted(stock.available(), item);
     }
     if (reason instanceof NotForSale item) {
-      return name(item.optionId(), lines) + " is no longer for sale.";
+      return name(item.optionId()) + " is no longer for sale. Remove it from your cart.";
     }
     if (reason instanceof BelowMinimumOrder order) {
-      return "Your code needs an order of " + Pricing.dollars(order.minimum()) + ".";
+      return "Your code needs an order of " + amounts.format(order.minimum()) + ".";
     }
     return switch (reason.code()) {
-      case "COUPON_SOLD_OUT", "COUPON_NOT_OPEN", "COUPON_EXPIRED", "COUPON_ALREADY_USED" ->
+      case "COUPON_SOLD_OUT", "COUPON_NOT_OPEN", "COUPON_EXPIRED" ->
           "Your code is no longer valid. Remove it to go on.";
+      case "COUPON_ALREADY_USED" -> "You have used this code already. Remove it to go on.";
       case "COUPON_NOT_APPLICABLE" ->
           "Your code is for other products. Add one of them, or remove the code.";
+      case "CUSTOMER_LIMIT_REACHED" -> "An item has a limit per customer. Order fewer.";
       case "INSUFFICIENT_BALANCE" -> "You do not have enough points.";
       case "PAYMENT_AMOUNT_CHANGED" -> "Your cart has changed. Check its total.";
       case "NOT_REPLACEABLE", "ALREADY_REPLACED" -> "This order can no longer be changed.";
@@ -51,11 +69,18 @@ final class Problems {
     };
   }
 
-  private static String name(ProductOptionId option, List<QuoteLine> lines) {
-    return lines.stream()
-        .filter(line -> line.optionId().equals(option))
-        .findFirst()
-        .map(line -> String.valueOf(line.name()))
+  private String name(ProductOptionId id) {
+    return catalog
+        .findOption(id)
+        .flatMap(
+            option ->
+                catalog
+                    .find(option.productId())
+                    .map(
+                        product ->
+                            product.options().size() == 1
+                                ? product.name()
+                                : product.name() + ", " + option.value()))
         .orElse("An item");
   }
 }

@@ -6,8 +6,8 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductMatch;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
+import java.util.Arrays;
 import org.springframework.http.HttpStatus;
-import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -15,9 +15,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
 
 /** The product list and the product page. */
-@Controller
+@PageController
 final class ProductController {
   private static final int PAGE_SIZE = 8;
+  private static final int MAX_PAGE = 1_000_000;
 
   private final Catalog catalog;
 
@@ -28,12 +29,18 @@ final class ProductController {
   @GetMapping("/store")
   String list(
       @RequestParam(defaultValue = "") String q,
-      @RequestParam(defaultValue = "NAME") ProductSort sort,
+      @RequestParam(defaultValue = "") String sort,
       @RequestParam(defaultValue = "1") int page,
       Model model) {
-    ProductQuery query = ProductQuery.all().forSale().containing(q).sortedBy(sort);
-    model.addAttribute("found", catalog.search(query.page(Math.max(1, page), PAGE_SIZE)));
-    model.addAttribute("q", q).addAttribute("sort", sort.name());
+    ProductSort order =
+        Arrays.stream(ProductSort.values())
+            .filter(known -> known.name().equals(sort))
+            .findAny()
+            .orElse(ProductSort.NAME);
+    ProductQuery query = ProductQuery.all().forSale().containing(q).sortedBy(order);
+    model.addAttribute(
+        "found", catalog.search(query.page(Math.max(1, Math.min(page, MAX_PAGE)), PAGE_SIZE)));
+    model.addAttribute("q", q).addAttribute("sort", order.name());
     return "products";
   }
 

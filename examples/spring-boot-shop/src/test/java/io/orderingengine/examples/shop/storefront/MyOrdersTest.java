@@ -8,23 +8,28 @@ import io.orderingengine.examples.shop.storefront.MyOrders.Entry;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
 import io.orderingengine.value.RejectedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(OrderingEngineExtension.class)
 final class MyOrdersTest {
-  private static final Address HOME = new Address("Ada", "12 Mill Road", "97201", "Portland", "US");
-  private static final Address OFFICE = new Address("Ada", "1 Dock Lane", "02110", "Boston", "US");
+  private static final Contact HOME =
+      new Contact("ada@example.org", "Ada", "12 Mill Road", "97201", "Portland", "US");
+  private static final Contact OFFICE =
+      new Contact("ada@example.org", "Ada", "1 Dock Lane", "02110", "Boston", "US");
 
   private final TestShop shop;
   private final Orders orders;
@@ -37,10 +42,12 @@ final class MyOrdersTest {
     orders = shop.engine().orders();
     ada = shop.user("Ada", 100_00).id();
     ProductOption mug = shop.product("Mug", 10_00, 50);
-    cart = HOME.addTo(Checkout.by(ada).item(mug.id(), 1).tax(TaxRates.percentAdded(8)));
-    CardProvider cards =
-        (card, amount, key) -> card.equals("good") ? Optional.of(key) : Optional.empty();
-    mine = new MyOrders(shop.engine(), cards);
+    cart =
+        Checkout.by(ada)
+            .item(mug.id(), 1)
+            .metadata("email", HOME.email())
+            .tax(TaxRates.percentAdded(8));
+    mine = new MyOrders(shop.engine());
   }
 
   @Test
@@ -51,31 +58,36 @@ final class MyOrdersTest {
       latest = orders.place(cart.replacing(latest.id())).orElseThrow();
     }
 
-    assertThat(mine.page(ada, false, MyOrders.FIRST_PAGE).items())
+    assertThat(mine.page(List.of(ada), false, null).items())
         .extracting(entry -> entry.order().id())
         .containsExactly(latest.id(), oldest.id());
-    assertThat(mine.page(ada, true, MyOrders.FIRST_PAGE).items())
+    assertThat(mine.page(List.of(ada), true, null).items())
         .extracting(Entry::successor)
         .hasSize(10)
         .doesNotContainNull();
   }
 
   @Test
-  void orderIsPaidOnceAfterDeclinedCardAndDoubleClick() {
-    Order order = orders.place(cart).orElseThrow();
-    assertThatThrownBy(() -> mine.payByCard(order, "bad")).hasMessageContaining("declined");
+  void pagesMergeOrdersOfCustomerAndGuest() {
+    UserId guest = shop.user("Guest", 100_00).id();
+    List<OrderId> newestFirst = new ArrayList<>();
+    for (int i = 0; i < 23; i++) {
+      shop.clock().advance(Duration.ofSeconds(i % 2)); // some orders share their time
+      newestFirst.add(0, orders.place(cart.user(i % 4 == 0 ? guest : ada)).orElseThrow().id());
+    }
 
-    mine.payByCard(order, "good");
-    mine.payByCard(order, "good");
-
-    assertThat(shop.engine().payments().history(order.id())).hasSize(1);
-    assertThat(current(order).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+    assertThat(
+            Page.stream(
+                MyOrders.FIRST_PAGE, page -> mine.page(List.of(ada, guest), false, page.after())))
+        .extracting(entry -> entry.order().id())
+        .isEqualTo(newestFirst);
   }
 
   @Test
   void cancellationHasCreditNoteWithTax() {
     Order order = orders.checkout(cart).orElseThrow();
     mine.cancel(order);
+    mine.cancel(order); // a double click, which has read the order before the cancellation
 
     ItemizedRefund note = mine.creditNotes(order).get(0);
     assertThat(note.amount()).isEqualTo(Money.of(10_80));
@@ -94,10 +106,10 @@ final class MyOrdersTest {
         .isInstanceOf(RejectedException.class);
     assertThatThrownBy(() -> mine.changeAddress(current(order), HOME))
         .isInstanceOf(CustomerException.class);
-    assertThat(Address.of(orders.metadata(order.id()))).isEqualTo(OFFICE);
+    assertThat(Contact.of(orders.metadata(order.id()))).isEqualTo(OFFICE);
   }
 
   private Order current(Order order) {
-    return mine.find(ada, order.id()).orElseThrow();
+    return mine.find(List.of(ada), order.id());
   }
 }

@@ -1,0 +1,155 @@
+package io.orderingengine.examples.shop.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WindowType;
+import org.openqa.selenium.support.ui.Select;
+
+/**
+ * Walks through the storefront in Chromium. With {@code -Dscreenshots=true}, it saves each page as
+ * {@code target/store-*.png}.
+ */
+@Tag("everything")
+final class StorefrontInBrowserTest {
+  private final ShopBrowserFixture visit = new ShopBrowserFixture("/");
+
+  @AfterEach
+  void close() {
+    visit.close();
+    ShopBrowserFixture.quitBrowser();
+  }
+
+  @Test
+  void guestBuysCorrectsAndCancelsAndCustomerSeesCreditNote() throws IOException {
+    visit.bean(DemoOrders.class).place();
+    click("#to-store", "Page 1 of 3");
+    look("products");
+    click("[rel=next]", "Page 2 of 3");
+    visit.find("[name=q]").sendKeys("t-shirt");
+    new Select(visit.find("[name=sort]")).selectByValue("LOWEST_PRICE");
+    click(".search button", "Page 1 of 1");
+    click("#products a", "POCKET-T-SHIRT-XL");
+    visit.click(".size:last-child");
+    look("product");
+
+    click("#add", "Pocket T-shirt, XL");
+    visit.find("[name=code]").sendKeys("WELCOME");
+    click("#apply", "$22.68");
+    look("cart");
+    click("#to-checkout", "Delivery address");
+    Map.of(
+            "email",
+            "ada@example.org",
+            "name",
+            "Ada Example",
+            "street",
+            "12 Mill Road",
+            "postcode",
+            "97201",
+            "city",
+            "Portland",
+            "country",
+            "United States")
+        .forEach((name, text) -> visit.find("input[name=" + name + "]").sendKeys(text));
+    look("checkout");
+    click("#place", "Pay $22.68");
+    look("unpaid");
+    visit.browser.navigate().back();
+    visit.until("the cached page is reloaded", () -> key().startsWith("after-"));
+    visit.find("[name=street]").sendKeys(" West");
+    click("#place", "12 Mill Road West, 97201");
+
+    String firstTab = visit.browser.getWindowHandle();
+    String firstOrder = visit.browser.getCurrentUrl();
+    visit.browser.switchTo().newWindow(WindowType.TAB).get(firstOrder);
+    String secondTab = visit.browser.getWindowHandle();
+    visit.browser.switchTo().window(firstTab).navigate().back();
+    visit.until(
+        "the page is reloaded", () -> firstOrder.endsWith(key().replaceAll("after-|/.*", "")));
+    click("h2 a[href='/store/cart']", "Your cart");
+    click("[aria-label^='One more']", "$46.44");
+    click("#to-checkout", "Delivery address");
+    click("#place", "Pay $46.44");
+    visit.browser.switchTo().window(secondTab);
+    click("#pay", "You changed this order.");
+    visit.browser.close();
+    visit.browser.switchTo().window(firstTab);
+
+    click("#pay", "Pay by card");
+    look("payment");
+    click("#decline", "Your card was declined.");
+    doubleClick("#card");
+    await("Thank you!");
+    visit.click("summary");
+    visit.find("[name=street]").sendKeys(", Flat 2");
+    look("order");
+    click("#save", "12 Mill Road West, Flat 2, 97201");
+    doubleClick("#cancel");
+    await("Credit note");
+    assertThat(visit.browser.findElements(By.id("message"))).isEmpty();
+    assertThat(visit.browser.findElements(By.className("credit-note")))
+        .singleElement()
+        .satisfies(note -> assertThat(note.getText()).contains("$46.44", "$3.44 tax"));
+
+    click(".brand", "Page 1 of 3");
+    click("#products a", "Add to cart");
+    click("#add", "Canvas bag, M");
+    click(".account", "no passwords");
+    visit.find("input[name=name]").sendKeys("Ada");
+    look("login");
+    doubleClick("#log-in");
+    await("1 × Acme Canvas bag, M");
+    click("#place", "We hold your items");
+    click("#pay", "Pay by card");
+    click("#debit", "Your payment is under way");
+    look("debit");
+    assertThat(visit.find("#to-cart").getText()).isEqualTo("Cart");
+    click("header a[href='/store/orders']", "Details and credit note");
+    look("orders");
+    click("article:last-of-type a", "Includes $2.06 tax.");
+    look("credit-note");
+    click("#log-out", "Log in");
+    visit.browser.navigate().back();
+    await("We cannot find this page");
+    look("not-found");
+    assertThat(visit.engine().audit().drifts()).isEmpty();
+  }
+
+  private void click(String selector, String expected) {
+    visit.click(selector);
+    await(expected);
+  }
+
+  /** Clicks again while the browser waits for the first response. */
+  private void doubleClick(String selector) {
+    visit.browser.executeScript(
+        "const button = arguments[0]; button.click(); setTimeout(() => button.click(), 10)",
+        visit.find(selector));
+  }
+
+  private String key() {
+    return visit.find("[name=key]").getDomAttribute("value");
+  }
+
+  private void await(String text) {
+    visit.until(text, () -> visit.find("body").getText().contains(text));
+  }
+
+  /** Checks that the page fits a phone and a desktop. */
+  private void look(String page) throws IOException {
+    for (int width : new int[] {375, 1280}) {
+      visit.emulateScreen(width, "light");
+      String fits = "return document.documentElement.scrollWidth <= " + width;
+      assertThat(visit.browser.executeScript(fits)).as(page + " fits " + width).isEqualTo(true);
+      if (Boolean.getBoolean("screenshots")) {
+        visit.screenshotWholePage("store-" + page + "-" + width);
+      }
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package io.orderingengine.examples.shop.account;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.crypto.factory.PasswordEncoderFactories;
+import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.savedrequest.NullRequestCache;
+
+/**
+ * Requires a CSRF token for every form, and staff for the console. Guests may use the storefront,
+ * so its controllers check who owns an order. Stripe's webhook is verified by its signature, before
+ * these rules apply.
+ */
+@Configuration(proxyBeanMethods = false)
+final class SecurityConfiguration {
+  @Bean
+  SecurityFilterChain security(HttpSecurity http) {
+    return http.authorizeHttpRequests(
+            requests ->
+                requests
+                    .requestMatchers("/ordering-engine/**")
+                    .hasRole("ADMIN")
+                    .anyRequest()
+                    .permitAll())
+        .formLogin(
+            login ->
+                login
+                    .loginPage("/store/login")
+                    .usernameParameter("name")
+                    .defaultSuccessUrl("/store/welcome", true))
+        .logout(logout -> logout.logoutUrl("/store/logout").logoutSuccessUrl("/store"))
+        .requestCache(cache -> cache.requestCache(new NullRequestCache()))
+        .build();
+  }
+
+  @Bean
+  PasswordEncoder passwords() {
+    return PasswordEncoderFactories.createDelegatingPasswordEncoder();
+  }
+}

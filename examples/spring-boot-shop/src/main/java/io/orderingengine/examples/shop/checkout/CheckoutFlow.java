@@ -1,0 +1,177 @@
+package io.orderingengine.examples.shop.checkout;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CheckoutItem;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.UserOrders;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
+import io.orderingengine.user.Users;
+import io.orderingengine.value.KeyReused;
+import io.orderingengine.value.Outcome;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a {@link Cart} into an order, so that one purchase never has two orders that hold stock.
+ * Needs no lock, even if two tabs reach different servers, or a write to the session is lost.
+ * Thread-safe. The engine's docs/guide/storefront.md explains the rules.
+ */
+public final class CheckoutFlow {
+  private final Orders orders;
+  private final Users users;
+  private final UnaryOperator<Checkout> pricing;
+  private final Predicate<Order> isPaymentUnderWay;
+
+  /**
+   * Creates a shop's checkout.
+   *
+   * @param pricing adds delivery, tax and discounts to a copy of the cart
+   * @param isPaymentUnderWay whether the customer has finished an unpaid order's payment page
+   */
+  public CheckoutFlow(
+      OrderingEngine engine, UnaryOperator<Checkout> pricing, Predicate<Order> isPaymentUnderWay) {
+    this.orders = engine.orders();
+    this.users = engine.users();
+    this.pricing = pricing;
+    this.isPaymentUnderWay = isPaymentUnderWay;
+  }
+
+  // tag::refresh[]
+  /** Updates the session's cart, which another request may have placed. Call it before each use. */
+  public Cart refresh(Cart saved, @Nullable UserId loggedIn) {
+    Cart cart = saved.usedBy(loggedIn);
+    Optional<Order> order = findByKey(cart, cart.key());
+    if (order.isPresent()) {
+      return refresh(cart.placedAs(order.get()), loggedIn);
+    }
+    boolean isBought = cart.placed().filter(this::isBought).isPresent();
+    return isBought ? cart.with(Checkout.byVisitor()) : cart;
+  }
+
+  /** Keys are per user, so this also searches the guest who has logged in since. */
+  private Optional<Order> findByKey(Cart cart, String key) {
+    return users(cart).flatMap(user -> orders.forUser(user).findByKey(key).stream()).findFirst();
+  }
+
+  private boolean isBought(OrderId id) {
+    Order order = orders.find(id).orElseThrow();
+    return switch (order.state()) {
+      case AWAITING_PAYMENT ->
+          order.heldFromProviders().isPositive() || isPaymentUnderWay.test(order);
+      case CANCELLED, EXPIRED -> order.payment().paidAt() != null;
+      default -> true;
+    };
+  }
+
+  // end::refresh[]
+
+  // tag::submit[]
+  /**
+   * Returns the form's order, which an earlier click may have placed, or empty if the form is out
+   * of date. Throws a {@code RejectedException} if the engine rejects the cart.
+   */
+  public Optional<Order> submit(Cart cart, OrderForm form) {
+    if (form.key().equals(cart.key())
+        && priced(cart).filter(priced -> contents(priced).equals(form.contents())).isPresent()) {
+      Outcome<Order> outcome = place(cart, form);
+      boolean wasOtherTabFaster = outcome.rejection().orElse(null) instanceof KeyReused;
+      if (!wasOtherTabFaster) {
+        return Optional.of(outcome.orElseThrow());
+      }
+    }
+    return findByKey(cart, form.key())
+        .filter(order -> matches(order, form))
+        .flatMap(order -> withContact(order, cart, form));
+  }
+
+  private Outcome<Order> place(Cart cart, OrderForm form) {
+    Checkout checkout = pricing.apply(cart.checkout().user(buyer(cart, form)));
+    for (var field : form.contact().entrySet()) {
+      checkout = checkout.metadata(field.getKey(), field.getValue());
+    }
+    return orders.place(checkout.expectPayment(form.total()), form.key());
+  }
+
+  /** Accepts a form with another address only as a correction of the cart's unpaid order. */
+  private Optional<Order> withContact(Order order, Cart cart, OrderForm form) {
+    if (orders.metadata(order.id()).entrySet().containsAll(form.contact().entrySet())) {
+      return Optional.of(order);
+    }
+    if (!cart.placed().equals(Optional.of(order.id()))
+        || !order.userId().equals(buyer(cart, form))) {
+      return Optional.empty();
+    }
+    UserOrders unchanged = orders.ifVersion(order.version()).forUser(order.userId());
+    return Optional.of(unchanged.changeMetadata(order.id(), form.contact()).orElseThrow());
+  }
+
+  // end::submit[]
+
+  /** Returns the checkout to quote, or empty if the cart has no items. */
+  public Optional<Checkout> priced(Cart cart) {
+    return Optional.of(cart.checkout())
+        .filter(checkout -> !checkout.items().isEmpty())
+        .map(checkout -> users(cart).findFirst().map(checkout::user).orElse(checkout))
+        .map(pricing);
+  }
+
+  /** Returns the customer, and then the guest that this session has registered, if they exist. */
+  public Stream<UserId> users(Cart cart) {
+    Optional<UserId> guest = users.findByExternalId(cart.guestId()).map(User::id);
+    return Stream.concat(Stream.ofNullable(cart.customer()), guest.stream());
+  }
+
+  // tag::buyer[]
+  /** Returns the customer, or else the session's only guest, with the latest name and email. */
+  private UserId buyer(Cart cart, OrderForm form) {
+    if (cart.customer() != null) {
+      return cart.customer();
+    }
+    String name = Objects.requireNonNull(form.contact().get("name"));
+    String email = Objects.requireNonNull(form.contact().get("email"));
+    NewUser guest = NewUser.named(name).email(email).externalId(cart.guestId());
+    UserId id = users.register(guest).orElseThrow().id();
+    return users.change(id, name, email).orElseThrow().id();
+  }
+
+  // end::buyer[]
+
+  /** Returns a fingerprint of the cart, which detects a change that leaves the total the same. */
+  public static String contents(Checkout priced) {
+    return fingerprint(priced.items(), priced.metadata());
+  }
+
+  private static String fingerprint(List<CheckoutItem> items, Map<String, String> metadata) {
+    Map<Long, Long> units = new TreeMap<>();
+    items.forEach(item -> units.merge(item.optionId().value(), item.quantity(), Long::sum));
+    return UUID.nameUUIDFromBytes((units + " " + new TreeMap<>(metadata)).getBytes(UTF_8))
+        .toString();
+  }
+
+  /** Returns whether the order is still valid, and has the contents and the total of the form. */
+  private boolean matches(Order order, OrderForm form) {
+    List<CheckoutItem> items =
+        order.items().stream().map(i -> new CheckoutItem(i.optionId(), i.quantity())).toList();
+    Map<String, String> metadata = new TreeMap<>(orders.metadata(order.id()));
+    metadata.keySet().removeAll(form.contact().keySet());
+    return order.status() != OrderStatus.CANCELLED
+        && order.paymentAmount().equals(form.total())
+        && fingerprint(items, metadata).equals(form.contents());
+  }
+}

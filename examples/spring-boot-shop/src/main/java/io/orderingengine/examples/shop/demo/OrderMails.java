@@ -1,0 +1,70 @@
+package io.orderingengine.examples.shop.demo;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.event.EventSubtype;
+import io.orderingengine.event.OrderingEvent;
+import io.orderingengine.event.OrderingEventHandler;
+import io.orderingengine.examples.shop.storefront.Contact;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.user.UserId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/** Simulates the mails about an order. "My orders" shows them in place of an inbox. */
+@Component
+final class OrderMails implements OrderingEventHandler {
+  private static final int MAX_MAILS = 1_000;
+
+  private final OrderingEngine engine;
+
+  /** The latest mails by event id, because an event can be delivered twice. */
+  private final TreeMap<Long, Mail> sent = new TreeMap<>();
+
+  private record Mail(UserId user, String text) {}
+
+  OrderMails(OrderingEngine engine) {
+    this.engine = engine;
+  }
+
+  @Override
+  public void handle(OrderingEvent event) {
+    switch (event.type()) {
+      case ORDER_PAID -> send(event, "is confirmed. We will send it to {address}.");
+      case ORDER_METADATA_CHANGED -> send(event, "now goes to {address}.");
+      case ORDER_CANCELLED -> {
+        if (event.subtype() != EventSubtype.REPLACED) {
+          send(event, "is cancelled.");
+        }
+      }
+      default -> {}
+    }
+  }
+
+  /** Reads the order's current metadata, because an event contains no personal data. */
+  private void send(OrderingEvent event, String news) {
+    OrderId order = Objects.requireNonNull(event.orderId());
+    Map<String, String> metadata = engine.orders().metadata(order);
+    if (metadata.containsKey("email")) {
+      String body = news.replace("{address}", Contact.of(metadata).line());
+      String text = "To %s: Order %s %s".formatted(metadata.get("email"), order, body);
+      keep(event.id(), new Mail(Objects.requireNonNull(event.userId()), text));
+    }
+  }
+
+  private synchronized void keep(long eventId, Mail mail) {
+    sent.putIfAbsent(eventId, mail);
+    if (sent.size() > MAX_MAILS) {
+      sent.pollFirstEntry();
+    }
+  }
+
+  public synchronized List<String> sentTo(List<UserId> users) {
+    return sent.values().stream()
+        .filter(mail -> users.contains(mail.user()))
+        .map(Mail::text)
+        .toList();
+  }
+}

@@ -1,0 +1,72 @@
+package io.orderingengine.examples.shop.demo;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.BestSeller;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The REST endpoints for the storefront data that all customers share. */
+@RestController
+@RequestMapping("/api/shop")
+final class ShopController {
+  private static final PageRequest ALL = PageRequest.oldestFirst(100);
+
+  private final OrderingEngine engine;
+  private final CatalogInitializer shelves;
+  private final DataPlatformEventHandler platform;
+  private final ShopperSimulator simulator;
+
+  ShopController(
+      OrderingEngine engine,
+      CatalogInitializer shelves,
+      DataPlatformEventHandler platform,
+      ShopperSimulator simulator) {
+    this.engine = engine;
+    this.shelves = shelves;
+    this.platform = platform;
+    this.simulator = simulator;
+  }
+
+  /**
+   * The current state of the storefront.
+   *
+   * @param shelves the initial stock of each product option
+   * @param delivery the delivery fee per order
+   * @param top the best sellers of the last three days
+   * @param sent the number of orders that the data platform has received
+   */
+  record Storefront(
+      List<Product> products,
+      Map<ProductOptionId, Long> shelves,
+      Money delivery,
+      Coupon coupon,
+      List<BestSeller> top,
+      long sent) {}
+
+  @GetMapping
+  Storefront storefront() {
+    return new Storefront(
+        engine.catalog().page(ALL).items(),
+        shelves.initialStock(),
+        CatalogInitializer.DELIVERY,
+        engine.coupons().find(shelves.couponId()).orElseThrow(),
+        engine.catalog().bestSellers(Duration.ofDays(3), 5),
+        platform.orders());
+  }
+
+  @PostMapping("/crowd")
+  void startShoppers(@RequestParam int shoppers) {
+    simulator.startShoppers(shoppers);
+  }
+}

@@ -1,0 +1,36 @@
+package io.orderingengine.examples.shop.payment;
+
+import com.stripe.exception.StripeException;
+import io.orderingengine.order.Order;
+import io.orderingengine.stripe.StripePayments;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/** Pays by Stripe Checkout. The module records webhooks, closes payments and sends refunds. */
+@Component
+final class StripeCheckout implements PaymentProvider {
+  private static final Logger LOGGER = LoggerFactory.getLogger(StripeCheckout.class);
+
+  /** Empty until the settings have an API key. */
+  private final Optional<StripePayments> stripe;
+
+  StripeCheckout(Optional<StripePayments> stripe) {
+    this.stripe = stripe;
+  }
+
+  @Override
+  public Optional<String> paymentPage(Order order, String orderPage) {
+    if (stripe.isEmpty()) {
+      LOGGER.error("Order {} cannot be paid: set ordering-engine.stripe.api-key", order.id());
+      throw new PaymentUnavailableException("Stripe is not set up");
+    }
+    try {
+      return stripe.get().checkoutUrl(order.id(), orderPage, page -> page.setCancelUrl(orderPage));
+    } catch (StripeException e) {
+      LOGGER.warn("Stripe returned no payment page for order {}", order.id(), e);
+      throw new PaymentUnavailableException("Stripe has failed");
+    }
+  }
+}

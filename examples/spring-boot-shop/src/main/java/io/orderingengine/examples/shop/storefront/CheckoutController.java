@@ -1,0 +1,95 @@
+package io.orderingengine.examples.shop.storefront;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.examples.shop.checkout.Cart;
+import io.orderingengine.examples.shop.checkout.CheckoutFlow;
+import io.orderingengine.examples.shop.checkout.OrderForm;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.Quote;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Shows the cart with its total, and places the order. */
+@PageController
+@RequestMapping("/store")
+final class CheckoutController {
+  private final OrderingEngine engine;
+  private final CheckoutFlow flow;
+  private final Visit visit;
+  private final Problems problems;
+
+  CheckoutController(OrderingEngine engine, CheckoutFlow flow, Visit visit, Problems problems) {
+    this.engine = engine;
+    this.flow = flow;
+    this.visit = visit;
+    this.problems = problems;
+  }
+
+  @GetMapping("/cart")
+  String cartPage(Model model) {
+    flow.priced(visit.cart()).ifPresent(checkout -> quote(checkout, model));
+    return "cart";
+  }
+
+  @GetMapping("/checkout")
+  String checkoutPage(Model model) {
+    Cart cart = visit.cart();
+    Optional<Checkout> priced = flow.priced(cart);
+    if (priced.isEmpty()) {
+      return "cart";
+    }
+    quote(priced.get(), model);
+    model.addAttribute("key", cart.key() + "/" + CheckoutFlow.contents(priced.get()));
+    model.addAttribute("contact", visit.draft().orElseGet(() -> knownContact(priced.get())));
+    return "checkout";
+  }
+
+  private void quote(Checkout checkout, Model model) {
+    Quote quote = engine.orders().quotePlace(checkout);
+    model.addAttribute("checkout", checkout).addAttribute("quote", quote);
+    model.addAttribute("tax", quote.tax(checkout)).addAttribute("problems", problems.of(quote));
+  }
+
+  /** Returns the contact of the order to replace, or else of the latest order or the account. */
+  private Contact knownContact(Checkout checkout) {
+    if (!checkout.hasUser()) {
+      return Contact.of(Map.of());
+    }
+    return Optional.ofNullable(checkout.replacedOrderId())
+        .or(() -> latestOrder(checkout.userId()))
+        .map(order -> Contact.of(engine.orders().metadata(order)))
+        .orElseGet(() -> Contact.of(engine.users().find(checkout.userId()).orElseThrow()));
+  }
+
+  private Optional<OrderId> latestOrder(UserId user) {
+    var page = engine.orders().forUser(user).page(OrderQuery.all(), PageRequest.newestFirst(1));
+    return page.items().stream().findAny().map(Order::id);
+  }
+
+  @PostMapping("/checkout")
+  String placeOrder(
+      @RequestParam String key,
+      @RequestParam Money amount,
+      @RequestParam Map<String, String> fields) {
+    Cart cart = visit.cart();
+    Contact contact = Contact.of(fields);
+    visit.keepDraft(contact);
+    String[] parts = (key + "/").split("/", 3);
+    Order order =
+        flow.submit(cart, new OrderForm(parts[0], parts[1], amount, contact.metadata()))
+            .orElseThrow(() -> new CustomerException("This page was out of date. Check it again."));
+    visit.dropDraft();
+    return "redirect:/store/orders/" + order.id();
+  }
+}

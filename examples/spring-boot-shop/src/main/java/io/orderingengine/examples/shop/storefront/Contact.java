@@ -1,0 +1,58 @@
+package io.orderingengine.examples.shop.storefront;
+
+import io.orderingengine.user.User;
+import java.io.Serializable;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** A customer's email and delivery address. Each component is a key of the order's metadata. */
+public record Contact(
+    String email, String name, String street, String postcode, String city, String country)
+    implements Serializable {
+
+  /** Reads an order's metadata or a form's fields, and ignores all other keys. */
+  public static Contact of(Map<String, String> fields) {
+    return new Contact(
+        fields.getOrDefault("email", "").strip(),
+        fields.getOrDefault("name", "").strip(),
+        fields.getOrDefault("street", "").strip(),
+        fields.getOrDefault("postcode", "").strip(),
+        fields.getOrDefault("city", "").strip(),
+        fields.getOrDefault("country", "").strip());
+  }
+
+  static Contact of(User user) {
+    return of(Map.of("name", user.name(), "email", Objects.requireNonNullElse(user.email(), "")));
+  }
+
+  /** Returns all keys, or throws a {@link CustomerException} if one is missing. */
+  public Map<String, String> metadata() {
+    Map<String, String> keys = new HashMap<>(address());
+    keys.put("email", checkEmail(email));
+    return keys;
+  }
+
+  /** Returns the keys of the address, or throws a {@link CustomerException} if one is missing. */
+  Map<String, String> address() {
+    var keys =
+        Map.of(
+            "name", name, "street", street, "postcode", postcode, "city", city, "country", country);
+    if (keys.containsValue("")) {
+      throw new CustomerException("Fill in every field of the address.");
+    }
+    return keys;
+  }
+
+  static String checkEmail(String email) {
+    if (!email.matches("[^@\\s]+@[^@\\s]+")) {
+      throw new CustomerException("Enter your email address.");
+    }
+    return email;
+  }
+
+  /** Returns the delivery address on one line. */
+  public String line() {
+    return "%s, %s, %s %s, %s".formatted(name, street, postcode, city, country);
+  }
+}

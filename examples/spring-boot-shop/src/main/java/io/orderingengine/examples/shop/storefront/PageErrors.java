@@ -1,0 +1,49 @@
+package io.orderingengine.examples.shop.storefront;
+
+import io.orderingengine.examples.shop.payment.PaymentUnavailableException;
+import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.value.RejectedException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Shows failures as pages. Without this class, the starter would respond with JSON. */
+@ControllerAdvice(annotations = PageController.class)
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class PageErrors {
+  private final Problems problems;
+
+  PageErrors(Problems problems) {
+    this.problems = problems;
+  }
+
+  /** Shows a message on the page from which the request came. */
+  @ExceptionHandler({
+    CustomerException.class,
+    RejectedException.class,
+    InvalidArgumentException.class,
+    PaymentUnavailableException.class
+  })
+  String failed(RuntimeException failure, HttpServletRequest request, RedirectAttributes next) {
+    next.addFlashAttribute("problem", problems.of(failure));
+    if (!request.getMethod().equals("POST")) {
+      return "redirect:/store";
+    }
+    // A form posts to its own page, or to an action below the cart or an order.
+    return "redirect:" + request.getServletPath().replaceFirst("(/cart|/orders/\\d+)/\\w+$", "$1");
+  }
+
+  @ExceptionHandler({StoreException.class, OutcomeUnknownException.class})
+  void databaseFailed(RuntimeException failure, HttpServletResponse response) throws IOException {
+    LoggerFactory.getLogger(PageErrors.class).warn("The database has failed", failure);
+    response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+  }
+}

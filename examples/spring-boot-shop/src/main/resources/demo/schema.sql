@@ -1,0 +1,4 @@
+CREATE TABLE IF NOT EXISTS cancellation (
+  order_id BIGINT PRIMARY KEY,
+  reason VARCHAR(20) NOT NULL
+);
