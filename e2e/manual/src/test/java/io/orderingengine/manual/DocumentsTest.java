@@ -96,6 +96,7 @@ final class DocumentsTest {
                 "e2e/applications/src",
                 "e2e/manual/src",
                 "examples/src",
+                "examples/spring-boot-shop/src",
                 "in-memory-store/src/test",
                 "jdbi-store/src/test",
                 "integrations/jackson/src",

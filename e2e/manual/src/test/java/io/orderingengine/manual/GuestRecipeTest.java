@@ -45,15 +45,12 @@ final class GuestRecipeTest {
     cart = Checkout.byVisitor().item(mug, 1).metadata("address", "12 Mill Road");
   }
 
-  // tag::guest[]
-  /** Returns the session's only guest, with the latest name and email address. */
+  /** Registers a guest as the example shop's checkout does. */
   UserId guestOf(UUID token, String name, String email) {
     NewUser guest = NewUser.named(name).email(email).externalId("guest-" + token);
     UserId id = engine.users().register(guest).orElseThrow().id();
     return engine.users().change(id, name, email).orElseThrow().id();
   }
-
-  // end::guest[]
 
   // tag::welcome[]
   /** Returns the welcome coupon of an email address, and creates it on the first call. */
