@@ -84,14 +84,12 @@ final class StorefrontInBrowserTest {
     click("#pay", "Pay by card");
     look("payment");
     click("#decline", "Your card was declined.");
-    doubleClick("#card");
-    await("Thank you!");
+    doubleClick("#card", "Thank you!");
     visit.click("summary");
     visit.find("[name=street]").sendKeys(", Flat 2");
     look("order");
     click("#save", "12 Mill Road West, Flat 2, 97201");
-    doubleClick("#cancel");
-    await("Credit note");
+    doubleClick("#cancel", "Credit note");
     assertThat(visit.browser.findElements(By.id("message"))).isEmpty();
     assertThat(visit.browser.findElements(By.className("credit-note")))
         .singleElement()
@@ -103,8 +101,7 @@ final class StorefrontInBrowserTest {
     click(".account", "no passwords");
     visit.find("input[name=name]").sendKeys("Ada");
     look("login");
-    doubleClick("#log-in");
-    await("1 × Acme Canvas bag, M");
+    doubleClick("#log-in", "1 × Acme Canvas bag, M");
     click("#place", "We hold your items");
     click("#pay", "Pay by card");
     click("#debit", "Your payment is under way");
@@ -126,11 +123,22 @@ final class StorefrontInBrowserTest {
     await(expected);
   }
 
-  /** Clicks again while the browser waits for the first response. */
-  private void doubleClick(String selector) {
+  /** Clicks again after the server has the first request, but before its response has arrived. */
+  private void doubleClick(String selector, String expected) {
+    setLatency(1_000);
     visit.browser.executeScript(
-        "const button = arguments[0]; button.click(); setTimeout(() => button.click(), 10)",
+        "const button = arguments[0]; button.click(); setTimeout(() => button.click(), 500)",
         visit.find(selector));
+    await(expected);
+    setLatency(0);
+  }
+
+  private void setLatency(int millis) {
+    visit.browser.executeCdpCommand("Network.enable", Map.of());
+    visit.browser.executeCdpCommand(
+        "Network.emulateNetworkConditions",
+        Map.of(
+            "offline", false, "latency", millis, "downloadThroughput", -1, "uploadThroughput", -1));
   }
 
   private String key() {
