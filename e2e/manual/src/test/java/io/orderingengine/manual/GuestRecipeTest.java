@@ -27,7 +27,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the snippets of docs/integrations/recipes.md that register, limit and erase guests. */
+/** Runs the snippets of docs/integrations/recipes.md that limit and erase guests. */
 @ExtendWith(OrderingEngineExtension.class)
 final class GuestRecipeTest {
   private static final String ADA = "ada@example.com";
@@ -43,13 +43,6 @@ final class GuestRecipeTest {
     orders = engine.orders();
     ProductOptionId mug = shop.product("Mug", 1_000, 20).id();
     cart = Checkout.byVisitor().item(mug, 1).metadata("address", "12 Mill Road");
-  }
-
-  /** Registers a guest as the example shop's checkout does. */
-  UserId guestOf(UUID token, String name, String email) {
-    NewUser guest = NewUser.named(name).email(email).externalId("guest-" + token);
-    UserId id = engine.users().register(guest).orElseThrow().id();
-    return engine.users().change(id, name, email).orElseThrow().id();
   }
 
   // tag::welcome[]
@@ -75,29 +68,12 @@ final class GuestRecipeTest {
   // end::usersWith[]
 
   private Checkout inNewSession(String email) {
-    return cart.user(guestOf(UUID.randomUUID(), "Ada", email));
+    NewUser guest = NewUser.named("Ada").email(email).externalId("guest:" + UUID.randomUUID());
+    return cart.user(engine.users().register(guest).orElseThrow().id());
   }
 
   private Outcome<Order> welcome(String email) {
     return orders.place(inNewSession(email).claimCoupon(welcomeCouponOf(email)));
-  }
-
-  @Test
-  void rejectedGuestCorrectsHerDetailsAndStaysOneUser() {
-    UUID token = UUID.randomUUID();
-    Checkout tooCheap = cart.user(guestOf(token, "Ad", "typo@example.com"));
-    assertThat(orders.place(tooCheap.expectPayment(Money.ZERO)).isAccepted()).isFalse();
-
-    Order order = orders.place(cart.user(guestOf(token, "Ada Byron", ADA))).orElseThrow();
-
-    assertThat(order.userId()).isEqualTo(tooCheap.userId());
-    assertThat(List.of("byron", ADA, "@example.com"))
-        .allSatisfy(
-            text ->
-                assertThat(engine.users().search(text, 9))
-                    .map(User::id)
-                    .containsExactly(order.userId()));
-    assertThat(orders.forUser(inNewSession(ADA).userId()).find(order.id())).isEmpty();
   }
 
   @Test

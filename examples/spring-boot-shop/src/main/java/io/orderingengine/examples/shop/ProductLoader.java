@@ -12,8 +12,8 @@ import jakarta.annotation.PostConstruct;
 import org.springframework.stereotype.Component;
 
 /**
- * Adds the products and options of {@code products.yml} that the catalog lacks. The idempotency
- * keys let several servers start at once.
+ * Adds the products and options of {@code shop.yml} that the catalog lacks. The idempotency keys
+ * let several servers start at once.
  */
 @Component
 final class ProductLoader {
@@ -28,11 +28,20 @@ final class ProductLoader {
   @PostConstruct
   void load() {
     for (ProductSettings listed : settings.products()) {
-      Product product = catalog.findByExternalId(listed.id()).orElseGet(() -> add(listed));
-      for (OptionSettings option : listed.options()) {
-        if (product.options().stream().noneMatch(known -> known.value().equals(option.value()))) {
-          catalog.addOption(product.id(), option(option), "option-" + option.sku()).orElseThrow();
-        }
+      try {
+        load(listed);
+      } catch (RuntimeException e) {
+        throw new IllegalStateException(
+            "cannot add the product " + listed.id() + " of shop.yml", e);
+      }
+    }
+  }
+
+  private void load(ProductSettings listed) {
+    Product product = catalog.findByExternalId(listed.id()).orElseGet(() -> add(listed));
+    for (OptionSettings option : listed.options()) {
+      if (product.options().stream().noneMatch(known -> known.value().equals(option.value()))) {
+        catalog.addOption(product.id(), option(option), "option-" + option.sku()).orElseThrow();
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.orderingengine.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.catalog.Catalog;
@@ -38,11 +39,25 @@ final class ProductLoaderTest {
     }
   }
 
+  @Test
+  void mistakesNameTheirProduct() {
+    var tooPrecise = new OptionSettings("red", "MUG-RED", new BigDecimal("12.505"), 1L);
+    var mug = new ProductSettings("mug", "Mug", List.of(RED));
+    try (var shop = TestShop.open()) {
+      assertThatThrownBy(() -> start(shop, tooPrecise)).hasMessageContaining("product mug");
+      assertThatThrownBy(() -> start(shop, RED, RED))
+          .hasMessageContaining("mug 'red' is listed twice");
+      assertThatThrownBy(() -> settings(mug, mug)).hasMessageContaining("'mug' is listed twice");
+    }
+  }
+
+  private static ShopSettings settings(ProductSettings... products) {
+    Currency dollars = Currency.getInstance("USD");
+    return new ShopSettings("Acme", dollars, BigDecimal.ONE, BigDecimal.ONE, "", List.of(products));
+  }
+
   private static void start(TestShop shop, OptionSettings... options) {
     var mug = new ProductSettings("mug", "Mug", List.of(options));
-    Currency dollars = Currency.getInstance("USD");
-    var settings =
-        new ShopSettings("Acme", dollars, BigDecimal.ONE, BigDecimal.ONE, "", List.of(mug));
-    new ProductLoader(shop.engine(), settings).load();
+    new ProductLoader(shop.engine(), settings(mug)).load();
   }
 }

@@ -66,9 +66,9 @@ final class StorefrontTest {
 
   @Test
   void cartWithCodeSurvivesLoginAndIsPaidAtProvider() {
-    engine.coupons().create(NewCoupon.percent(10, 5).externalId("SPRING")).orElseThrow();
+    engine.coupons().create(NewCoupon.percent(10, 5).externalId("TEST-SPRING")).orElseThrow();
     add(plate, 1);
-    assertThat(browser.post("/store/cart/code", Map.of("code", " spring\u00a0")).text())
+    assertThat(browser.post("/store/cart/code", Map.of("code", " test-spring\u00a0")).text())
         .contains("Code −$0.90", "Delivery $4.00", "Tax $0.97", "Total $13.07");
     Tab checkout = signUp(browser, email);
     assertThat(checkout.html()).contains("$13.07", "value=\"" + email);
@@ -156,6 +156,54 @@ final class StorefrontTest {
   }
 
   @Test
+  void guestsOfOneBrowserStayApart() {
+    add(plate, 1);
+    Map<String, String> alice = with("email", "alice-" + email);
+    long first = browser.checkOut(browser.get("/store/checkout"), alice).order();
+    webhook(first);
+    long second = buy(plate);
+    signUp(browser, email);
+
+    HttpBrowser phone = shop.newBrowser();
+    logIn(phone, email, PASSWORD);
+
+    assertThat(phone.get("/store/orders/" + second).status()).isEqualTo(200);
+    assertThat(phone.get("/store/orders/" + first).status()).isEqualTo(404);
+    assertThat(engine.users().search("alice-" + email)).hasSize(1);
+  }
+
+  @Test
+  void itemsThatWereAddedAfterCheckoutStayInCart() {
+    long order = buy(plate);
+    add(lastMug, 1);
+    webhook(order);
+    assertThat(browser.get("/store/cart").text()).contains("Last mug").doesNotContain("Plate");
+  }
+
+  @Test
+  void emptiedCartStillReplacesItsUnpaidOrder() {
+    long first = buy(lastMug);
+    assertThat(browser.post("/store/cart/empty", Map.of()).text()).contains("Nothing yet.");
+    buy(lastMug);
+    assertThat(browser.get("/store/orders/" + first).text()).contains("Replaced");
+  }
+
+  @Test
+  void pointsDoNotPayBesideDebitAndChangeDoesNotTakeGoodwillBack() {
+    signUp(browser, email);
+    long debited = buy(plate);
+    engine.balances().topUp(find(debited).userId(), Money.of(50_00)).orElseThrow();
+    act(debited, "pay");
+    shop.paymentsUnderWay.add(OrderId.of(debited));
+    assertThat(act(debited, "points").text()).contains("Your payment is under way");
+
+    long paid = buy(plate);
+    act(paid, "points");
+    engine.orders().refund(OrderId.of(paid), Money.of(5_00)).orElseThrow();
+    assertThat(act(paid, "change").text()).contains("can no longer be changed");
+  }
+
+  @Test
   void nextCustomerGetsNeitherCartNorAddressNorOrders() {
     long order = buy(plate);
     browser.checkOut(signUp(browser, email), with("city", ""));
@@ -228,15 +276,13 @@ final class StorefrontTest {
 
   @Test
   void oddAddressesGetPagesOfShop() {
-    for (String path : List.of("/", "/store?sort=price", "/store?page=0", "/store?page=2000000")) {
+    for (String path :
+        List.of("/", "/store/", "/store?sort=price", "/store?page=0", "/store?page=2000000")) {
       assertThat(browser.get(path).text()).as(path).contains("Search");
     }
     for (String path :
         List.of("/store?page=x", "/store/products/x", "/store/orders?from=x", "/x")) {
-      assertThat(browser.get(path).text())
-          .as(path)
-          .contains("My orders")
-          .doesNotContain("Whitelabel");
+      assertThat(browser.get(path).text()).as(path).contains("We cannot find this page");
     }
   }
 

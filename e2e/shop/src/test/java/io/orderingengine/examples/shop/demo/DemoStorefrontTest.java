@@ -230,6 +230,12 @@ final class DemoStorefrontTest {
   }
 
   @Test
+  void consoleStaysOpenAfterLogin() {
+    logIn();
+    assertThat(browser.get("/ordering-engine/orders").status()).isEqualTo(200);
+  }
+
+  @Test
   void browserStillNeedsCsrfToken() {
     Tab refused = HttpBrowser.of(address()).postOnly("/store/login", Map.of("name", "Ada"));
     assertThat(refused.status()).isEqualTo(403);

@@ -40,6 +40,8 @@ final class StorefrontInBrowserTest {
 
     click("#add", "Pocket T-shirt, XL");
     visit.find("[name=code]").sendKeys("WELCOME");
+    visit.click("#to-checkout");
+    visit.browser.switchTo().alert().dismiss(); // the code is not applied yet
     click("#apply", "$22.68");
     look("cart");
     click("#to-checkout", "Delivery address");
@@ -60,6 +62,9 @@ final class StorefrontInBrowserTest {
     look("checkout");
     click("#place", "Pay $22.68");
     look("unpaid");
+    String secondClick =
+        "return arguments[0].dispatchEvent(new MouseEvent('click', {detail: 2, bubbles: true, cancelable: true}))";
+    assertThat(visit.browser.executeScript(secondClick, visit.find("#pay"))).isEqualTo(false);
     visit.browser.navigate().back();
     visit.until("the cached page is reloaded", () -> key().startsWith("after-"));
     visit.find("[name=street]").sendKeys(" West");

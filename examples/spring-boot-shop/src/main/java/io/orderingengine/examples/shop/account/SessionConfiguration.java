@@ -12,7 +12,7 @@ import org.springframework.session.jdbc.PostgreSqlJdbcIndexedSessionRepositoryCu
 /** Configures Spring Session, which keeps carts and logins in the database. */
 @Configuration(proxyBeanMethods = false)
 final class SessionConfiguration {
-  /** Without an upsert, a request fails if a concurrent one has added the same attribute. */
+  /** Uses an upsert, because an insert fails if a concurrent request has added the attribute. */
   @Bean
   SessionRepositoryCustomizer<JdbcIndexedSessionRepository> upsertAttributes(
       @Value("${spring.datasource.url}") String url) {

@@ -3,6 +3,7 @@ package io.orderingengine.examples.shop.checkout;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
 import io.orderingengine.user.UserId;
 import java.io.Serializable;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param checkout the items, the code and the order to replace, without a user and without prices
  * @param key the idempotency key of the next order, which all tabs share
- * @param guestId the external id of the user that a checkout without a login registers
+ * @param guestId identifies the users that checkouts without a login register
  * @param customer the customer who is logged in, or null
  */
 public record Cart(Checkout checkout, String key, String guestId, @Nullable UserId customer)
@@ -47,8 +48,18 @@ public record Cart(Checkout checkout, String key, String guestId, @Nullable User
     return new Cart(next, "after-" + order.id(), guestId, customer);
   }
 
+  /** Ends the purchase, and keeps only the units that were added after the checkout. */
+  Cart after(Order bought) {
+    Checkout rest = Checkout.byVisitor().items(checkout.items());
+    for (OrderItem item : bought.items()) {
+      long left = rest.quantity(item.optionId()) - item.quantity();
+      rest = rest.changeQuantity(item.optionId(), Math.max(0, left));
+    }
+    return with(rest);
+  }
+
   /** Returns the order that this cart has become. */
-  Optional<OrderId> placed() {
+  public Optional<OrderId> placed() {
     return Optional.ofNullable(checkout.replacedOrderId()).filter(id -> key.equals("after-" + id));
   }
 }

@@ -6,14 +6,11 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.UserOrders;
-import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
-import io.orderingengine.user.Users;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Outcome;
 import java.util.List;
@@ -34,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckoutFlow {
   private final Orders orders;
-  private final Users users;
+  private final Guests guests;
   private final UnaryOperator<Checkout> pricing;
   private final Predicate<Order> isPaymentUnderWay;
 
@@ -47,7 +44,7 @@ public final class CheckoutFlow {
   public CheckoutFlow(
       OrderingEngine engine, UnaryOperator<Checkout> pricing, Predicate<Order> isPaymentUnderWay) {
     this.orders = engine.orders();
-    this.users = engine.users();
+    this.guests = new Guests(engine.users());
     this.pricing = pricing;
     this.isPaymentUnderWay = isPaymentUnderWay;
   }
@@ -60,17 +57,16 @@ public final class CheckoutFlow {
     if (order.isPresent()) {
       return refresh(cart.placedAs(order.get()), loggedIn);
     }
-    boolean isBought = cart.placed().filter(this::isBought).isPresent();
-    return isBought ? cart.with(Checkout.byVisitor()) : cart;
+    Optional<Order> bought = cart.placed().flatMap(orders::find).filter(this::isBought);
+    return bought.map(cart::after).orElse(cart);
   }
 
-  /** Keys are per user, so this also searches the guest who has logged in since. */
+  /** Keys are per user, so this also searches the guests of the session. */
   private Optional<Order> findByKey(Cart cart, String key) {
     return users(cart).flatMap(user -> orders.forUser(user).findByKey(key).stream()).findFirst();
   }
 
-  private boolean isBought(OrderId id) {
-    Order order = orders.find(id).orElseThrow();
+  private boolean isBought(Order order) {
     return switch (order.state()) {
       case AWAITING_PAYMENT ->
           order.heldFromProviders().isPositive() || isPaymentUnderWay.test(order);
@@ -131,30 +127,26 @@ public final class CheckoutFlow {
         .map(pricing);
   }
 
-  /** Returns the customer, and then the guest that this session has registered, if they exist. */
+  /** Returns the customer, if any, and then the session's guests. */
   public Stream<UserId> users(Cart cart) {
-    Optional<UserId> guest = users.findByExternalId(cart.guestId()).map(User::id);
-    return Stream.concat(Stream.ofNullable(cart.customer()), guest.stream());
+    return Stream.concat(
+        Stream.ofNullable(cart.customer()), guests.of(cart.guestId()).stream().map(User::id));
   }
 
-  // tag::buyer[]
-  /** Returns the customer, or else the session's only guest, with the latest name and email. */
   private UserId buyer(Cart cart, OrderForm form) {
-    if (cart.customer() != null) {
-      return cart.customer();
-    }
     String name = Objects.requireNonNull(form.contact().get("name"));
     String email = Objects.requireNonNull(form.contact().get("email"));
-    NewUser guest = NewUser.named(name).email(email).externalId(cart.guestId());
-    UserId id = users.register(guest).orElseThrow().id();
-    return users.change(id, name, email).orElseThrow().id();
+    return cart.customer() != null ? cart.customer() : guests.register(cart.guestId(), name, email);
   }
 
-  // end::buyer[]
-
-  /** Returns a fingerprint of the cart, which detects a change that leaves the total the same. */
+  /**
+   * Returns a fingerprint of the cart, which detects a change that leaves the total the same. It
+   * ends with the order to replace, so that a form for a replacement never buys a second time.
+   */
   public static String contents(Checkout priced) {
-    return fingerprint(priced.items(), priced.metadata());
+    return fingerprint(priced.items(), priced.metadata())
+        + "-"
+        + Objects.toString(priced.replacedOrderId(), "");
   }
 
   private static String fingerprint(List<CheckoutItem> items, Map<String, String> metadata) {
@@ -172,6 +164,6 @@ public final class CheckoutFlow {
     metadata.keySet().removeAll(form.contact().keySet());
     return order.status() != OrderStatus.CANCELLED
         && order.paymentAmount().equals(form.total())
-        && fingerprint(items, metadata).equals(form.contents());
+        && form.contents().startsWith(fingerprint(items, metadata));
   }
 }

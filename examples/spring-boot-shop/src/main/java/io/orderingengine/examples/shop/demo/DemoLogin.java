@@ -15,6 +15,8 @@ import org.springframework.security.authentication.UsernamePasswordAuthenticatio
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.web.authentication.WebAuthenticationDetails;
 import org.springframework.stereotype.Component;
 
 /**
@@ -24,6 +26,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class DemoLogin implements Customizer<HttpSecurity> {
+  private static final List<String> LOCALHOST = List.of("127.0.0.1", "0:0:0:0:0:0:0:1");
+
   private final OrderingEngine engine;
 
   DemoLogin(OrderingEngine engine) {
@@ -61,7 +65,12 @@ final class DemoLogin implements Customizer<HttpSecurity> {
       try {
         User user = customer(engine, login.getName());
         var customer = new Customer(user.id(), user.name(), "");
-        return UsernamePasswordAuthenticationToken.authenticated(customer, null, List.of());
+        // The console admits localhost without a role only while nobody is logged in.
+        boolean isLocal =
+            login.getDetails() instanceof WebAuthenticationDetails from
+                && LOCALHOST.contains(from.getRemoteAddress());
+        var roles = AuthorityUtils.createAuthorityList(isLocal ? List.of("ROLE_ADMIN") : List.of());
+        return UsernamePasswordAuthenticationToken.authenticated(customer, null, roles);
       } catch (InvalidArgumentException e) {
         throw new BadCredentialsException("the name is empty or too long", e);
       }

@@ -38,7 +38,7 @@ final class DemoPricing extends Pricing {
     return priced.tax(rates);
   }
 
-  /** All plates of an order have the same text, so they need only one line and one price. */
+  /** Prices the letters. All plates of an order have the same text, so one line is enough. */
   private Checkout withLetters(Checkout cart) {
     ProductOptionId plate = catalog.namePlate();
     long letters = engraving(cart).codePoints().filter(each -> each != ' ').count();

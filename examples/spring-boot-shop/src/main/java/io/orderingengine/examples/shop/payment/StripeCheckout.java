@@ -6,6 +6,7 @@ import io.orderingengine.stripe.StripePayments;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /** Pays by Stripe Checkout. The module records webhooks, closes payments and sends refunds. */
@@ -16,8 +17,11 @@ final class StripeCheckout implements PaymentProvider {
   /** Empty until the settings have an API key. */
   private final Optional<StripePayments> stripe;
 
-  StripeCheckout(Optional<StripePayments> stripe) {
+  StripeCheckout(Optional<StripePayments> stripe, @Value("${spring.datasource.url}") String url) {
     this.stripe = stripe;
+    if (stripe.isPresent() && url.startsWith("jdbc:h2:mem:")) {
+      LOGGER.warn("The database is in memory, so paid orders are lost when the shop stops");
+    }
   }
 
   @Override

@@ -58,7 +58,10 @@ final class AccountController {
       @RequestParam String name, @RequestParam String email, @RequestParam String password) {
     if (password.length() < MIN_PASSWORD_LENGTH
         || password.getBytes(UTF_8).length > MAX_PASSWORD_BYTES) {
-      throw new CustomerException("Choose a password of 8 to 72 characters.");
+      throw new CustomerException(
+          password.length() < MIN_PASSWORD_LENGTH
+              ? "Choose a password of at least 8 characters."
+              : "Choose a shorter password.");
     }
     if (!accounts.signUp(name.strip(), Contact.checkEmail(email.strip()), password)) {
       throw new CustomerException("This email address has an account already. Log in instead.");

@@ -4,6 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.value.SearchText;
 import java.util.Locale;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -55,9 +56,21 @@ final class CartController {
         .id();
   }
 
+  /** Removes the items. The next order still replaces an unpaid one, which holds its units. */
   @PostMapping("/empty")
   String empty() {
-    visit.startCart(Checkout.byVisitor());
+    if (visit.cart().placed().isEmpty()) {
+      visit.startCart(Checkout.byVisitor());
+    } else {
+      visit.changeCart(CartController::withoutItems);
+    }
     return CART;
+  }
+
+  private static Checkout withoutItems(Checkout cart) {
+    for (CheckoutItem item : cart.items()) {
+      cart = cart.changeQuantity(item.optionId(), 0);
+    }
+    return cart.removeCoupon();
   }
 }

@@ -30,10 +30,11 @@ public final class ChangeItemsController {
     this.visit = visit;
   }
 
-  /** Returns whether points have paid the order, and nothing has shipped. */
+  /** Requires that points have paid, nothing has shipped, and no goodwill refund would be lost. */
   public boolean canChange(Order order) {
     return order.canCancel()
         && order.state() == OrderState.AWAITING_SHIPMENT
+        && !order.otherRefunds().isPositive()
         && !order.heldFromProviders().isPositive();
   }
 

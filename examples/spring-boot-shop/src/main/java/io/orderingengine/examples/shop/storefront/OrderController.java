@@ -72,7 +72,9 @@ final class OrderController {
 
   @PostMapping("/{id}/points")
   String payWithPoints(@PathVariable OrderId id) {
-    orders.payWithPoints(find(id));
+    if (!cards.isUnderWay(find(id))) {
+      orders.payWithPoints(find(id));
+    }
     return ORDER;
   }
 

@@ -9,6 +9,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.TypeMismatchException;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.web.bind.annotation.ControllerAdvice;
@@ -39,6 +40,12 @@ final class PageErrors {
     }
     // A form posts to its own page, or to an action below the cart or an order.
     return "redirect:" + request.getServletPath().replaceFirst("(/cart|/orders/\\d+)/\\w+$", "$1");
+  }
+
+  @ExceptionHandler
+  void malformedUrl(TypeMismatchException failure, HttpServletResponse response)
+      throws IOException {
+    response.sendError(HttpServletResponse.SC_BAD_REQUEST);
   }
 
   @ExceptionHandler({StoreException.class, OutcomeUnknownException.class})

@@ -37,7 +37,7 @@ final class Problems {
     }
     return failure instanceof CustomerException
         ? String.valueOf(failure.getMessage())
-        : "Nothing was changed. A field is empty or too long.";
+        : "Nothing was changed. Check what you have entered.";
   }
 
   private String text(Rejection reason) {

@@ -18,5 +18,6 @@ final class StorefrontConfiguration implements WebMvcConfigurer {
   @Override
   public void addViewControllers(ViewControllerRegistry views) {
     views.addRedirectViewController("/", "/store");
+    views.addRedirectViewController("/store/", "/store");
   }
 }

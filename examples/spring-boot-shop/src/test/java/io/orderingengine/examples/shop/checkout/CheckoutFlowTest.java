@@ -97,6 +97,19 @@ final class CheckoutFlowTest {
   }
 
   @Test
+  void sessionHasLimitedNumberOfGuests() {
+    var guests = new Guests(shop.engine().users());
+    for (int i = 0; i < 20; i++) {
+      guests.register("session", "Ada", i + "@example.org");
+    }
+
+    assertThatThrownBy(() -> guests.register("session", "Ada", "more@example.org"))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThat(guests.register("session", "Ada", "19@Example.org"))
+        .isEqualTo(guests.of("session").get(0).id());
+  }
+
+  @Test
   void rejectedCartLeavesOldOrder() {
     submit(form("Ada"));
     cart = cart.with(cart.checkout().item(plate.id(), 51));

@@ -220,7 +220,8 @@ final class Shopper implements AutoCloseable {
     }
     bought.put(order.id(), orders.metadata(order.id()).get("street"));
     purchase.clear();
-    assertThat(flow.refresh(session, loggedIn).checkout().items()).as("the cart").isEmpty();
+    Checkout rest = flow.refresh(session, loggedIn).checkout();
+    assertThat(rest.quantity(order.items().get(0).optionId())).as("units to buy again").isZero();
   }
 
   private void expire() {

@@ -42,8 +42,8 @@ final class ShopCopyTest {
   @BeforeAll
   static void buildAndStart(@TempDir Path folder) throws Exception {
     copy = new ShopCopy(folder);
-    Path products = folder.resolve("src/main/resources/products.yml");
-    Files.writeString(products, Files.readString(products).replaceAll("(?m)^#(shop:|  )", "$1"));
+    Path products = folder.resolve("src/main/resources/shop.yml");
+    Files.writeString(products, Files.readString(products).replaceAll("(?m)^#  ", "  "));
     checkShopWithoutSettings();
 
     String readme = Files.readString(folder.resolve("README.md"));
