@@ -108,6 +108,13 @@ final class CustomerMessagesTest {
   }
 
   @Test
+  void bothReleasedRoutesAddPoints() {
+    assertThat(send("/" + ada + "/points?amount=100", "")).isNull();
+    assertThat(send("/" + ada + "/balance?amount=200", "")).isNull();
+    assertThat(engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(13_00));
+  }
+
+  @Test
   void storefrontsCustomersAreHidden() {
     UserId customer = DemoLogin.customer(engine, "Hedy").id();
     Order order =
