@@ -72,6 +72,15 @@ final class CheckoutFlowTest {
   }
 
   @Test
+  void formOfEarlierCartWithSameItemsPlacesNothing() {
+    OrderForm old = form("Ada");
+    Cart next = cart.restart().with(cart.checkout());
+
+    assertThat(flow.submit(flow.refresh(next, null), old)).isEmpty();
+    assertThat(states()).isEmpty();
+  }
+
+  @Test
   void backAndLoginKeepLastUnitAndSingleUseCode() {
     Order asGuest = submit(form("Ada"));
     loggedIn = shop.user("Ada", 0).id();
