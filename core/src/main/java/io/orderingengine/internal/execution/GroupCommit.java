@@ -60,8 +60,8 @@ final class GroupCommit {
     var attempt = new Attempt(members);
     try {
       Deadline deadline = attempt.deadline();
-      context.asCommand(
-          deadline, () -> RetryPolicy.run(deadline, attempt::shouldRetry, attempt::run));
+      RetryPolicy.run(
+          deadline, attempt::shouldRetry, () -> context.asCommand(deadline, attempt::run));
     } catch (StoreException failure) {
       List<QueuedCommand<?>> remaining = attempt.members;
       if (remaining.size() > 1 && !attempt.isIndependentOfGroupSize(failure)) {

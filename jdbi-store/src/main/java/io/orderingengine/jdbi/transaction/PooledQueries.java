@@ -76,6 +76,10 @@ final class PooledQueries implements QueryRunner {
     }
   }
 
+  boolean isInCommand() {
+    return purpose() == ConnectionPurpose.COMMAND;
+  }
+
   private ConnectionPurpose purpose() {
     Call call = current.get();
     return call == null ? ConnectionPurpose.QUERY : call.purpose();

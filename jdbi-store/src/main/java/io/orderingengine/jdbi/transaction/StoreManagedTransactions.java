@@ -87,7 +87,11 @@ public final class StoreManagedTransactions implements TransactionStrategy {
     var rows = new FoundRows(keys);
     return sessions.run(
         session -> {
-          session.read(reads.of(keys, rows));
+          if (queries.isInCommand()) {
+            session.read(reads.of(keys, rows));
+          } else {
+            session.query(reads.of(keys, rows)); // a quote or a dry run also works on a replica
+          }
           return rows;
         });
   }
