@@ -44,6 +44,11 @@ public abstract class ForwardingStore implements OrderingStore {
   }
 
   @Override
+  public boolean whileLocking(RowKeys rows, Duration timeout, Runnable calls) {
+    return store.whileLocking(rows, timeout, calls);
+  }
+
+  @Override
   public StoreQueries queries() {
     return store.queries();
   }

@@ -57,6 +57,22 @@ public interface OrderingStore extends AutoCloseable {
   }
 
   /**
+   * Waits in the database's queue for the locks of {@code rows}, and runs {@code calls} while
+   * holding them. The engine calls this method for rows that stay {@linkplain #held locked},
+   * because a row for which transactions queue is never free.
+   *
+   * <p>Within {@code calls}, {@link #held} also locks the rows that it finds free, and the first
+   * {@link #commit} writes under all these locks and releases them. The locks only prevent
+   * starvation, so the store must still check every guard, and may release the locks early.
+   *
+   * @return false if the store cannot wait, and has not run the calls; this is the default
+   * @throws StoreTimeoutException if the rows are still locked after about {@code timeout}
+   */
+  default boolean whileLocking(RowKeys rows, Duration timeout, Runnable calls) {
+    return false;
+  }
+
+  /**
    * Returns whether {@link #commit} writes {@linkplain TableColumn#isReplaceable replaceable keys},
    * so that a row is then found by its new key only. A commit that moves a key from one row to
    * another may fail with a {@link StoreGuardException}. The default implementation returns false,

@@ -156,6 +156,11 @@ public final class JdbiStore implements OrderingStore {
   }
 
   @Override
+  public boolean whileLocking(RowKeys rows, Duration timeout, Runnable calls) {
+    return transactions.whileLocking(rows, timeout, calls);
+  }
+
+  @Override
   public @Nullable OrderingStore joined() {
     return joinedTransactions != null && joinedTransactions.isOpen() ? joinedStore : null;
   }

@@ -191,8 +191,8 @@ public final class JdbiStoreBuilder {
    * and MySQL round up to whole seconds.
    *
    * <p>The default is 250 ms. When an attempt times out, the commands in that commit that do not
-   * need the locked row proceed. Commands that need the row are retried until the engine's {@link
-   * io.orderingengine.OrderingEngineBuilder#commandTimeout commandTimeout}.
+   * need the locked row proceed. Commands that need the row wait for their turn until the engine's
+   * {@link io.orderingengine.OrderingEngineBuilder#commandTimeout commandTimeout}.
    *
    * <p>Inside the application's transactions, a command by default waits for locked rows until the
    * {@code commandTimeout}. If you set a lock timeout, the command instead waits at most that long

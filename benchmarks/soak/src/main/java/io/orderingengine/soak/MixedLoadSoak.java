@@ -90,7 +90,7 @@ final class MixedLoadSoak {
         var thinkTimes = new Random(i);
         threads.add(repeat(() -> visit(customer), () -> thinkTimes.nextLong(MAX_THINK_TIME)));
       }
-      threads.addAll(startDoubleClicks());
+      threads.addAll(startDoubleClicks(options));
       threads.add(repeat(this::runMaintenance, () -> MAINTENANCE_INTERVAL));
       threads.add(repeat(this::audit, () -> AUDIT_INTERVAL));
       try {
@@ -122,11 +122,10 @@ final class MixedLoadSoak {
   }
 
   /**
-   * Starts double clicks on an option whose price keeps changing, so that some guards fail. Only
-   * joined transactions use the option, because other commands time out on a row that is always
-   * locked.
+   * Starts double clicks on an option whose price keeps changing, so that some guards fail. A
+   * customer buys the same option outside of transactions.
    */
-  private List<Thread> startDoubleClicks() {
+  private List<Thread> startDoubleClicks(List<ProductOptionId> others) {
     NewProduct teapot = NewProduct.named("Teapot", Money.of(1), 1_000_000_000);
     ProductOptionId option = engine.catalog().add(teapot).orElseThrow().onlyOption().id();
     List<Thread> threads = new ArrayList<>();
@@ -134,6 +133,9 @@ final class MixedLoadSoak {
       var customer = new DoubleClickingCustomer(engine, pool, secondClicks, option, i);
       threads.add(repeat(() -> doubleClick(customer), () -> CLICK_INTERVAL));
     }
+    var plain =
+        new SimulatedCustomer(engine, List.of(option, others.get(0), others.get(1)), CUSTOMERS);
+    threads.add(repeat(() -> visit(plain), () -> MAX_THINK_TIME));
     var prices = new Random(0);
     Supplier<?> changePrice =
         () ->

@@ -74,9 +74,14 @@ final class ResourceUsageMonitor {
    */
   private static Map<String, Integer> threadBounds(int connections) {
     return Map.of(
-        "ordering-engine-lane", connections / 2,
-        "ordering-engine-connections", 1 + connections,
-        "ordering-engine-events", 2 + Delivery.to(event -> {}).threads());
+        "ordering-engine-lane",
+        connections / 2,
+        "ordering-engine-turns",
+        1,
+        "ordering-engine-connections",
+        1 + connections,
+        "ordering-engine-events",
+        2 + Delivery.to(event -> {}).threads());
   }
 
   /**

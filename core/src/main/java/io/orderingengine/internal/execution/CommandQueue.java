@@ -43,6 +43,7 @@ final class CommandQueue {
   private final GroupCommit groupCommit;
   private final CommitThreadLimit limit;
   private final WorkerPool commitThreads;
+  private final LockTurns turns;
   private volatile boolean closed;
 
   CommandQueue(
@@ -53,6 +54,8 @@ final class CommandQueue {
     limit = new CommitThreadLimit(grouping, System.nanoTime());
     commitThreads =
         new WorkerPool("ordering-engine-lane", grouping.lanes(), limit::threads, this::runGroup);
+    turns =
+        new LockTurns(context.store(), locked, groupCommit, maxRowsPerGroup, commitThreads::wake);
   }
 
   /**
@@ -63,7 +66,7 @@ final class CommandQueue {
    * @throws StoreUnavailableException if too many commands are waiting
    */
   void enqueue(QueuedCommand<?> command) {
-    if (commitThreads.ownsCurrentThread()) {
+    if (commitThreads.ownsCurrentThread() || turns.ownsCurrentThread()) {
       throw new IllegalStateException(
           "the engine was called from inside its own store or clock: reentrant calls are not allowed");
     }
@@ -169,6 +172,7 @@ final class CommandQueue {
     }
     List<QueuedCommand<?>> released = locked.release();
     released.forEach(this::add);
+    turns.wake();
     if (!group.isEmpty() || !released.isEmpty()) {
       return 0;
     }
@@ -219,6 +223,7 @@ final class CommandQueue {
     Stream.concat(waiting.stream(), locked.waiting().stream())
         .filter(this::withdraw)
         .forEach(command -> command.fail(closedException()));
+    turns.close();
     commitThreads.close();
   }
 

@@ -54,10 +54,18 @@ final class GroupCommit {
    * lock.
    */
   void run(List<QueuedCommand<?>> members) {
-    if (members.isEmpty()) {
+    run(new Attempt(members, /* holdsLocks= */ false));
+  }
+
+  /** Runs a group whose rows this thread has locked for its next commit; see {@link LockTurns}. */
+  void runHoldingLocks(List<QueuedCommand<?>> members) {
+    run(new Attempt(members, /* holdsLocks= */ true));
+  }
+
+  private void run(Attempt attempt) {
+    if (attempt.members.isEmpty()) {
       return;
     }
-    var attempt = new Attempt(members);
     try {
       Deadline deadline = attempt.deadline();
       RetryPolicy.run(
@@ -102,8 +110,10 @@ final class GroupCommit {
     private RowKeys knownLockedRows = locked.rows();
 
     private int guardFailures;
+    private boolean holdsLocks;
 
-    Attempt(List<QueuedCommand<?>> members) {
+    Attempt(List<QueuedCommand<?>> members, boolean holdsLocks) {
+      this.holdsLocks = holdsLocks;
       this.members = members;
     }
 
@@ -120,6 +130,7 @@ final class GroupCommit {
      * after its second failed optimistic check, because one command could make every attempt fail.
      */
     boolean shouldRetry(StoreException failure) {
+      holdsLocks = false;
       if (failure instanceof StoreTimeoutException timeout) {
         locked.findAmong(keys(), timeout);
         return locked.rows() != knownLockedRows;
@@ -165,7 +176,7 @@ final class GroupCommit {
         var event = new GroupCommitJfrEvent();
         event.begin();
         knownLockedRows = locked.rows();
-        if (members.size() > 1 || !tryRunFromCache()) {
+        if (members.size() > 1 || holdsLocks || !tryRunFromCache()) {
           readDecideCommit();
         }
         event.commands = members.size();
@@ -242,7 +253,7 @@ final class GroupCommit {
       List<QueuedCommand<?>> deferred = new ArrayList<>(0);
       for (QueuedCommand<?> member : members) {
         Changes changes = member.decide(context, rows, now);
-        if (!changes.isEmpty() && locked.blocks(member)) {
+        if (!changes.isEmpty() && !holdsLocks && locked.blocks(member)) {
           deferred.add(member);
         } else {
           rows.apply(changes);

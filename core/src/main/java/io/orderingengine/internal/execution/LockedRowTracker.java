@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the rows that other transactions have locked, and the commands that are deferred because
  * they need those rows. Group commits proceed without the deferred commands. A deferred command
- * runs again when the store reports that its rows are unlocked, or fails when it times out.
- * Thread-safe; only commit threads acquire this tracker's own lock.
+ * runs again when the store reports that its rows are unlocked or when it gets a {@linkplain
+ * LockTurns turn}, and fails when it times out. Thread-safe; no caller acquires this tracker's own
+ * lock.
  */
 final class LockedRowTracker {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final RowKeys NONE = RowKeys.builder().build();
 
   private final OrderingStore store;
@@ -51,7 +52,7 @@ final class LockedRowTracker {
     return lockedRows != NONE && overlap(lockedRows, command.keys());
   }
 
-  private static boolean overlap(RowKeys some, RowKeys others) {
+  static boolean overlap(RowKeys some, RowKeys others) {
     return some.tables().stream().anyMatch(table -> overlap(some.ids(table), others.ids(table)));
   }
 
@@ -71,13 +72,23 @@ final class LockedRowTracker {
   void findAmong(RowKeys keys, StoreTimeoutException timeout) {
     pollLock.lock();
     try {
-      RowKeys all = RowKeys.union(List.of(lockedRows, store.held(keys)));
-      if (all.size() > lockedRows.size()) {
-        reason = timeout;
-        lockedRows = all;
-      }
+      reason = timeout;
+      add(store.held(keys));
     } catch (RuntimeException failure) {
       warnProbeFailed(failure);
+    } finally {
+      pollLock.unlock();
+    }
+  }
+
+  /** Tracks rows that were found locked. */
+  void add(RowKeys rows) {
+    pollLock.lock();
+    try {
+      RowKeys all = RowKeys.union(List.of(lockedRows, rows));
+      if (all.size() > lockedRows.size()) {
+        lockedRows = all;
+      }
     } finally {
       pollLock.unlock();
     }

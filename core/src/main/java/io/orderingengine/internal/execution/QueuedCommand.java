@@ -44,6 +44,11 @@ final class QueuedCommand<T> {
   final AtomicInteger runningGroups = new AtomicInteger();
 
   /**
+   * The turns in which another of the command's rows was locked. Only {@link LockTurns} uses it.
+   */
+  int missedTurns;
+
+  /**
    * Creates a queued command.
    *
    * @param onComplete called on completion; must be fast and must not throw

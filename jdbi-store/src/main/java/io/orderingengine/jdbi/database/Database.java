@@ -126,6 +126,14 @@ public interface Database {
   List<Simple> beginWrite(Timeouts timeouts);
 
   /**
+   * Returns the statements that change the timeouts that {@link #beginWrite} has set, if it sets
+   * any.
+   */
+  default List<Simple> continueWrite(Timeouts timeouts) {
+    return List.of();
+  }
+
+  /**
    * Returns statements after which a transaction's commit waits until the synchronous standbys have
    * all earlier commits. Returns no statements if the server has no such standbys, or never shows a
    * commit that they lack.

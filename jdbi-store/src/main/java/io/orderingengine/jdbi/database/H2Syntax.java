@@ -6,6 +6,7 @@ import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -98,5 +99,10 @@ final class H2Syntax implements SqlSyntax {
   @Override
   public List<SqlStatement> advanceIdentity(String table, long number) {
     return List.of();
+  }
+
+  @Override
+  public String lockWaitClause(Duration timeout) {
+    return " WAIT " + timeout.toMillis() / 1_000.0;
   }
 }

@@ -157,6 +157,11 @@ public final class PostgreSql implements Database {
     return begin("READ COMMITTED, READ WRITE", PostgreSqlSettings.setForCommit(timeouts));
   }
 
+  @Override
+  public List<Simple> continueWrite(Timeouts timeouts) {
+    return List.of(PostgreSqlSettings.setForCommit(timeouts));
+  }
+
   /**
    * Returns the statements that begin a transaction and apply the store's settings to that
    * transaction only.

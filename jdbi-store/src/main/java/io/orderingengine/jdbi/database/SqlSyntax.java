@@ -10,6 +10,7 @@ import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import io.orderingengine.jdbi.sql.SqlType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -141,6 +142,11 @@ public interface SqlSyntax {
   /** Returns the clause that makes a SELECT take the same row locks as an UPDATE. */
   default String lockClause() {
     return " FOR UPDATE";
+  }
+
+  /** Returns the suffix of a locking clause, if the database takes its lock timeout from there. */
+  default String lockWaitClause(Duration timeout) {
+    return "";
   }
 
   /** Returns the clause that makes a SELECT wait for its rows' writers, also during a backup. */

@@ -3,14 +3,13 @@ package io.orderingengine.jdbi.pool;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The allocation logic of a {@link ConnectionReserve}. It decides which waiting call gets which
@@ -20,9 +19,13 @@ import java.util.concurrent.CompletableFuture;
  * <p>No connection is held for long, so that the pool can retire connections and does not report a
  * leak. A reserved connection is returned after one second, as soon as its replacement has arrived.
  * Extra connections are returned after 100 ms, so that the application is not starved.
+ *
+ * <p>Commands are served first, but pass a waiting query only {@link #MAX_OVERTAKES} times in a
+ * row.
  */
 final class ReserveAllocator {
   private static final int MAX_RESERVED = 2;
+  private static final int MAX_OVERTAKES = 4;
   private static final long EXTRA_HOLD_NANOS = Duration.ofMillis(100).toNanos();
   private static final long RENEWAL_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -30,13 +33,12 @@ final class ReserveAllocator {
   private record Request(
       ConnectionPurpose purpose, long number, CompletableFuture<Connection> served) {}
 
-  private final Queue<Request> requests =
-      new PriorityQueue<>(
-          Comparator.comparing(Request::purpose).thenComparingLong(Request::number));
+  private final Queue<Request> requests = new ArrayDeque<>();
   private final Deque<BorrowedConnection> idle = new ArrayDeque<>();
   private final IdentityHashMap<Connection, BorrowedConnection> inUse = new IdentityHashMap<>();
   private PoolInfo limits;
   private long lastRequest;
+  private int overtakes;
 
   /** The number of borrow requests to the pool that have not completed yet. */
   private int pendingBorrows;
@@ -180,8 +182,7 @@ final class ReserveAllocator {
       BorrowedConnection borrowed = oldest.next();
       boolean isReturnable =
           borrowed.isOlderThan(EXTRA_HOLD_NANOS) || (!borrowed.wasUsed && requests.isEmpty());
-      if ((isReturnable && held() - queryConnections > minimumHeld())
-          || BorrowedConnection.isClosed(borrowed.connection)) {
+      if ((isReturnable && hasSurplus()) || BorrowedConnection.isClosed(borrowed.connection)) {
         toReturn.add(borrowed);
         oldest.remove();
       }
@@ -189,11 +190,8 @@ final class ReserveAllocator {
   }
 
   private void lend() {
-    for (Request next = requests.peek(); next != null; next = requests.peek()) {
-      if (idle.isEmpty() || held() - queryConnections <= withheldFrom(next.purpose())) {
-        return;
-      }
-      requests.remove();
+    for (Request next = nextToServe(); next != null; next = nextToServe()) {
+      requests.remove(next);
       BorrowedConnection borrowed = idle.pop();
       borrowed.purpose = next.purpose();
       borrowed.wasUsed = true;
@@ -205,10 +203,30 @@ final class ReserveAllocator {
     }
   }
 
+  private @Nullable Request nextToServe() {
+    if (idle.isEmpty()) {
+      return null;
+    }
+    Request command = null;
+    Request query = null;
+    for (Request each : requests) {
+      if (each.purpose() == ConnectionPurpose.COMMAND) {
+        command = command == null ? each : command;
+      } else if (query == null && canLend(each.purpose())) {
+        query = each;
+      }
+    }
+    if (query == null || (command != null && overtakes++ < MAX_OVERTAKES)) {
+      return command;
+    }
+    overtakes = 0;
+    return query;
+  }
+
   private void count(BorrowedConnection borrowed, int change) {
     switch (borrowed.purpose) {
       case COMMAND -> {}
-      case QUERY, SEARCH -> queryConnections += change;
+      case QUERY -> queryConnections += change;
       case REPORT -> reportConnections += change;
     }
   }
@@ -233,23 +251,29 @@ final class ReserveAllocator {
   }
 
   /**
-   * Returns the minimum number of connections that the reserve must hold. Connections that are
-   * running queries do not count toward this minimum.
+   * Returns whether the reserve can do without one connection. It prefers to be complete without
+   * the connections of running queries. A waiting query would take the spare connection at once,
+   * though, so that the application would never get one.
    */
-  private int minimumHeld() {
-    Request next = requests.peek();
-    return next == null ? reserveSize() : Math.max(reserveSize(), withheldFrom(next.purpose()) + 1);
+  private boolean hasSurplus() {
+    int spare = held() - queryConnections - reserveSize();
+    if (queryConnections == 0) {
+      // The last spare connection is the one that a waiting report can get.
+      return spare > (isWaiting(ConnectionPurpose.REPORT) ? 1 : 0);
+    }
+    return spare > 0 || (spare == 0 && isWaiting(ConnectionPurpose.QUERY));
+  }
+
+  private boolean isWaiting(ConnectionPurpose purpose) {
+    return requests.stream().anyMatch(each -> each.purpose() == purpose);
   }
 
   /**
-   * Returns the number of connections that a request with this purpose cannot use, because they are
-   * kept for higher-priority requests.
+   * Returns whether a connection would remain for commands, and the whole reserve beside a report.
    */
-  private int withheldFrom(ConnectionPurpose purpose) {
-    return switch (purpose) {
-      case COMMAND -> 0;
-      case QUERY, SEARCH -> Math.max(0, reserveSize() - 1);
-      case REPORT -> reserveSizeWithReports(reportConnections + 1);
-    };
+  private boolean canLend(ConnectionPurpose purpose) {
+    return held() - queryConnections >= reserveSize()
+        && (purpose != ConnectionPurpose.REPORT
+            || held() > reserveSizeWithReports(reportConnections + 1));
   }
 }

@@ -17,7 +17,7 @@ public final class StoreConnections implements AutoCloseable {
   private final DataSource dataSource;
   private final Database database;
   private final PoolMonitor monitor;
-  private final SearchLimit searches;
+  private final PoolTurns turns;
   private final @Nullable ConnectionReserve reserve;
 
   /**
@@ -29,7 +29,7 @@ public final class StoreConnections implements AutoCloseable {
     this.database = database;
     this.dataSource = dataSource;
     monitor = new PoolMonitor(pool);
-    searches = SearchLimit.of(pool);
+    turns = PoolTurns.of(pool);
     reserve = reserved ? ConnectionReserve.of(dataSource, pool, monitor, database) : null;
     if (reserve != null) {
       reserve.register(this);
@@ -52,12 +52,14 @@ public final class StoreConnections implements AutoCloseable {
     return reserve == null ? this::borrow : new ReserveConnectionFactory(reserve, purpose, timeout);
   }
 
-  /**
-   * Runs a search within the pool's {@link SearchLimit}, and waits at most {@code timeout} for
-   * that.
-   */
-  public <R extends @Nullable Object> R inTurn(Duration timeout, Supplier<R> search) {
-    return searches.run(monitor.limits().size(), timeout, search);
+  /** Runs work within its share of the pool, and waits at most {@code timeout} for a turn. */
+  public <R extends @Nullable Object> R inTurn(
+      PoolShare share, Duration timeout, Supplier<R> work) {
+    return turns.run(share, monitor.limits().size(), timeout, work);
+  }
+
+  public boolean hasRoomFor(PoolShare share) {
+    return share.of(monitor.limits().size()) > 0;
   }
 
   private Connection borrow() throws SQLException {

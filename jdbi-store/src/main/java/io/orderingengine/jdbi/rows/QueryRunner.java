@@ -15,10 +15,15 @@ public interface QueryRunner {
   void select(List<Select<?>> selects);
 
   /**
-   * Runs queries whose cost grows with a table. In an open transaction they run at once: waiting
-   * for a turn would only keep its connection and its locks for longer.
+   * Runs a search for products or customers. In an open transaction it runs at once: waiting for a
+   * turn would only keep its connection and its locks for longer.
    */
   default <R extends @Nullable Object> R asSearch(Supplier<R> queries) {
+    return queries.get();
+  }
+
+  /** Runs a query over a period, which takes turns like a search, but in a separate queue. */
+  default <R extends @Nullable Object> R asSum(Supplier<R> queries) {
     return queries.get();
   }
 }

@@ -5,7 +5,6 @@ import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlType;
-import io.orderingengine.spi.Column.Kind;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.FoundRows;
 import io.orderingengine.spi.Row;
@@ -17,11 +16,9 @@ import io.orderingengine.spi.UniqueKey;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,8 +35,7 @@ public final class ReadStatements {
 
   private final Map<Table<?>, SelectById<?>> byId;
   private final Map<Table<?>, SelectByKey<?>> byKey;
-  private final Map<Table<?>, String> lockable;
-  private final String skipLocked;
+
   private final SqlSyntax syntax;
   private final List<TableMapping<?>> mappings;
   private final Isolation isolation;
@@ -83,11 +79,6 @@ public final class ReadStatements {
             .collect(
                 Collectors.toMap(
                     table -> table, table -> byKey(new TableMapping<>(table, tables), syntax)));
-    lockable =
-        Table.WITH_ID.stream()
-            .filter(ReadStatements::isUpdatable)
-            .collect(Collectors.toMap(table -> table, table -> ids(table, tables)));
-    skipLocked = syntax.lockClause() + " SKIP LOCKED";
   }
 
   private String lockOf(Table<?> table) {
@@ -95,10 +86,6 @@ public final class ReadStatements {
       return "";
     }
     return table == Table.USERS ? syntax.sharedLockOfTarget() : syntax.lockClause();
-  }
-
-  private static String ids(Table<?> table, StoreTables tables) {
-    return "SELECT t.id" + tables.syntax().fromClause(tables.name(table.name()), "", ID);
   }
 
   private static List<Long> list(RowIds ids) {
@@ -158,32 +145,6 @@ public final class ReadStatements {
   private static SqlColumn<UniqueKey<?>> column(TableColumn<?> column, int index) {
     SqlType type = SqlType.of(column.type());
     return new SqlColumn<>(column.name(), type, key -> key.values().get(index));
-  }
-
-  /**
-   * Returns the statements that detect rows locked by other transactions, by comparing a plain read
-   * with a {@code SKIP LOCKED} read.
-   *
-   * @param lockedIds receives the ids of the locked rows
-   */
-  public List<Select<?>> lockProbes(RowKeys keys, Map<Table<? extends Row>, Set<Long>> lockedIds) {
-    List<Select<?>> selects = new ArrayList<>();
-    for (Table<? extends Row> table : keys.tables()) {
-      String sql = lockable.get(table);
-      if (sql != null) {
-        List<Long> named = list(keys.ids(table));
-        Set<Long> ids = new HashSet<>();
-        lockedIds.put(table, ids);
-        selects.add(new Select<>(sql, ID, named, row -> ids.add(row.getLong(1))));
-        selects.add(new Select<>(sql + skipLocked, ID, named, row -> ids.remove(row.getLong(1))));
-      }
-    }
-    return selects;
-  }
-
-  private static boolean isUpdatable(Table<?> table) {
-    return table.columns().stream()
-        .anyMatch(column -> column.guard() == Kind.COUNTER || column.guard() == Kind.STATE);
   }
 
   /** Returns the statements that read the rows for {@code keys} into {@code found}. */

@@ -50,7 +50,6 @@ import io.orderingengine.spi.WriteOffRow;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -268,42 +267,37 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<OrderRows> orders(OrderFilter filter, Keyset keyset) {
-    return search(filter, () -> orders.matching(filter, keyset));
+    return orders.matching(filter, keyset);
   }
 
   @Override
   public List<OrderRows> reversedOrders(OrderFilter filter, Keyset keyset) {
-    return search(filter, () -> orders.reversed(filter, keyset));
-  }
-
-  /** One user's orders are few, so that a customer's page does not wait among the searches. */
-  private List<OrderRows> search(OrderFilter filter, Supplier<List<OrderRows>> query) {
-    return filter.userId() == null ? connections.asSearch(query) : query.get();
+    return orders.reversed(filter, keyset);
   }
 
   @Override
   public List<OrderRows> openReversedOrders(Keyset keyset) {
-    return connections.asSearch(() -> orders.openReversed(keyset));
+    return orders.openReversed(keyset);
   }
 
   @Override
   public List<OrderRows> overRefundedOrders(Keyset keyset) {
-    return connections.asSearch(() -> orders.overRefunded(keyset));
+    return orders.overRefunded(keyset);
   }
 
   @Override
   public List<OrderRows> emptiedInvoices(Keyset keyset) {
-    return connections.asSearch(() -> orders.emptiedInvoices(keyset));
+    return orders.emptiedInvoices(keyset);
   }
 
   @Override
   public List<RefundRow> deductedRefunds(Instant from, Instant before) {
-    return connections.asSearch(() -> reports.deductedRefunds(from, before));
+    return connections.asSum(() -> reports.deductedRefunds(from, before));
   }
 
   @Override
   public List<OrderRows> refundedUnshippedOrders(Keyset keyset) {
-    return connections.asSearch(() -> orders.refundedUnshipped(keyset));
+    return orders.refundedUnshipped(keyset);
   }
 
   @Override
@@ -313,12 +307,12 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public @Nullable StockRows stock(long optionId) {
-    return connections.<@Nullable StockRows>asSearch(() -> stock.stock(optionId));
+    return stock.stock(optionId);
   }
 
   @Override
   public @Nullable StockMovements stockSince(long optionId, Instant since) {
-    return connections.<@Nullable StockMovements>asSearch(() -> stock.since(optionId, since));
+    return stock.since(optionId, since);
   }
 
   @Override
@@ -460,27 +454,27 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public RowIds writtenOffOrders(Instant from, Instant before) {
-    return connections.asSearch(() -> reports.writtenOffOrders(from, before));
+    return connections.asSum(() -> reports.writtenOffOrders(from, before));
   }
 
   @Override
   public List<PaidSums> paidSums(List<Instant> bounds) {
-    return connections.asSearch(() -> reports.paidSums(bounds));
+    return connections.asSum(() -> reports.paidSums(bounds));
   }
 
   @Override
   public List<ChargeSums> chargeSums(List<Instant> bounds) {
-    return connections.asSearch(() -> reports.chargeSums(bounds));
+    return connections.asSum(() -> reports.chargeSums(bounds));
   }
 
   @Override
   public List<TaxSums> taxSums(List<Instant> bounds) {
-    return connections.asSearch(() -> reports.taxSums(bounds));
+    return connections.asSum(() -> reports.taxSums(bounds));
   }
 
   @Override
   public RowIds refundedOrders(Instant from, Instant before) {
-    return connections.asSearch(() -> reports.refundedOrders(from, before));
+    return connections.asSum(() -> reports.refundedOrders(from, before));
   }
 
   @Override

@@ -40,6 +40,12 @@ final class JoinedStep {
   private static final Simple RELEASE = new Simple("RELEASE " + SAVEPOINT);
   private static final Simple UNDO = new Simple("ROLLBACK TO " + SAVEPOINT);
 
+  /**
+   * After so many short waits, a step waits until its deadline, because each retry loses its place
+   * in the row's queue.
+   */
+  private static final int MAX_SLICES = 4;
+
   /** The settings of {@link #readWithIsolation}, which does not use their visibility. */
   static final JoinedStepSettings BEFORE_FIRST_READ =
       JoinedStepSettings.unchanged(ReadVisibility.SNAPSHOT);
@@ -227,14 +233,14 @@ final class JoinedStep {
   private <R extends @Nullable Object> R retryUntilDeadline(Work<R> work) {
     LockWaitSlices slices = settings.slices();
     Duration slice = slices == null ? deadline.left() : slices.length();
-    while (true) {
+    for (int attempt = 1; ; attempt++) {
       try {
         return run(work, slice);
       } catch (StoreTimeoutException locked) {
         if (deadline.isOver() || Thread.currentThread().isInterrupted()) {
           throw locked;
         }
-        slice = slices == null ? slice : next(slices);
+        slice = slices == null || attempt >= MAX_SLICES ? deadline.left() : next(slices);
       }
     }
   }

@@ -3,6 +3,7 @@ package io.orderingengine.jdbi.transaction;
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.Timeouts;
 import io.orderingengine.jdbi.pool.ConnectionPurpose;
+import io.orderingengine.jdbi.pool.PoolShare;
 import io.orderingengine.jdbi.pool.StoreConnections;
 import io.orderingengine.jdbi.rows.QueryRunner;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
@@ -20,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs each query on a connection from the pool, with the priority of what the calling thread is
- * doing: a command, a search, or neither. Thread-safe.
+ * doing: a command or a query. Thread-safe.
  */
 final class PooledQueries implements QueryRunner {
   /** A query gets at least this time, which is also the granularity of JDBC's query timeout. */
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
-  /** A running command or search, whose deadline is a {@link System#nanoTime} value. */
+  /** A running command, search or sum, whose deadline is a {@link System#nanoTime} value. */
   private record Call(ConnectionPurpose purpose, long deadline) {}
 
   @SuppressWarnings("ThreadLocalUsage") // each store has its own connections
@@ -43,8 +44,7 @@ final class PooledQueries implements QueryRunner {
     this.connections = connections;
     this.database = database;
     this.timeouts = timeouts;
-    for (ConnectionPurpose purpose :
-        List.of(ConnectionPurpose.COMMAND, ConnectionPurpose.QUERY, ConnectionPurpose.SEARCH)) {
+    for (ConnectionPurpose purpose : List.of(ConnectionPurpose.COMMAND, ConnectionPurpose.QUERY)) {
       sessions.put(
           purpose,
           new StoreSessionFactory(
@@ -56,13 +56,14 @@ final class PooledQueries implements QueryRunner {
     return as(ConnectionPurpose.COMMAND, timeout, calls);
   }
 
-  /** A command's search, such as the sums for a stock count, needs no turn. */
-  @Override
-  public <R extends @Nullable Object> R asSearch(Supplier<R> queries) {
+  /** Runs queries within a share of the pool. A command's queries need no turn. */
+  <R extends @Nullable Object> R inTurn(PoolShare share, Supplier<R> queries) {
     return current.get() != null
         ? queries.get()
         : connections.inTurn(
-            timeouts.answer(), () -> as(ConnectionPurpose.SEARCH, timeouts.answer(), queries));
+            share,
+            timeouts.answer(),
+            () -> as(ConnectionPurpose.QUERY, timeouts.answer(), queries));
   }
 
   private <R extends @Nullable Object> R as(

@@ -7,7 +7,9 @@ import io.orderingengine.jdbi.database.ResponseToken;
 import io.orderingengine.jdbi.database.SqlErrorKind;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.database.WriteLock;
 import io.orderingengine.jdbi.pool.ConnectionPurpose;
+import io.orderingengine.jdbi.pool.PoolShare;
 import io.orderingengine.jdbi.pool.StoreConnections;
 import io.orderingengine.jdbi.rows.CommitStatements;
 import io.orderingengine.jdbi.rows.QueryRunner;
@@ -18,19 +20,15 @@ import io.orderingengine.jdbi.transaction.CommitMarkers.CommitMarker;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.FoundRows;
-import io.orderingengine.spi.Row;
-import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
-import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
@@ -46,12 +44,15 @@ import org.jspecify.annotations.Nullable;
 public final class StoreManagedTransactions implements TransactionStrategy {
   private static final List<SqlStatement> ROLLBACK = List.of(SqlStatement.Simple.ROLLBACK);
 
+  private final StoreConnections connections;
   private final StoreSessionFactory sessions;
+  private final CommandSessions commands;
   private final PooledQueries queries;
   private final StoreSessionFactory reports;
   private final Database database;
   private final Timeouts timeouts;
   private final ReadStatements reads;
+  private final ReadStatements readsWithoutSnapshot;
   private final CommitStatements writes;
   private final CommitMarkers markers;
 
@@ -62,12 +63,15 @@ public final class StoreManagedTransactions implements TransactionStrategy {
     Function<ConnectionPurpose, StoreSessionFactory> to =
         purpose ->
             new StoreSessionFactory(connections.factoryFor(purpose), logger, database, timeouts);
+    this.connections = connections;
     sessions = to.apply(ConnectionPurpose.COMMAND);
+    commands = new CommandSessions(sessions, tables);
     queries = new PooledQueries(connections, logger, database, timeouts);
     reports = to.apply(ConnectionPurpose.REPORT);
+    readsWithoutSnapshot = ReadStatements.asOneStatement(tables);
     reads =
         database.beginRead(timeouts).isEmpty()
-            ? ReadStatements.asOneStatement(tables)
+            ? readsWithoutSnapshot
             : ReadStatements.inSnapshot(tables);
     writes = new CommitStatements(tables);
     markers = new CommitMarkers(sessions, new IdBlockAllocator(this, tables), tables, timeouts);
@@ -79,15 +83,18 @@ public final class StoreManagedTransactions implements TransactionStrategy {
 
   @Override
   public void run(List<SqlStatement> statements) {
+    commands.unlock();
     sessions.commit(statements);
   }
 
   @Override
   public Rows read(RowKeys keys) {
     var rows = new FoundRows(keys);
-    return sessions.run(
+    return commands.run(
         session -> {
-          if (queries.isInCommand()) {
+          if (session.holdsLocks()) {
+            session.selectUnderLocks(readsWithoutSnapshot.of(keys, rows));
+          } else if (queries.isInCommand()) {
             session.read(reads.of(keys, rows));
           } else {
             session.query(reads.of(keys, rows)); // a quote or a dry run also works on a replica
@@ -130,14 +137,23 @@ public final class StoreManagedTransactions implements TransactionStrategy {
 
   @Override
   public RowKeys lockedRows(RowKeys keys) {
-    Map<Table<? extends Row>, Set<Long>> held = new HashMap<>();
-    return sessions.run(
-        session -> {
-          session.tryLocks(reads.lockProbes(keys, held));
-          RowKeys.Builder found = RowKeys.builder();
-          held.forEach((table, ids) -> found.rows(table, RowIds.of(ids, Long::longValue)));
-          return found.build();
-        });
+    return commands.lockedRows(keys);
+  }
+
+  /**
+   * Waits at most half the answer timeout, because a network timeout closes the connection. An H2
+   * file has only one writer.
+   */
+  @Override
+  public boolean whileLocking(RowKeys rows, Duration timeout, Runnable calls) {
+    Duration wait =
+        Collections.min(List.of(timeout, timeouts.answer().dividedBy(2)))
+            .plusNanos(999_999)
+            .truncatedTo(ChronoUnit.MILLIS);
+    return database.writeLock() == WriteLock.NONE
+        && connections.hasRoomFor(PoolShare.LOCK_WAITS)
+        && connections.inTurn(
+            PoolShare.LOCK_WAITS, wait, () -> commands.whileLocking(rows, wait, calls));
   }
 
   @Override
@@ -158,7 +174,7 @@ public final class StoreManagedTransactions implements TransactionStrategy {
     statements.add(markers.increment(marker));
     statements.addAll(writes.of(changes));
     try {
-      return sessions.<@Nullable Failure>run(session -> send(session, statements, marker));
+      return commands.<@Nullable Failure>run(session -> send(session, statements, marker));
     } catch (StoreException nothingSent) {
       throw nothingSent;
     } catch (RuntimeException e) {
@@ -245,17 +261,24 @@ public final class StoreManagedTransactions implements TransactionStrategy {
 
   @Override
   public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
+    commands.unlock();
     return queries.query(query);
   }
 
   @Override
   public void select(List<Select<?>> selects) {
+    commands.unlock();
     queries.select(selects);
   }
 
   @Override
   public <R extends @Nullable Object> R asSearch(Supplier<R> search) {
-    return queries.asSearch(search);
+    return queries.inTurn(PoolShare.SEARCHES, search);
+  }
+
+  @Override
+  public <R extends @Nullable Object> R asSum(Supplier<R> sum) {
+    return queries.inTurn(PoolShare.SUMS, sum);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
@@ -29,6 +30,14 @@ final class StoreSession implements AutoCloseable {
     List<? extends SqlStatement> after(SQLException error);
   }
 
+  private static final Simple MARK = new Simple("SAVEPOINT ordering_locks");
+
+  /**
+   * Fails if a driver has silently replaced the connection, so that no write runs without a
+   * transaction.
+   */
+  private static final Simple REQUIRE_MARK = new Simple("RELEASE " + MARK.sql());
+
   private final Handle handle;
   private final Connection connection;
   private final StatementPipeline pipeline;
@@ -46,6 +55,8 @@ final class StoreSession implements AutoCloseable {
 
   /** Whether the last round trip has ended its transaction, so that closing needs no rollback. */
   private boolean hasEnded;
+
+  private boolean holdsLocks;
 
   StoreSession(Handle handle, Database database, Timeouts timeouts) throws SQLException {
     this.handle = handle;
@@ -91,9 +102,61 @@ final class StoreSession implements AutoCloseable {
     withWriteLock(timeouts.forLockProbe(), selects, Simple.ROLLBACK, Rollback.PLAIN);
   }
 
+  /**
+   * Begins a transaction with locking queries, and leaves it open for {@link #commit} or {@link
+   * #unlock}.
+   */
+  void lock(List<Select<?>> selects, Duration timeout) throws SQLException {
+    Timeouts waiting = timeouts.withLock(timeout);
+    List<SqlStatement> statements = new ArrayList<>(selects);
+    statements.addAll(database.continueWrite(timeouts));
+    send(
+        new StatementPipeline(handle, database, waiting),
+        database.beginWrite(waiting),
+        statements,
+        MARK,
+        Rollback.PLAIN);
+    holdsLocks = true;
+    mustAbort = true;
+    hasEnded = false;
+  }
+
+  boolean holdsLocks() {
+    return holdsLocks;
+  }
+
+  /** Runs queries in the transaction that {@link #lock} has begun. */
+  void selectUnderLocks(List<Select<?>> selects) throws SQLException {
+    try {
+      pipeline.send(selects);
+    } catch (SQLException | RuntimeException | Error e) {
+      holdsLocks = false;
+      end(List.of(Simple.ROLLBACK), e);
+      throw e;
+    }
+  }
+
+  /** Ends the transaction that {@link #lock} has begun, if it is still open. */
+  void unlock() {
+    if (holdsLocks) {
+      holdsLocks = false;
+      try {
+        pipeline.send(List.of(Simple.ROLLBACK));
+        mustAbort = false;
+      } catch (SQLException lost) {
+        guard.abort();
+      }
+    }
+  }
+
   /** Runs statements and commits them. */
   void commit(List<? extends SqlStatement> writes, Rollback rollback) throws SQLException {
-    withWriteLock(timeouts, writes, Simple.COMMIT, rollback);
+    if (holdsLocks) {
+      holdsLocks = false;
+      send(pipeline, List.of(REQUIRE_MARK), writes, Simple.COMMIT, rollback);
+    } else {
+      withWriteLock(timeouts, writes, Simple.COMMIT, rollback);
+    }
   }
 
   private void withWriteLock(

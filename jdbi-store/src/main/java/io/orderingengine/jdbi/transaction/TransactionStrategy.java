@@ -61,6 +61,11 @@ public interface TransactionStrategy extends QueryRunner {
   /** Returns the subset of {@code keys} whose rows are locked by other transactions. */
   RowKeys lockedRows(RowKeys keys);
 
+  /** Implements {@link io.orderingengine.spi.OrderingStore#whileLocking}. */
+  default boolean whileLocking(RowKeys rows, Duration timeout, Runnable calls) {
+    return false;
+  }
+
   /** Runs several queries that all see the same snapshot. */
   <R> R inSnapshot(Function<QueryRunner, R> reads);
 

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -107,26 +108,42 @@ class SearchBurstTest {
   @ValueSource(booleans = {true, false})
   void searchesLeaveMostOfThePoolToOtherCalls(boolean hasReserve) {
     shop = new MugShopFixture(store().reserveConnections(hasReserve).build());
-    LocalDate day = LocalDate.EPOCH;
+
     PageRequest page = PageRequest.newestFirst(1);
     startSlow(SHARE, () -> shop.engine.catalog().search(MUGS));
     awaitBlocked(SHARE);
     startSlow(POOL_SIZE, () -> shop.engine.catalog().search(MUGS));
     startSlow(1, () -> shop.engine.users().search("ada", 1));
-    startSlow(1, () -> shop.engine.orders().page(OrderQuery.all().withOption(shop.mug), page));
-    startSlow(1, () -> shop.engine.catalog().stockLevel(shop.mug));
-    startSlow(1, () -> shop.engine.reports().totals(day, day, ZoneOffset.UTC));
-    startSlow(1, () -> shop.engine.reports().reversedOrders(page));
 
     assertThat(start(this::replaceAndPay)).succeedsWithin(LIMIT);
     assertThat(start(() -> shop.engine.catalog().setStockOnHand(shop.mug, 50).orElseThrow()))
         .succeedsWithin(LIMIT);
-    assertThat(start(() -> shop.engine.orders().forUser(shop.user).page(OrderQuery.all(), page)))
+    assertThat(start(() -> shop.engine.orders().page(OrderQuery.all().withOption(shop.mug), page)))
         .succeedsWithin(LIMIT);
+    assertThat(start(() -> shop.engine.catalog().stockLevel(shop.mug))).succeedsWithin(LIMIT);
+    assertThat(start(() -> shop.engine.reports().openWork())).succeedsWithin(LIMIT);
+    assertThat(start(this::totals)).succeedsWithin(LIMIT);
     assertThat(start(() -> inTransaction(() -> shop.buy().orElseThrow()))).succeedsWithin(LIMIT);
     assertThat(start(() -> inTransaction(() -> shop.engine.catalog().search(MUGS))))
         .succeedsWithin(LIMIT);
     assertThat(blocked).hasValue(SHARE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 2", "10, 3"})
+  void reportsNeverTakeTheTurnOfASearch(int poolSize, int sums) {
+    pool.setMaximumPoolSize(poolSize);
+    shop = new MugShopFixture(store().build());
+    startSlow(POOL_SIZE, this::totals);
+    awaitBlocked(sums);
+
+    assertThat(start(() -> shop.engine.catalog().search(MUGS))).succeedsWithin(LIMIT);
+    assertThat(start(() -> shop.engine.reports().openWork())).succeedsWithin(LIMIT);
+    assertThat(blocked).hasValue(sums);
+  }
+
+  private Object totals() {
+    return shop.engine.reports().totals(LocalDate.EPOCH, LocalDate.EPOCH, ZoneOffset.UTC);
   }
 
   /** With open-in-view, web requests hold every connection except the reserve. */

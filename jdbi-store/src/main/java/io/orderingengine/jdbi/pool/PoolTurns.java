@@ -5,61 +5,63 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the queries whose cost grows with a table to a third of a pool, so that a crawler cannot
- * take the connections that sales need. Searches get their turns in the order of arrival. All
- * stores on a pool share one limit. Thread-safe.
+ * Limits slow work to its {@link PoolShare}, so that a crawler cannot take the connections that
+ * sales need. Calls get their turns in the order of arrival. All stores on a pool share one
+ * instance. Thread-safe.
  */
-final class SearchLimit {
-  /** Assumed for a pool whose size cannot be read: HikariCP's default. */
-  private static final int DEFAULT_POOL_SIZE = 10;
+final class PoolTurns {
 
   /** Not a map, because a proxy of a data source need not support {@code hashCode}. */
-  private static final List<SearchLimit> ALL = new ArrayList<>();
+  private static final List<PoolTurns> ALL = new ArrayList<>();
 
   private final WeakReference<Object> pool;
-  private final Turns turns = new Turns();
+  private final Map<PoolShare, Turns> queues = new ConcurrentHashMap<>();
 
-  private SearchLimit(Object pool) {
+  private PoolTurns(Object pool) {
     this.pool = new WeakReference<>(pool);
   }
 
-  static SearchLimit of(PoolInfo pool) {
+  static PoolTurns of(PoolInfo pool) {
     synchronized (ALL) {
       ALL.removeIf(limit -> limit.pool.refersTo(null));
-      for (SearchLimit limit : ALL) {
+      for (PoolTurns limit : ALL) {
         if (limit.pool.refersTo(pool.identity())) {
           return limit;
         }
       }
-      var created = new SearchLimit(pool.identity());
+      var created = new PoolTurns(pool.identity());
       ALL.add(created);
       return created;
     }
   }
 
   /**
-   * Waits uninterruptibly for a turn, and runs the search.
+   * Waits uninterruptibly for a turn, and runs the work.
    *
    * @param poolSize the pool's current maximum size, or 0 if unknown
    */
-  <R extends @Nullable Object> R run(int poolSize, Duration timeout, Supplier<R> search) {
-    int share = Math.max(1, (poolSize > 0 ? poolSize : DEFAULT_POOL_SIZE) / 3);
+  <R extends @Nullable Object> R run(
+      PoolShare kind, int poolSize, Duration timeout, Supplier<R> work) {
+    Turns turns = queues.computeIfAbsent(kind, none -> new Turns());
+    int share = kind.of(poolSize);
     turns.resize(share);
     if (!TimedWait.uninterruptibly(
         timeout, nanos -> turns.tryAcquire(nanos, TimeUnit.NANOSECONDS))) {
       throw new StoreTimeoutException(
-          ("the search did not start within %s s, because at most %s searches run at once on this pool:"
-                  + " cache frequent searches, limit their rate, or enlarge the pool")
-              .formatted(timeout.toMillis() / 1_000.0, share));
+          ("the query did not start within %s s, because at most %s %s run at once on this pool:"
+                  + " cache frequent results, limit the rate, or enlarge the pool")
+              .formatted(timeout.toMillis() / 1_000.0, share, kind.label));
     }
     try {
-      return search.get();
+      return work.get();
     } finally {
       turns.release();
     }

@@ -1,0 +1,32 @@
+package io.orderingengine.jdbi.pool;
+
+/** The kinds of slow work that may use only a part of a pool. Each kind has its own queue. */
+public enum PoolShare {
+  SEARCHES("searches"),
+  SUMS("sums over a period"),
+  LOCK_WAITS("waits for locked rows");
+
+  /** Assumed for a pool whose size cannot be read: HikariCP's default. */
+  private static final int DEFAULT_POOL_SIZE = 10;
+
+  final String label;
+
+  PoolShare(String label) {
+    this.label = label;
+  }
+
+  /**
+   * Returns the number of connections. A wait for a lock needs a pool whose reserve has a second
+   * connection for other commands.
+   *
+   * @param poolSize the pool's current maximum size, or 0 if unknown
+   */
+  int of(int poolSize) {
+    int size = poolSize > 0 ? poolSize : DEFAULT_POOL_SIZE;
+    return switch (this) {
+      case SEARCHES -> Math.max(1, size / 3);
+      case SUMS -> Math.max(1, (size + 1) / 3);
+      case LOCK_WAITS -> Math.min(1, size / 4);
+    };
+  }
+}

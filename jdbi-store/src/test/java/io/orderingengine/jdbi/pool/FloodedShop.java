@@ -1,0 +1,124 @@
+package io.orderingengine.jdbi.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/** A shop on a small pool, in which the statements and transactions of a {@link Flood} are slow. */
+final class FloodedShop implements AutoCloseable {
+  static final int BUYERS = 32;
+
+  @SuppressWarnings("ThreadLocalUsage") // each shop has its own pool
+  private final ThreadLocal<Connection> transaction = new ThreadLocal<>();
+
+  private final TestDatabase database;
+  final HikariDataSource pool = new HikariDataSource();
+  final OrderingEngine engine;
+  final Product product;
+  final AtomicInteger lockWaits = new AtomicInteger();
+  private final List<UserId> users;
+
+  FloodedShop(DatabaseKind kind, int poolSize, Duration statementTime) {
+    database = kind.take();
+    pool.setMaximumPoolSize(poolSize);
+    pool.setDataSource(
+        JdbcProxy.statements(
+            database.unpooled(),
+            (sql, proceed) -> {
+              if (Thread.currentThread().getName().equals("ordering-engine-turns")
+                  && sql.contains(" FOR ")
+                  && !sql.contains("SKIP LOCKED")) {
+                lockWaits.incrementAndGet();
+              }
+              if (transaction.get() == null) {
+                Flood.work(statementTime);
+              }
+              return proceed.call();
+            }));
+    engine =
+        OrderingEngine.builder()
+            .store(database.store(pool).joining(transaction::get).build())
+            .commandTimeout(Duration.ofSeconds(90))
+            .unpaidOrdersExpireAfter(Duration.ofSeconds(1))
+            .build();
+    NewUser rich = NewUser.named("Ada").openingBalance(Money.of(1_000_000));
+    users =
+        Stream.generate(() -> engine.users().register(rich).orElseThrow().id())
+            .limit(BUYERS)
+            .toList();
+    NewProduct mug = NewProduct.of("Acme", "Mug");
+    for (int i = 0; i < BUYERS; i++) {
+      mug = mug.option("colour " + i, Money.of(1), 1_000_000);
+    }
+    product = engine.catalog().add(mug).orElseThrow();
+  }
+
+  ProductOptionId option(int index) {
+    return product.options().get(index).id();
+  }
+
+  Checkout cart(int buyer, int... options) {
+    Checkout cart = Checkout.by(users.get(buyer));
+    for (int index : options) {
+      cart = cart.item(option(index), 1);
+    }
+    return cart;
+  }
+
+  Order buy(int buyer, int... options) {
+    return engine.orders().checkout(cart(buyer, options)).orElseThrow();
+  }
+
+  /** Runs a call in a transaction. A flood's transaction then stays open for {@code time}. */
+  Object inTransaction(Duration time, Callable<?> call) throws Exception {
+    try (Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(false);
+      transaction.set(connection);
+      Object result = call.call();
+      Flood.work(time);
+      connection.commit();
+      return result;
+    } finally {
+      transaction.remove();
+    }
+  }
+
+  /** Locks an option in the open transaction, without changing it. */
+  boolean lock(int option) throws SQLException {
+    try (Statement statement = transaction.get().createStatement()) {
+      return statement.execute(
+          "SELECT id FROM %s%s WHERE id = %s FOR UPDATE"
+              .formatted(database.prefix(), Table.PRODUCT_OPTIONS.name(), option(option).value()));
+    }
+  }
+
+  @Override
+  public void close() {
+    try (database;
+        pool;
+        engine) {
+      assertThat(engine.audit().drifts()).isEmpty();
+    }
+  }
+}
