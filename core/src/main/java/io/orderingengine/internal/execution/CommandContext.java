@@ -1,5 +1,7 @@
 package io.orderingengine.internal.execution;
 
+import java.lang.reflect.UndeclaredThrowableException;
+import java.lang.reflect.InvocationTargetException;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IdGenerator;
@@ -51,9 +53,21 @@ public record CommandContext(
     return store.read(keys);
   }
 
-  /** Gives the queries of {@code calls} a command's priority and deadline. */
+  /**
+   * Gives the queries of {@code calls} a command's priority and deadline. Call this method once per
+   * attempt, because a dynamic proxy of the store can fail here too. Such a proxy may wrap the
+   * failure of {@code calls}, which is unwrapped so that it can be retried.
+   */
   public <R extends @Nullable Object> R asCommand(Deadline deadline, Supplier<R> calls) {
-    return store.asCommand(deadline.remaining(), calls);
+    try {
+      return store.asCommand(deadline.remaining(), calls);
+    } catch (UndeclaredThrowableException wrapped) {
+      if (wrapped.getCause() instanceof InvocationTargetException call
+          && call.getCause() instanceof RuntimeException failure) {
+        throw failure;
+      }
+      throw wrapped;
+    }
   }
 
   public Instant now() {

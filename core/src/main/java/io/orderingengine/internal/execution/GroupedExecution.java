@@ -117,14 +117,18 @@ public final class GroupedExecution implements ExecutionStrategy {
 
   @Override
   public <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
-    R result = retry.run(deadline, () -> query.apply(context.store().queries()));
+    return retry.run(deadline, () -> readOnce(query));
+  }
+
+  private <R> R readOnce(Function<StoreQueries, R> query) {
+    R result = query.apply(context.store().queries());
     rowCache.addResult(result);
     return result;
   }
 
   @Override
   public <R> R lookUp(Function<StoreQueries, R> query, Deadline deadline) {
-    return context.asCommand(deadline, () -> read(query, deadline));
+    return retry.run(deadline, () -> context.asCommand(deadline, () -> readOnce(query)));
   }
 
   /** Reads the result of a committed command. The command timeout starts again for this read. */

@@ -53,8 +53,8 @@ public final class JoinedExecution extends DirectExecution {
   }
 
   @Override
-  public <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
-    return within(deadline, () -> super.read(query, deadline));
+  <R> R retrying(Deadline deadline, Supplier<R> query) {
+    return within(deadline, () -> super.retrying(deadline, query));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.gateway;
 
+import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.internal.command.ChangeExternalId;
 import io.orderingengine.internal.command.Command;
@@ -49,6 +50,8 @@ import org.jspecify.annotations.Nullable;
  * call, and rejects calls after the engine is closed. Thread-safe.
  */
 public final class CommandGateway {
+  private static final int QUERY_ROUNDS = 3;
+
   private final CommandContext context;
   private final ExecutionStrategy ownExecution;
   private final Function<CommandContext, ExecutionStrategy> joinedExecutionFactory;
@@ -204,10 +207,12 @@ public final class CommandGateway {
 
   /**
    * Runs a standalone query. It has a short deadline, so that it fails quickly if the store is
-   * unavailable.
+   * unavailable. A slow query can use up that deadline in one attempt, so after a conflict the
+   * deadline starts again, for {@link #QUERY_ROUNDS} rounds in all.
    */
   public <R> R read(Function<StoreQueries, R> query) {
-    return lifecycle.track(() -> execution().read(query, Deadline.ofQuery(timeout)));
+    Supplier<R> round = () -> execution().read(query, Deadline.ofQuery(timeout));
+    return lifecycle.track(() -> RetryPolicy.retryConflicts(QUERY_ROUNDS, round));
   }
 
   /**
@@ -215,7 +220,8 @@ public final class CommandGateway {
    * priority, but fails as quickly as a query if the store is unavailable.
    */
   <R> R readSetting(Function<StoreQueries, R> query) {
-    return context.asCommand(deadline(), () -> read(query));
+    Deadline deadline = deadline();
+    return read(queries -> context.asCommand(deadline, () -> query.apply(queries)));
   }
 
   /** Runs a query as part of a command, within the command's deadline. */

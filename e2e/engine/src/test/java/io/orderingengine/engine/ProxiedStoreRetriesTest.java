@@ -1,0 +1,88 @@
+package io.orderingengine.engine;
+
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.value.Money;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.spi.Grouping;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the retries of failures that a dynamic proxy of the store throws. */
+class ProxiedStoreRetriesTest {
+  private final AtomicInteger calls = new AtomicInteger();
+  private volatile Consumer<String> beforeCall = method -> {};
+
+  /** Like many proxies in tests, this one does not unwrap {@code InvocationTargetException}. */
+  private OrderingEngine engine(boolean isGrouped, Duration timeout) {
+    OrderingStore store = InMemoryStore.create();
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          beforeCall.accept(method.getName());
+          return isGrouped && method.getName().equals("grouping") ? Grouping.of(2, 1_000) : method.invoke(store, arguments);
+        };
+    Class<?>[] types = {OrderingStore.class};
+    return OrderingEngine.builder()
+        .store((OrderingStore) Proxy.newProxyInstance(types[0].getClassLoader(), types, handler))
+        .commandTimeout(timeout)
+        .build();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"asCommand, false", "asCommand, true", "commit, false", "commit, true"})
+  void outageIsRetriedInEveryStepOfCommand(String failing, boolean isGrouped) {
+    try (OrderingEngine engine = engine(isGrouped, Duration.ofMinutes(1))) {
+      beforeCall =
+          method -> {
+            if (method.equals(failing) && calls.getAndIncrement() % 2 == 0) {
+              throw new StoreUnavailableException("outage");
+            }
+          };
+      UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
+      Product mug = engine.catalog().add(NewProduct.named("Mug", Money.of(1), 1)).orElseThrow();
+      Checkout cart = Checkout.by(ada).item(mug.onlyOption().id(), 1).metadata("city", "Leeds");
+
+      OrderId order = engine.orders().place(cart, "key").orElseThrow().id();
+
+      assertThat(engine.orders().place(cart, "key").orElseThrow().id()).isEqualTo(order);
+      assertThat(engine.orders().cancel(order).isAccepted()).isTrue();
+    }
+  }
+
+  @Test
+  void queryThatOutlastsItsDeadlineHasThreeAttempts() {
+    Duration timeout = Duration.ofMillis(1);
+    try (OrderingEngine engine = engine(false, timeout)) {
+      beforeCall =
+          method -> {
+            if (method.equals("queries") && calls.incrementAndGet() < 6) {
+              long start = System.nanoTime();
+              while (System.nanoTime() - start <= timeout.toNanos()) {
+                Thread.onSpinWait();
+              }
+              throw new StoreConflictException("conflict " + calls);
+            }
+          };
+
+      assertThatThrownBy(() -> engine.orders().history(OrderId.of(1))).hasMessage("conflict 3");
+      assertThat(engine.orders().history(OrderId.of(1))).isEmpty();
+    }
+  }
+}
