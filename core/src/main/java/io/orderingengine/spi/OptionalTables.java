@@ -38,6 +38,7 @@ public final class OptionalTables {
         return true;
       } catch (RuntimeException | AssertionError failure) {
         if (isError(failure, table, queries)) {
+          addRemedy(failure, table);
           throw failure;
         }
         var unused = queries.chunk(Table.USERS, 0, 1);
@@ -52,7 +53,10 @@ public final class OptionalTables {
     try {
       return declared(table, queries) == TablePresence.ABSENT ? List.of() : query.get();
     } catch (RuntimeException | AssertionError failure) {
-      if (isError(failure, table, queries) || exists(table, queries)) {
+      if (isError(failure, table, queries)) {
+        addRemedy(failure, table);
+        throw failure;
+      } else if (exists(table, queries)) {
         throw failure;
       }
       return List.of();
@@ -80,10 +84,33 @@ public final class OptionalTables {
     TablePresence declared = declared(table, queries);
     boolean isBlind =
         declared == TablePresence.PRESENT
-            && table.ordinal() > Table.ORDER_METADATA.ordinal()
-            && table != Table.COMMAND_KEYS
+            && isAfterVersion10(table)
             && declared(Table.NONEXISTENT, queries) == TablePresence.PRESENT;
     return isBlind ? TablePresence.UNKNOWN : declared;
+  }
+
+  private static boolean isAfterVersion10(Table<?> table) {
+    return table.ordinal() > Table.ORDER_METADATA.ordinal() && table != Table.COMMAND_KEYS;
+  }
+
+  /**
+   * Explains the failure of a newer table, which an older store may have declared by mistake. A
+   * plain {@link StoreException} is thrown with a longer message. Other failures must keep their
+   * type, and get a suppressed exception.
+   */
+  private static void addRemedy(Throwable failure, Table<?> table) {
+    if (isAfterVersion10(table) && !isTransient(failure)) {
+      String remedy =
+          "if your own store lacks the table "
+              + table
+              + ", let StoreQueries.presenceOf return ABSENT for it";
+      if (failure.getClass() == StoreException.class) {
+        var explained = new StoreException(failure.getMessage() + "; " + remedy, failure.getCause());
+        explained.setStackTrace(failure.getStackTrace());
+        throw explained;
+      }
+      failure.addSuppressed(new StoreException(remedy));
+    }
   }
 
   /** An older proxy may throw for a table that it does not know. */
@@ -111,7 +138,11 @@ public final class OptionalTables {
   private static boolean isError(Throwable failure, Table<?> table, StoreQueries queries) {
     return (declared(table, queries) == TablePresence.PRESENT
             && isErrorOfDeclaredTable(failure, table, queries))
-        || failure instanceof StoreUnavailableException
+        || isTransient(failure);
+  }
+
+  private static boolean isTransient(Throwable failure) {
+    return failure instanceof StoreUnavailableException
         || failure instanceof StoreTimeoutException
         || failure instanceof StoreConflictException
         || failure instanceof HostTransactionLostException;

@@ -1,5 +1,6 @@
 package io.orderingengine.explorer;
 
+import java.sql.SQLException;
 import static io.orderingengine.explorer.ShopAction.PAY_BY_CARD;
 import static io.orderingengine.explorer.ShopAction.REMOVE_COUPON;
 import static io.orderingengine.explorer.ShopAction.RETURN_COUPON;
@@ -263,7 +264,26 @@ class FixedTablesStoreTest {
 
     store.presence = InMemoryStore.create().queries()::presenceOf;
     store.beforeQuery = failing(Table.ORDER_REPLACEMENTS, () -> new StoreException("damaged"));
-    assertThatThrownBy(() -> history(shop)).hasMessage("damaged");
+    assertThatThrownBy(() -> history(shop)).hasMessageStartingWith("damaged");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void failureThatMayMeanMissingTableNamesRemedy(boolean listsAllTables) {
+    var store = new FixedTablesStore(11);
+    var shop = new SmallShop(Cart.POINTS_AND_COUPON, store);
+    store.presence =
+        table -> listsAllTables && !Table.ALL.contains(table) ? TablePresence.ABSENT : TablePresence.PRESENT;
+    var cause = new SQLException("no table", listsAllTables ? "42P01" : "42000");
+    store.beforeQuery = failing(Table.ORDER_TAXES, () -> new StoreException("failed", cause));
+
+    List<Supplier<?>> calls = List.of(() -> shop.orders.removeCoupon(shop.id), shop.engine::audit);
+    for (Supplier<?> call : calls) {
+      assertThatThrownBy(call::get)
+          .isInstanceOf(StoreException.class)
+          .hasMessageContainingAll("failed", "order_tax", "presenceOf", "ABSENT")
+          .hasCause(cause);
+    }
   }
 
   @Test
