@@ -1,5 +1,6 @@
 package io.orderingengine.internal;
 
+import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.order.CouponOperations;
@@ -178,6 +179,7 @@ abstract class AbstractOrders {
 
   public final Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
     RowIds ids = idsOf(orderIds);
+    TaxRows.TABLES.forEach(gateway::requireGrant);
     Map<OrderId, OrderTax> found =
         gateway.read(queries -> OrderTaxes.read(calls.visible(ids, queries), queries));
     Map<OrderId, OrderTax> ordered = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package io.orderingengine.internal;
 
+import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.internal.gateway.CommandGateway;
@@ -62,7 +63,9 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone) {
-    return new TotalsQuery(ReportDays.of(first, last, zone)).taxes(gateway()::read);
+    ReportDays days = ReportDays.of(first, last, zone);
+    TaxRows.TABLES.forEach(gateway()::requireGrant);
+    return new TotalsQuery(days).taxes(gateway()::read);
   }
 
   @Override

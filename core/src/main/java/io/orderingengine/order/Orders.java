@@ -535,6 +535,7 @@ public interface Orders {
    * has no entry. Call this method after you have read the orders and refunds that you show.
    *
    * @param orderIds at most {@link PageRequest#MAX_SIZE}
+   * @throws UnsupportedOperationException if the database user may not read the tax tables
    */
   default Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
     throw new UnsupportedOperationException("these orders have no taxes");

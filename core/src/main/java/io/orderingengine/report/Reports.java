@@ -46,6 +46,7 @@ public interface Reports {
    * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
    * @param zone the shop's time zone, in which the days begin
    * @throws ArithmeticException if a sum overflows a {@code long}
+   * @throws UnsupportedOperationException if the database user may not read the tax tables
    */
   default PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone) {
     throw new UnsupportedOperationException("these reports have no taxes");

@@ -32,6 +32,15 @@ public interface StoreQueries {
     return TablePresence.UNKNOWN;
   }
 
+  /**
+   * Returns whether an {@linkplain TablePresence#ABSENT absent} table may have rows that this
+   * process has no right to read. The tax queries then throw instead of reporting no tax. Does not
+   * query the database. The default implementation returns false.
+   */
+  default boolean isDenied(Table<?> table) {
+    return false;
+  }
+
   /** Returns the row with this id. */
   <R extends Row> @Nullable R find(Table<R> table, long id);
 

@@ -12,7 +12,15 @@ public final class SqlStates {
   /** The states of PostgreSQL, of MySQL and MariaDB, and H2's variants of the latter. */
   private static final Set<String> UNDEFINED_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
 
+  /** The states of PostgreSQL and H2. MySQL also denies access to a table that does not exist. */
+  private static final Set<String> ACCESS_DENIED = Set.of("42501", "90096");
+
   private SqlStates() {}
+
+  /** Returns whether a database has reported that its user lacks a right on an existing table. */
+  public static boolean isAccessDenied(Throwable failure) {
+    return of(failure).filter(ACCESS_DENIED::contains).isPresent();
+  }
 
   /** Returns whether a database has reported that a table does not exist. */
   public static boolean isUndefinedTable(Throwable failure) {

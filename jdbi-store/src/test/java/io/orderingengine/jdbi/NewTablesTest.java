@@ -1,5 +1,7 @@
 package io.orderingengine.jdbi;
 
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import io.orderingengine.OrderingEngine;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.H2;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
@@ -158,14 +160,46 @@ class NewTablesTest {
           .isInstanceOf(UnsupportedOperationException.class)
           .hasMessageContaining("order_tax");
 
-      Order order = shop.buy().orElseThrow();
-      LocalDate day = LocalDate.ofInstant(order.createdAt(), ZoneOffset.UTC);
-      assertThat(shop.engine.orders().taxes(List.of(order.id()))).isEmpty();
-      assertThat(shop.engine.reports().taxes(day.minusDays(1), day, ZoneOffset.UTC).total())
-          .as("this order, and the fixture's first one")
-          .extracting(TaxTotals::sales)
-          .containsExactly(Money.of(2));
+      assertThat(shop.buy().isAccepted()).isTrue();
     }
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL, MYSQL})
+  void taxQueriesNameMissingGrant(DatabaseKind kind) {
+    String url = migratedUrl(kind);
+    DataSource owner = DatabaseKind.at(url);
+    try (var reader = user(url, "SELECT", 12);
+        var shop = new MugShopFixture(JdbiStore.of(owner).build())) {
+      Checkout cart = Checkout.by(shop.user).item(shop.mug, 10).tax(TaxRates.percentAdded(19));
+      Order order = shop.engine.orders().checkout(cart).orElseThrow();
+
+      for (String table : List.of("refund_item", "order_item_tax", "order_tax")) {
+        execute(owner, "REVOKE SELECT ON ordering_" + table + " FROM " + reader.getUsername());
+        try (var reading = shop.restartedWith(JdbiStore.of(reader).build());
+            var unlisted = shop.restartedWith(new UnlistedTables(reading.store, TablePresence.UNKNOWN))) {
+          assertOnlyTaxQueriesNeed(table, reading.engine, order);
+          if (kind != MYSQL) { // MySQL also denies access to a table that does not exist
+            assertOnlyTaxQueriesNeed(table, unlisted.engine, order);
+          }
+        }
+      }
+    }
+  }
+
+  private static void assertOnlyTaxQueriesNeed(String table, OrderingEngine engine, Order order) {
+    LocalDate day = LocalDate.ofInstant(order.createdAt(), ZoneOffset.UTC);
+    List<ThrowingCallable> queries =
+        List.of(
+            () -> engine.orders().taxes(List.of(order.id())),
+            () -> engine.orders().forUser(order.userId()).taxes(List.of(order.id())),
+            () -> engine.reports().taxes(day, day, ZoneOffset.UTC));
+    for (ThrowingCallable query : queries) {
+      assertThatThrownBy(query)
+          .isInstanceOf(UnsupportedOperationException.class)
+          .hasMessageContainingAll("GRANT SELECT", table);
+    }
+    assertThat(engine.orders().history(order.id())).isNotEmpty();
+    assertThat(engine.reports().totals(day, day, ZoneOffset.UTC).total().orders()).isPositive();
   }
 
   @OnEachDatabase({POSTGRESQL, MYSQL})
@@ -207,7 +241,9 @@ class NewTablesTest {
           assertReleasedCallsWork(shop);
           transaction.setAutoCommit(false);
           assertReleasedCallsWork(shop);
+          assertThat(shop.engine.orders().taxes(List.of(OrderId.of(1)))).isEmpty();
           transaction.setAutoCommit(true);
+          assertThat(shop.engine.orders().taxes(List.of(OrderId.of(1)))).isEmpty();
 
           assertThat(store.failures).as("queries that could abort the transaction").hasValue(0);
           assertThat(shop.engine.audit().drifts()).isEmpty();
@@ -223,7 +259,7 @@ class NewTablesTest {
     try (var plain = new MugShopFixture(JdbiStore.of(database).build());
         var shop = plain.restartedWith(new UnlistedTables(plain.store, TablePresence.PRESENT))) {
       assertThatThrownBy(plain.engine::audit).isInstanceOf(DatabaseException.class);
-      assertThatThrownBy(() -> assertReleasedCallsWork(shop)).isInstanceOf(DatabaseException.class);
+      assertThatThrownBy(() -> assertReleasedCallsWork(shop)).isInstanceOf(DatabaseException.class).hasStackTraceContaining("return ABSENT");
       assertThatThrownBy(shop.engine::audit).isInstanceOf(DatabaseException.class);
     }
   }

@@ -1,5 +1,9 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.exception.StoreTimeoutException;
+import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.StoreQueries;
@@ -38,6 +42,21 @@ public record MissingTables(Set<Table<?>> tables) {
     } catch (RuntimeException failure) {
       var unused = queries.chunk(Table.USERS, 0, 1); // throws if no tables have been created yet
       return SqlStates.isUndefinedTable(failure);
+    }
+  }
+
+  /** Returns whether a table seems to be missing only because this process may not read it. */
+  public static boolean isDenied(Table<? extends Row> table, StoreQueries queries) {
+    TablePresence presence = OptionalTables.presenceOf(table, queries);
+    try {
+      if (presence == TablePresence.UNKNOWN) {
+        var unused = queries.chunk(table, 0, 1);
+      }
+      return presence == TablePresence.ABSENT && queries.isDenied(table);
+    } catch (StoreUnavailableException | StoreTimeoutException | StoreConflictException | HostTransactionLostException inconclusive) {
+      throw inconclusive;
+    } catch (RuntimeException | AssertionError failure) {
+      return SqlStates.isAccessDenied(failure);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.gateway;
 
+import io.orderingengine.internal.execution.MissingTables;
 import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.internal.command.ChangeExternalId;
@@ -316,6 +317,14 @@ public final class CommandGateway {
           "this call needs the table "
               + table
               + ": add it to your store, or grant your database user access to it and restart");
+    }
+  }
+
+  /** Throws if a query would miss rows that this process may not read. The table may be missing. */
+  public void requireGrant(Table<? extends Row> table) {
+    if (!knownTables.contains(table) && read(queries -> MissingTables.isDenied(table, queries))) {
+      throw new UnsupportedOperationException(
+          "this call reads the table " + table + ": GRANT SELECT on it to your database user, and restart");
     }
   }
 

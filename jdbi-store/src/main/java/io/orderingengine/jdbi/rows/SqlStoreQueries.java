@@ -107,6 +107,11 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   @Override
+  public boolean isDenied(Table<?> table) {
+    return tables.denied().contains(table);
+  }
+
+  @Override
   public <R extends Row> @Nullable R find(Table<R> table, long id) {
     return first(rows(table, RowSelection.byId(id)));
   }

@@ -1,5 +1,8 @@
 package io.orderingengine.spring.console;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.orderingengine.spi.TablePresence;
 import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
@@ -61,6 +64,7 @@ final class OlderApplicationsTest {
           "search",
           "charges",
           "taxes",
+"hasTaxRates",
           "successors",
           "refunds");
 
@@ -145,6 +149,34 @@ final class OlderApplicationsTest {
   @Test
   void releasedActionsWorkOnAnOlderStore() throws Exception {
     runReleasedActions(new ConsoleFixture(new OlderStore()));
+  }
+
+  @Test
+  void missingGrantLeavesTaxOutOfPages() throws Exception {
+    var isDenied = new AtomicBoolean();
+    var shop =
+        new ConsoleFixture(
+            new ForwardingStore(InMemoryStore.create()) {
+              @Override
+              public StoreQueries queries() {
+                return proxy(
+                    StoreQueries.class,
+                    (proxy, method, arguments) -> {
+                      if (isDenied.get() && Arrays.equals(arguments, new Object[] {Table.ORDER_TAXES})) {
+                        return method.getName().equals("isDenied") ? true : TablePresence.ABSENT;
+                      }
+                      return method.invoke(super.queries(), arguments);
+                    });
+              }
+            });
+    Checkout cart = Checkout.by(shop.customer("Ada", 2_000)).item(shop.mug(1_000), 1);
+    Order order = shop.engine.orders().checkout(cart.tax(TaxRates.percentAdded(19))).orElseThrow();
+    isDenied.set(true);
+
+    assertThatThrownBy(() -> shop.engine.orders().taxes(List.of(order.id()))).hasMessageContaining("GRANT");
+    for (String page : List.of("reports", "find?of=order&q=" + order.id())) {
+      assertThat(shop.text(page)).contains("1,190").doesNotContain("|Tax");
+    }
   }
 
   @Test
