@@ -69,6 +69,12 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
   }
 
   @Override
+  public boolean hasTaxRates() {
+    TaxRows.TABLES.forEach(gateway()::requireGrant);
+    return gateway().read(TotalsQuery::hasRates);
+  }
+
+  @Override
   public Map<LocalDate, Money> waived(LocalDate first, LocalDate last, ZoneId zone) {
     ReportDays days = ReportDays.of(first, last, zone);
     return gateway().read(queries -> Waivers.ofDays(days, queries));

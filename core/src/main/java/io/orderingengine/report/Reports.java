@@ -53,6 +53,16 @@ public interface Reports {
   }
 
   /**
+   * Returns whether any order has tax rates. If none has, the {@link #taxes} only repeat the totals,
+   * and you can skip that report. Reads at most one row. The default implementation returns true.
+   *
+   * @throws UnsupportedOperationException if the database user may not read the tax tables
+   */
+  default boolean hasTaxRates() {
+    return true;
+  }
+
+  /**
    * Returns the charges that were collected and refunded on each day of a period, with an entry for
    * every day, in sequence. The days and the cost of the call are those of the {@link #totals}, and
    * a day that has ended never changes. For the period's sum, add the values with {@link

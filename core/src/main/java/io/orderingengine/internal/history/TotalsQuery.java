@@ -112,13 +112,13 @@ public final class TotalsQuery {
     return new PeriodTaxes(all, total.rows());
   }
 
+  public static boolean hasRates(StoreQueries queries) {
+    return !OptionalTables.read(Table.ORDER_TAXES, queries, () -> queries.chunk(Table.ORDER_TAXES, 0, 1)).isEmpty();
+  }
+
   /** A shop without rates needs no query that an older store would answer with a scan. */
   private List<TaxSums> taxSums(StoreQueries queries) {
-    boolean hasRates =
-        !OptionalTables.read(
-                Table.ORDER_TAXES, queries, () -> queries.chunk(Table.ORDER_TAXES, 0, 1))
-            .isEmpty();
-    return hasRates
+    return hasRates(queries)
         ? queries.taxSums(period.bounds())
         : queries.paidSums(period.bounds()).stream()
             .map(sums -> new TaxSums(sums.interval(), null, sums.paid(), 0, null))

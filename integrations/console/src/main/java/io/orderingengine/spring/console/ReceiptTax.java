@@ -22,7 +22,7 @@ record ReceiptTax(OrderForm form, OrderTax tax, List<ItemizedRefund> refunds) {
   private static final List<Message> COLUMNS =
       List.of(Message.TYPE, Message.TAX_RATE, Message.NET, Message.TAX, Message.GROSS);
 
-  /** Returns null if the order has no rates, or if a decorator does not forward the queries. */
+  /** Returns null if the order has no rates, or if the queries are not forwarded or granted. */
   static @Nullable ReceiptTax read(OrderForm form) {
     Orders orders = form.engine().orders();
     OrderId id = form.order().id();

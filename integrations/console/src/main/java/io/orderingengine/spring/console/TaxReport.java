@@ -85,11 +85,11 @@ record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context
         export(html));
   }
 
-  /** Returns nothing if the period has no rates, or if a decorator does not forward the query. */
+  /** Returns nothing if the period has no rates, or if the query is not forwarded or granted. */
   private Html section() {
     List<TaxTotals> rates;
     try {
-      rates = read().total();
+      rates = engine.reports().hasTaxRates() ? read().total() : List.of();
     } catch (UnsupportedOperationException notForwarded) {
       return Html.NOTHING;
     }

@@ -66,6 +66,16 @@ final class SlowTaxReportTest {
     assertThat(shop.text("reports")).contains("|19%|").doesNotContain("could not be loaded");
   }
 
+  @Test
+  void shopWithoutRatesDoesNotSumItsTax() throws Exception {
+    database.countDown();
+    ConsoleFixture untaxed = ConsoleFixture.withReports(this::slow);
+    untaxed.payByCard(Checkout.by(untaxed.customer("Ada", 0)).item(untaxed.mug(1_000), 1), "card");
+
+    assertThat(untaxed.text("reports")).contains("|Net sales|1,000|").doesNotContain("Tax by rate");
+    assertThat(taxReads).hasValue(0);
+  }
+
   @ParameterizedTest
   @CsvSource({"en, could not be loaded", "ko, 불러오지 못했습니다"})
   void failedTaxLeavesTheTotalsAndOffersTheExport(String language, String notice) throws Exception {
