@@ -1,5 +1,10 @@
 package io.orderingengine.jdbi.transaction;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.List;
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.order.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.jdbi.JdbiStore;
@@ -18,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("everything")
 class ReadOnlyReplicaTest {
   @Test
-  void findsAnOrderByItsKeyAlthoughTheReplicaHasThePrimarysSettings(@TempDir Path data)
+  void readsQuotesAndRehearsesAlthoughTheReplicaHasThePrimarysSettings(@TempDir Path data)
       throws Exception {
     var server = PostgreSqlServer.in(data);
     try {
@@ -34,6 +39,13 @@ class ReadOnlyReplicaTest {
       try (var replica = shop.restartedWith(JdbiStore.of(server.dataSource()).build())) {
         assertThat(replica.engine.orders().forUser(shop.user).findByKey("cart-17")).contains(order);
         assertThat(replica.engine.orders().forUser(shop.user).findByKey("unused")).isEmpty();
+
+        Checkout cart = Checkout.by(shop.user).item(shop.mug, 1).tax(TaxRates.percentAdded(19));
+        assertThat(replica.engine.orders().quote(cart).problems()).isEmpty();
+        assertThat(replica.engine.orders().quotePlace(cart).problems()).isEmpty();
+        assertThat(replica.engine.orders().dryRun().cancel(order.id()).isAccepted()).isTrue();
+        assertThat(replica.engine.catalog().findOptions(List.of(shop.mug))).hasSize(1);
+        assertThatThrownBy(replica.engine::audit).isInstanceOf(StoreException.class);
       }
     } finally {
       server.stop();
