@@ -1,5 +1,10 @@
 package io.orderingengine.upgrade;
 
+import io.orderingengine.event.Delivery;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.time.ZoneOffset;
+import java.time.LocalDate;
+import io.orderingengine.report.TaxTotals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -73,6 +78,27 @@ class TaxDuringUpgradeTest {
     }
   }
 
+  @Test
+  void rollbackToVersion11KeepsTheTaxForTheNextUpgrade() throws Exception {
+    Checkout cart = cartOfVersion11().tax(TaxRates.percentAdded(10));
+    LocalDate day = LocalDate.now(ZoneOffset.UTC);
+    try (OrderingEngine engine = open(database)) {
+      engine.orders().checkout(cart.externalId("paid")).orElseThrow();
+      engine.orders().place(cart.externalId("unpaid")).orElseThrow();
+    }
+
+    assertThat(ReleasedJarsClassLoader.run(VERSION_11, FinishOrders.class, database, () -> {}))
+        .contains("ORDER_PLACED", "ORDER_PAID", "ORDER_CANCELLED");
+
+    try (OrderingEngine engine = open(database)) {
+      assertThat(engine.reports().taxes(day, day.plusDays(1), ZoneOffset.UTC).total())
+          .singleElement()
+          .extracting(TaxTotals::salesTax, TaxTotals::refundsTax)
+          .containsExactly(Money.of(400), Money.of(300));
+      assertThat(engine.audit().drifts()).isEmpty();
+    }
+  }
+
   private Checkout cartOfVersion11() throws Exception {
     String session =
         ReleasedJarsClassLoader.run(VERSION_11, PlaceCart.class, database, () -> {}).get(0);
@@ -84,7 +110,7 @@ class TaxDuringUpgradeTest {
 
   private static OrderingEngine open(DataSource database) {
     Schema.in(database).migrate();
-    return OrderingEngine.builder().store(JdbiStore.of(database).build()).build();
+    return OrderingEngine.builder().store(JdbiStore.of(database).build()).events(true).build();
   }
 
   /** Places a cart of 2,000, and returns its serialized form in Base64. */
@@ -107,6 +133,24 @@ class TaxDuringUpgradeTest {
         throw new UncheckedIOException(e);
       }
       return List.of(Base64.getEncoder().encodeToString(bytes.toByteArray()));
+    }
+  }
+
+  /** Cancels one order, pays and partly refunds another, and returns the delivered events. */
+  public static final class FinishOrders implements BiFunction<DataSource, Runnable, List<String>> {
+    @Override
+    public List<String> apply(DataSource database, Runnable upgrade) {
+      Schema.in(database).validate();
+      try (OrderingEngine engine = open(database)) {
+        Orders orders = engine.orders();
+        orders.cancel(orders.findByExternalId("paid").orElseThrow().id()).orElseThrow();
+        Order order = orders.pay(orders.findByExternalId("unpaid").orElseThrow().id()).orElseThrow();
+        ReturnedItem one = ReturnedItem.toStock(order.items().get(0).optionId(), 1);
+        orders.refundItems(order.id(), List.of(one)).orElseThrow();
+        List<String> types = new CopyOnWriteArrayList<>();
+        engine.events().deliver(Delivery.to(event -> types.add(event.type().name())));
+        return types;
+      }
     }
   }
 
