@@ -1,6 +1,5 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.order.CouponOperations;
@@ -16,6 +15,7 @@ import io.orderingengine.internal.order.mapper.ExchangeEncoding;
 import io.orderingengine.internal.order.mapper.MetadataRows;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.OrderVersions;
+import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Exchange;

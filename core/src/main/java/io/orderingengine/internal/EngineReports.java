@@ -1,6 +1,5 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.internal.gateway.CommandGateway;
@@ -11,6 +10,7 @@ import io.orderingengine.internal.history.TotalsQuery;
 import io.orderingengine.internal.history.Waivers;
 import io.orderingengine.internal.order.ledger.RefundRetryState;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
+import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;

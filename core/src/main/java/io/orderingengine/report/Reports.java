@@ -53,8 +53,9 @@ public interface Reports {
   }
 
   /**
-   * Returns whether any order has tax rates. If none has, the {@link #taxes} only repeat the totals,
-   * and you can skip that report. Reads at most one row. The default implementation returns true.
+   * Returns whether any order has tax rates. If none has, the {@link #taxes} only repeat the
+   * totals, and you can skip that report. Reads at most one row. The default implementation returns
+   * true.
    *
    * @throws UnsupportedOperationException if the database user may not read the tax tables
    */

@@ -105,7 +105,8 @@ public final class OptionalTables {
               + table
               + ", let StoreQueries.presenceOf return ABSENT for it";
       if (failure.getClass() == StoreException.class) {
-        var explained = new StoreException(failure.getMessage() + "; " + remedy, failure.getCause());
+        var explained =
+            new StoreException(failure.getMessage() + "; " + remedy, failure.getCause());
         explained.setStackTrace(failure.getStackTrace());
         throw explained;
       }

@@ -1,7 +1,5 @@
 package io.orderingengine.jdbi;
 
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import io.orderingengine.OrderingEngine;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.H2;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
@@ -11,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.NewCoupon;
@@ -33,7 +32,6 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
-import io.orderingengine.report.TaxTotals;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreQueries;
@@ -54,6 +52,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
@@ -176,7 +175,8 @@ class NewTablesTest {
       for (String table : List.of("refund_item", "order_item_tax", "order_tax")) {
         execute(owner, "REVOKE SELECT ON ordering_" + table + " FROM " + reader.getUsername());
         try (var reading = shop.restartedWith(JdbiStore.of(reader).build());
-            var unlisted = shop.restartedWith(new UnlistedTables(reading.store, TablePresence.UNKNOWN))) {
+            var unlisted =
+                shop.restartedWith(new UnlistedTables(reading.store, TablePresence.UNKNOWN))) {
           assertOnlyTaxQueriesNeed(table, reading.engine, order);
           if (kind != MYSQL) { // MySQL also denies access to a table that does not exist
             assertOnlyTaxQueriesNeed(table, unlisted.engine, order);
@@ -259,7 +259,9 @@ class NewTablesTest {
     try (var plain = new MugShopFixture(JdbiStore.of(database).build());
         var shop = plain.restartedWith(new UnlistedTables(plain.store, TablePresence.PRESENT))) {
       assertThatThrownBy(plain.engine::audit).isInstanceOf(DatabaseException.class);
-      assertThatThrownBy(() -> assertReleasedCallsWork(shop)).isInstanceOf(DatabaseException.class).hasStackTraceContaining("return ABSENT");
+      assertThatThrownBy(() -> assertReleasedCallsWork(shop))
+          .isInstanceOf(DatabaseException.class)
+          .hasStackTraceContaining("return ABSENT");
       assertThatThrownBy(shop.engine::audit).isInstanceOf(DatabaseException.class);
     }
   }

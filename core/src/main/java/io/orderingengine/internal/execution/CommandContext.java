@@ -1,7 +1,5 @@
 package io.orderingengine.internal.execution;
 
-import java.lang.reflect.UndeclaredThrowableException;
-import java.lang.reflect.InvocationTargetException;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IdGenerator;
@@ -13,6 +11,8 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

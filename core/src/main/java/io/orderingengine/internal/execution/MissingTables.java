@@ -53,7 +53,10 @@ public record MissingTables(Set<Table<?>> tables) {
         var unused = queries.chunk(table, 0, 1);
       }
       return presence == TablePresence.ABSENT && queries.isDenied(table);
-    } catch (StoreUnavailableException | StoreTimeoutException | StoreConflictException | HostTransactionLostException inconclusive) {
+    } catch (StoreUnavailableException
+        | StoreTimeoutException
+        | StoreConflictException
+        | HostTransactionLostException inconclusive) {
       throw inconclusive;
     } catch (RuntimeException | AssertionError failure) {
       return SqlStates.isAccessDenied(failure);

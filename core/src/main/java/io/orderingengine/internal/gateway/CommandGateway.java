@@ -1,7 +1,5 @@
 package io.orderingengine.internal.gateway;
 
-import io.orderingengine.internal.execution.MissingTables;
-import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.internal.command.ChangeExternalId;
 import io.orderingengine.internal.command.Command;
@@ -16,6 +14,8 @@ import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.execution.EngineLifecycle;
 import io.orderingengine.internal.execution.ExecutionStrategy;
 import io.orderingengine.internal.execution.GroupedExecution;
+import io.orderingengine.internal.execution.MissingTables;
+import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OptionalTables;
@@ -324,7 +324,9 @@ public final class CommandGateway {
   public void requireGrant(Table<? extends Row> table) {
     if (!knownTables.contains(table) && read(queries -> MissingTables.isDenied(table, queries))) {
       throw new UnsupportedOperationException(
-          "this call reads the table " + table + ": GRANT SELECT on it to your database user, and restart");
+          "this call reads the table "
+              + table
+              + ": GRANT SELECT on it to your database user, and restart");
     }
   }
 

@@ -113,7 +113,9 @@ public final class TotalsQuery {
   }
 
   public static boolean hasRates(StoreQueries queries) {
-    return !OptionalTables.read(Table.ORDER_TAXES, queries, () -> queries.chunk(Table.ORDER_TAXES, 0, 1)).isEmpty();
+    return !OptionalTables.read(
+            Table.ORDER_TAXES, queries, () -> queries.chunk(Table.ORDER_TAXES, 0, 1))
+        .isEmpty();
   }
 
   /** A shop without rates needs no query that an older store would answer with a scan. */

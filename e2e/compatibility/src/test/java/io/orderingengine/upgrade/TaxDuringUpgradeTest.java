@@ -1,10 +1,5 @@
 package io.orderingengine.upgrade;
 
-import io.orderingengine.event.Delivery;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.ZoneOffset;
-import java.time.LocalDate;
-import io.orderingengine.report.TaxTotals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -12,6 +7,7 @@ import io.orderingengine.audit.Drift;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -22,6 +18,7 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxRates;
+import io.orderingengine.report.TaxTotals;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
 import java.io.ByteArrayInputStream;
@@ -30,8 +27,11 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.UncheckedIOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -144,7 +144,8 @@ class TaxDuringUpgradeTest {
       try (OrderingEngine engine = open(database)) {
         Orders orders = engine.orders();
         orders.cancel(orders.findByExternalId("paid").orElseThrow().id()).orElseThrow();
-        Order order = orders.pay(orders.findByExternalId("unpaid").orElseThrow().id()).orElseThrow();
+        Order order =
+            orders.pay(orders.findByExternalId("unpaid").orElseThrow().id()).orElseThrow();
         ReturnedItem one = ReturnedItem.toStock(order.items().get(0).optionId(), 1);
         orders.refundItems(order.id(), List.of(one)).orElseThrow();
         List<String> types = new CopyOnWriteArrayList<>();

@@ -1,21 +1,21 @@
 package io.orderingengine.engine;
 
-import io.orderingengine.order.OrderId;
-import io.orderingengine.order.Checkout;
-import io.orderingengine.value.Money;
-import io.orderingengine.catalog.NewProduct;
-import io.orderingengine.catalog.Product;
-import io.orderingengine.user.NewUser;
-import io.orderingengine.user.UserId;
-import io.orderingengine.exception.StoreConflictException;
-import io.orderingengine.exception.StoreUnavailableException;
-import io.orderingengine.memory.InMemoryStore;
-import io.orderingengine.spi.OrderingStore;
-import io.orderingengine.OrderingEngine;
-import io.orderingengine.spi.Grouping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.Grouping;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -36,7 +36,9 @@ class ProxiedStoreRetriesTest {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
           beforeCall.accept(method.getName());
-          return isGrouped && method.getName().equals("grouping") ? Grouping.of(2, 1_000) : method.invoke(store, arguments);
+          return isGrouped && method.getName().equals("grouping")
+              ? Grouping.of(2, 1_000)
+              : method.invoke(store, arguments);
         };
     Class<?>[] types = {OrderingStore.class};
     return OrderingEngine.builder()

@@ -1,6 +1,5 @@
 package io.orderingengine.explorer;
 
-import java.sql.SQLException;
 import static io.orderingengine.explorer.ShopAction.PAY_BY_CARD;
 import static io.orderingengine.explorer.ShopAction.REMOVE_COUPON;
 import static io.orderingengine.explorer.ShopAction.RETURN_COUPON;
@@ -28,6 +27,7 @@ import io.orderingengine.report.TaxTotals;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TablePresence;
 import io.orderingengine.value.Money;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -273,7 +273,10 @@ class FixedTablesStoreTest {
     var store = new FixedTablesStore(11);
     var shop = new SmallShop(Cart.POINTS_AND_COUPON, store);
     store.presence =
-        table -> listsAllTables && !Table.ALL.contains(table) ? TablePresence.ABSENT : TablePresence.PRESENT;
+        table ->
+            listsAllTables && !Table.ALL.contains(table)
+                ? TablePresence.ABSENT
+                : TablePresence.PRESENT;
     var cause = new SQLException("no table", listsAllTables ? "42P01" : "42000");
     store.beforeQuery = failing(Table.ORDER_TAXES, () -> new StoreException("failed", cause));
 

@@ -1,20 +1,20 @@
 package io.orderingengine.jdbi.transaction;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.List;
-import io.orderingengine.exception.StoreException;
-import io.orderingengine.order.TaxRates;
-import io.orderingengine.order.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.TaxRates;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,10 +1,8 @@
 package io.orderingengine.spring.console;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.orderingengine.spi.TablePresence;
 import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import io.orderingengine.OrderingEngine;
@@ -26,6 +24,7 @@ import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TablePresence;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.lang.reflect.InvocationHandler;
@@ -35,6 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ final class OlderApplicationsTest {
           "search",
           "charges",
           "taxes",
-"hasTaxRates",
+          "hasTaxRates",
           "successors",
           "refunds");
 
@@ -162,7 +162,8 @@ final class OlderApplicationsTest {
                 return proxy(
                     StoreQueries.class,
                     (proxy, method, arguments) -> {
-                      if (isDenied.get() && Arrays.equals(arguments, new Object[] {Table.ORDER_TAXES})) {
+                      if (isDenied.get()
+                          && Arrays.equals(arguments, new Object[] {Table.ORDER_TAXES})) {
                         return method.getName().equals("isDenied") ? true : TablePresence.ABSENT;
                       }
                       return method.invoke(super.queries(), arguments);
@@ -173,7 +174,8 @@ final class OlderApplicationsTest {
     Order order = shop.engine.orders().checkout(cart.tax(TaxRates.percentAdded(19))).orElseThrow();
     isDenied.set(true);
 
-    assertThatThrownBy(() -> shop.engine.orders().taxes(List.of(order.id()))).hasMessageContaining("GRANT");
+    assertThatThrownBy(() -> shop.engine.orders().taxes(List.of(order.id())))
+        .hasMessageContaining("GRANT");
     for (String page : List.of("reports", "find?of=order&q=" + order.id())) {
       assertThat(shop.text(page)).contains("1,190").doesNotContain("|Tax");
     }
