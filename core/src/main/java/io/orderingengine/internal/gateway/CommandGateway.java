@@ -322,7 +322,7 @@ public final class CommandGateway {
 
   /** Throws if a query would miss rows that this process may not read. The table may be missing. */
   public void requireGrant(Table<? extends Row> table) {
-    if (!knownTables.contains(table) && read(queries -> MissingTables.isDenied(table, queries))) {
+    if (read(queries -> MissingTables.isDenied(table, queries))) {
       throw new UnsupportedOperationException(
           "this call reads the table "
               + table
