@@ -35,6 +35,8 @@ class ForwardingStoreTest {
               new HostTransactionLostException(new IllegalStateException())),
           Map.entry(Function.class, Function.identity()),
           Map.entry(Object.class, "a result"),
+          Map.entry(Runnable.class, (Runnable) () -> {}),
+          Map.entry(boolean.class, true),
           Map.entry(int.class, 5),
           Map.entry(long.class, 7L));
 

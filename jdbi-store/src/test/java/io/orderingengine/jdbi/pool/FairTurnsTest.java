@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Tests that no kind of call starves another. While one kind floods the pool or a row, every other
@@ -31,11 +32,11 @@ class FairTurnsTest {
   private static final int CALLERS = 20;
   private static final Duration SLOW = Duration.ofMillis(50);
 
-  /** With three such transactions, a row's queue is longer than InnoDB's shortest lock timeout. */
+  /** With six such transactions, a row's queue is longer than InnoDB takes to end a lock wait. */
   private static final Duration ROW_HELD = Duration.ofMillis(400);
 
   private static final int POOL_BOUND = 50 * CALLERS;
-  private static final int ROW_BOUND = 60;
+  private static final int ROW_BOUND = 100;
   private static final int COLD = 0;
   private static final int HOT = 1;
 
@@ -89,7 +90,8 @@ class FairTurnsTest {
         for (Kind kind : List.of(Kind.PLAIN_COMMAND, Kind.JOINED_COMMAND, Kind.OWN_TRANSACTION)) {
           boolean isPlain = kind == Kind.PLAIN_COMMAND;
           try (var flood =
-              new Flood(isPlain ? CALLERS : 4, i -> kind.call(shop, i, HOT, ROW_HELD))) {
+              new Flood(
+                  isPlain ? CALLERS : poolSize / 2 + 2, i -> kind.call(shop, i, HOT, ROW_HELD))) {
             flood
                 .starved(kind.others(shop, HOT), isPlain ? POOL_BOUND : ROW_BOUND)
                 .forEach(
@@ -127,9 +129,21 @@ class FairTurnsTest {
                             .orElseThrow(),
                 "buy both", () -> shop.buy(22, HOT, HOT + 1));
 
-        assertThat(flood.starved(commands, 3 * ROW_BOUND)).isEmpty();
+        assertThat(flood.starved(commands, 2 * ROW_BOUND)).isEmpty();
       }
       assertThat(orders.find(unpaid).orElseThrow().status()).isEqualTo(OrderStatus.CANCELLED);
+    }
+  }
+
+  /** No other call runs here, because it could make the reserve return a connection. */
+  @Test
+  void applicationGetsAConnectionAfterQueriesHaveTakenAll() {
+    try (var shop = new FloodedShop(DatabaseKind.POSTGRESQL, 10, SLOW.multipliedBy(4));
+        var flood = new Flood(CALLERS, i -> Kind.QUERY_BY_ID.call(shop, i, i, SLOW))) {
+      Waits.await("the flood has filled the pool").until(() -> flood.completed() > 3 * CALLERS);
+      Callable<?> own = Kind.OWN_TRANSACTION.call(shop, 0, COLD, Duration.ZERO);
+
+      assertThat(flood.starved(Map.of("own", own), POOL_BOUND / 2)).isEmpty();
     }
   }
 
