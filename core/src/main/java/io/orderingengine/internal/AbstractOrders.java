@@ -7,14 +7,16 @@ import io.orderingengine.internal.command.order.MetadataOperation;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
-import io.orderingengine.internal.history.ItemizedRefunds;
+import io.orderingengine.internal.history.CreditNotes;
+import io.orderingengine.internal.history.DetailsView;
 import io.orderingengine.internal.history.OrderHistories;
-import io.orderingengine.internal.history.OrderTaxes;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
-import io.orderingengine.internal.order.mapper.ExchangeEncoding;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.MetadataRows;
-import io.orderingengine.internal.order.mapper.OrderConverter;
-import io.orderingengine.internal.order.mapper.OrderVersions;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Checkout;
@@ -22,13 +24,13 @@ import io.orderingengine.order.Exchange;
 import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.MetadataText;
 import io.orderingengine.support.Require;
@@ -42,7 +44,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The methods that {@link EngineOrders} and {@link EngineUserOrders} share. Thread-safe. */
@@ -100,13 +105,10 @@ abstract class AbstractOrders {
 
   public final Map<OrderId, Map<String, String>> metadata(Collection<OrderId> orderIds) {
     RowIds ids = idsOf(orderIds);
-    Map<Long, MetadataRows> found =
+    LongFunction<MetadataRows> found =
         gateway.read(queries -> MetadataRows.read(calls.visible(ids, queries), queries));
     Map<OrderId, Map<String, String>> all = new LinkedHashMap<>();
-    for (OrderId id : orderIds) {
-      MetadataRows rows = found.get(id.value());
-      all.put(id, rows == null ? Map.of() : rows.decode().entries());
-    }
+    orderIds.forEach(id -> all.put(id, found.apply(id.value()).decode().entries()));
     return Collections.unmodifiableMap(all);
   }
 
@@ -150,45 +152,67 @@ abstract class AbstractOrders {
     return calls.pageOfStored(request, new OrderSearch(Require.present("query", query))::orders);
   }
 
+  public final Map<OrderId, OrderDetails> details(Collection<OrderId> orderIds) {
+    RowIds ids = idsOf(orderIds);
+    gateway.requireGrants(TaxRows.TABLES);
+    DetailsView view = calls.caller() == null ? DetailsView.FOR_SHOP : DetailsView.FOR_CUSTOMER;
+    Map<OrderId, OrderDetails> found = new HashMap<>();
+    calls
+        .loadShared(ids, view.selection(), view::of)
+        .forEach(details -> found.put(details.order().id(), details));
+    return inSequence(orderIds, found);
+  }
+
   public final List<Shipment> shipments(OrderId orderId) {
     return calls
-        .read(
-            orderId,
-            (order, queries) -> {
-              List<ShipmentItemRow> rows = order.shipmentItems(queries::shipmentItems);
-              OrderVersions.requireUnchanged(
-                  order.hasShipmentItems() ? List.of(order) : List.of(), queries);
-              return OrderConverter.shipments(rows);
-            })
+        .load(orderId, OrderSelection.of(OrderParts.of(OrderPart.SHIPMENTS)))
+        .map(LoadedOrder::shipments)
         .orElse(List.of());
   }
 
   public List<OrderHistoryEntry> history(OrderId orderId) {
-    return calls.read(orderId, OrderHistories::of).orElse(List.of());
+    return calls.load(orderId, OrderHistories.WHOLE).map(OrderHistories::of).orElse(List.of());
   }
 
   public final Optional<OrderAccount> account(OrderId orderId) {
-    return calls.read(
-        orderId,
-        (order, queries) -> OrderHistories.accounts(RowIds.of(order.order().id()), queries).get(0));
+    RowIds id = RowIds.of(Require.present("orderId", orderId).value());
+    return gateway
+        .read(queries -> OrderHistories.accounts(calls.visible(id, queries), queries))
+        .stream()
+        .findAny();
   }
 
   public final List<ItemizedRefund> refunds(OrderId orderId) {
-    return calls.read(orderId, ItemizedRefunds::of).orElse(List.of());
+    return calls
+        .load(orderId, CreditNotes.FOR_ITEMIZED)
+        .map(order -> new CreditNotes(order).itemized())
+        .orElse(List.of());
   }
 
+  /** Reads the rates first, so that a shop without rates needs only one small query. */
   public final Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
     RowIds ids = idsOf(orderIds);
-    TaxRows.TABLES.forEach(gateway::requireGrant);
-    Map<OrderId, OrderTax> found =
-        gateway.read(queries -> OrderTaxes.read(calls.visible(ids, queries), queries));
-    Map<OrderId, OrderTax> ordered = new LinkedHashMap<>();
-    orderIds.forEach(id -> ordered.computeIfAbsent(id, found::get));
-    return Collections.unmodifiableMap(ordered);
+    gateway.requireGrants(TaxRows.TABLES);
+    Set<Long> taxed =
+        gateway.read(queries -> OrderLoader.table(Table.ORDER_TAXES, ids, queries)).keySet();
+    Map<OrderId, OrderTax> found = new HashMap<>();
+    for (LoadedOrder order : calls.load(RowIds.of(taxed, id -> id), CreditNotes.FOR_TAX)) {
+      found.put(OrderId.of(order.id()), Objects.requireNonNull(new CreditNotes(order).tax()));
+    }
+    return inSequence(orderIds, found);
   }
 
   public final List<Exchange> exchanges(OrderId orderId) {
-    return calls.read(orderId, ExchangeEncoding::read).orElse(List.of());
+    return calls
+        .load(orderId, OrderSelection.onDemand(OrderParts.of(OrderPart.EXCHANGES)))
+        .map(LoadedOrder::exchanges)
+        .orElse(List.of());
+  }
+
+  static <V> Map<OrderId, V> inSequence(Collection<OrderId> orderIds, Map<OrderId, V> found) {
+    Map<OrderId, V> ordered = new LinkedHashMap<>();
+    orderIds.forEach(id -> ordered.computeIfAbsent(id, found::get));
+    return Collections.unmodifiableMap(ordered);
   }
 
   static RowIds idsOf(Collection<OrderId> orderIds) {

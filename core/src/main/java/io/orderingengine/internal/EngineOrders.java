@@ -10,6 +10,7 @@ import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.job.OrderExpiry;
 import io.orderingengine.internal.order.mapper.NewOrderWriter;
+import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
@@ -38,9 +39,7 @@ import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -376,18 +375,13 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     Map<OrderId, OrderAccount> found =
         gateway.read(queries -> OrderHistories.accounts(ids, queries)).stream()
             .collect(Collectors.toMap(OrderAccount::orderId, account -> account));
-    Map<OrderId, OrderAccount> ordered = new LinkedHashMap<>();
-    orderIds.forEach(id -> ordered.computeIfAbsent(id, found::get));
-    return Collections.unmodifiableMap(ordered);
+    return inSequence(orderIds, found);
   }
 
   @Override
   public List<OrderReason> reasons(OrderId orderId) {
     long id = Require.present("orderId", orderId).value();
-    return gateway.read(queries -> queries.orderReasons(id)).stream()
-        .map(row -> new OrderReason(row.version(), row.kind(), row.reason(), row.createdAt()))
-        .sorted(Comparator.comparingLong(OrderReason::version))
-        .toList();
+    return OrderConverter.reasons(gateway.read(queries -> queries.orderReasons(id)));
   }
 
   @Override

@@ -8,10 +8,10 @@ import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.gateway.RefundTrackingResolver;
 import io.orderingengine.internal.job.RefundSender;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
-import io.orderingengine.internal.order.mapper.OrderVersions;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
-import io.orderingengine.internal.order.mapper.StoreCredits;
-import io.orderingengine.internal.order.mapper.StoredLedger;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -75,26 +75,20 @@ public final class EnginePayments implements Payments {
 
   @Override
   public List<String> openPayments(OrderId orderId) {
-    long id = Require.present("orderId", orderId).value();
-    return gateway.read(
-        queries ->
-            Stream.ofNullable(queries.find(Table.ORDERS, id))
-                .flatMap(order -> PrefetchedOrder.openPayments(order, queries).stream())
-                .map(OpenPaymentRow::reference)
-                .toList());
+    return calls
+        .load(orderId, OrderSelection.onDemand(OrderParts.of(OrderPart.OPEN_PAYMENTS)).unverified())
+        .stream()
+        .flatMap(order -> order.openPayments().stream())
+        .map(OpenPaymentRow::reference)
+        .toList();
   }
 
   @Override
   public List<RecordedPaymentEvent> history(OrderId orderId) {
     return calls
-        .read(
-            orderId,
-            (order, queries) -> {
-              StoredLedger ledger = StoredLedger.read(order, queries);
-              StoreCredits credits = StoreCredits.among(ledger.entries(), queries);
-              OrderVersions.requireUnchanged(List.of(order), queries);
-              return LedgerConverter.history(credits.removeFrom(ledger));
-            })
+        .load(orderId, OrderSelection.of(OrderParts.LEDGER))
+        .map(PrefetchedOrder::of)
+        .map(order -> LedgerConverter.history(order.credits().removeFrom(order.ledger())))
         .orElse(List.of());
   }
 

@@ -64,13 +64,13 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
   @Override
   public PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone) {
     ReportDays days = ReportDays.of(first, last, zone);
-    TaxRows.TABLES.forEach(gateway()::requireGrant);
+    gateway().requireGrants(TaxRows.TABLES);
     return new TotalsQuery(days).taxes(gateway()::read);
   }
 
   @Override
   public boolean hasTaxRates() {
-    TaxRows.TABLES.forEach(gateway()::requireGrant);
+    gateway().requireGrants(TaxRows.TABLES);
     return gateway().read(TotalsQuery::hasRates);
   }
 

@@ -3,7 +3,10 @@ package io.orderingengine.internal;
 import io.orderingengine.internal.command.checkout.PlaceOrder;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.OrderGateway;
-import io.orderingengine.internal.order.mapper.Replacements;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderId;
@@ -19,11 +22,11 @@ import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 
 final class EngineUserOrders extends AbstractOrders implements UserOrders {
   private final UserId userId;
@@ -85,9 +88,11 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
   @Override
   public Map<OrderId, OrderId> successors(Collection<OrderId> orderIds) {
     RowIds ids = idsOf(orderIds);
-    return gateway.read(queries -> Replacements.of(calls.visible(ids, queries), queries)).stream()
-        .collect(
-            Collectors.toUnmodifiableMap(
-                row -> OrderId.of(row.replacedOrderId()), row -> OrderId.of(row.orderId())));
+    Map<OrderId, OrderId> found = new HashMap<>();
+    for (LoadedOrder order :
+        calls.load(ids, OrderSelection.onDemand(OrderParts.of(OrderPart.SUCCESSOR)).unverified())) {
+      found.computeIfAbsent(OrderId.of(order.id()), id -> order.successor());
+    }
+    return Map.copyOf(found);
   }
 }

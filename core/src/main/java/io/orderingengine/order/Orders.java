@@ -18,6 +18,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponNotFound;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.support.CanIgnoreReturnValue;
+import io.orderingengine.support.Require;
 import io.orderingengine.user.UserErased;
 import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
@@ -532,7 +533,7 @@ public interface Orders {
   /**
    * Returns the tax of these orders and of their {@linkplain #refunds refunds}, in the sequence of
    * the ids. An order that does not exist, or whose cart had no {@linkplain Checkout#tax rates},
-   * has no entry. Call this method after you have read the orders and refunds that you show.
+   * has no entry. To show an order with its tax, call {@link #details(OrderId)}.
    *
    * @param orderIds at most {@link PageRequest#MAX_SIZE}
    * @throws UnsupportedOperationException if the database user may not read the tax tables
@@ -746,6 +747,27 @@ public interface Orders {
 
   /** Returns the order with the given id, if it exists. */
   Optional<Order> find(OrderId orderId);
+
+  /**
+   * Returns an order with its metadata, shipments, exchanges, tax and credit notes, all as of one
+   * moment. Use it for pages, emails and invoices. It usually takes one round trip, which
+   * concurrent callers share.
+   *
+   * @throws UnsupportedOperationException if the database user may not read the tax tables
+   */
+  default Optional<OrderDetails> details(OrderId orderId) {
+    return Optional.ofNullable(details(List.of(Require.present("orderId", orderId))).get(orderId));
+  }
+
+  /**
+   * Returns the {@linkplain #details(OrderId) details} of a page of orders, in the sequence of the
+   * ids. An order that does not exist has no entry.
+   *
+   * @param orderIds at most {@link PageRequest#MAX_SIZE}
+   */
+  default Map<OrderId, OrderDetails> details(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these orders have no details");
+  }
 
   /**
    * Returns the order with the given {@linkplain Checkout#externalId(String) external id}, if it

@@ -2,6 +2,7 @@ package io.orderingengine.order;
 
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
@@ -116,6 +117,22 @@ public interface UserOrders {
 
   /** Returns the order with the given id, if it exists and belongs to the user. */
   Optional<Order> find(OrderId orderId);
+
+  /**
+   * Returns an order's {@linkplain Orders#details(OrderId) details} without the shop's reasons, if
+   * the order is the user's.
+   */
+  default Optional<OrderDetails> details(OrderId orderId) {
+    return Optional.ofNullable(details(List.of(Require.present("orderId", orderId))).get(orderId));
+  }
+
+  /**
+   * Returns the {@linkplain Orders#details(Collection) details} of those of these orders that are
+   * the user's.
+   */
+  default Map<OrderId, OrderDetails> details(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these orders have no details");
+  }
 
   /**
    * Returns the order that was checked out or placed with this idempotency key. An empty result

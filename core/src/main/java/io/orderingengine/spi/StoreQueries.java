@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -92,6 +93,19 @@ public interface StoreQueries {
         .boxed()
         .flatMap(id -> Stream.ofNullable(order(id)))
         .toList();
+  }
+
+  /**
+   * Returns orders together with the rows of these tables that have their {@code order_id}.
+   * Override this method to read them in one round trip. Without a snapshot, read the orders first,
+   * and compare their rows again last.
+   *
+   * <p>The engine reads each table that the result omits with that table's own query, and only for
+   * the orders that may have rows in it. The default implementation omits all tables, so that an
+   * older store scans none needlessly.
+   */
+  default OrderSnapshot orderSnapshot(RowIds ids, List<Table<? extends Row>> tables) {
+    return new OrderSnapshot(orders(ids), Map.of(), RowIds.none());
   }
 
   /**

@@ -461,6 +461,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Details extends DetailsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Tax extends TaxContract {
     @Override
     protected StoreFixture newFixture() {

@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A store that runs a competing command at a chosen point: just before the next commit, or just
- * before a given query. It also counts the commits that fail a guard (an optimistic check).
+ * before a given query. It also counts the commits that fail a guard (an optimistic check). It
+ * reads an order table by table, so that a command can run between two tables.
  */
 final class InterleavingStore extends SeededBugStore {
   /**
@@ -63,7 +64,9 @@ final class InterleavingStore extends SeededBugStore {
         (proxy, method, arguments) -> {
           runPendingCommand(method.getName());
           try {
-            return method.invoke(store().queries(), arguments);
+            return method.getName().equals("orderSnapshot")
+                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                : method.invoke(store().queries(), arguments);
           } catch (InvocationTargetException failure) {
             throw failure.getCause();
           }

@@ -19,6 +19,7 @@ import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OrderSnapshot;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -38,7 +39,9 @@ import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.WriteOffRow;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -220,6 +223,17 @@ final class InMemoryQueries implements StoreQueries {
   @Override
   public <R extends OrderFactRow> List<R> ofOrders(Table<R> table, RowIds orderIds) {
     return rowsOf(table, orderIds);
+  }
+
+  @Override
+  public OrderSnapshot orderSnapshot(RowIds ids, List<Table<? extends Row>> wanted) {
+    var locked = new InMemoryQueries(tables, Supplier::get);
+    return isolation.read(
+        () -> {
+          Map<Table<?>, List<? extends Row>> rows = new HashMap<>();
+          wanted.forEach(table -> rows.put(table, locked.rowsOf(table, ids)));
+          return new OrderSnapshot(locked.orders(ids), rows, RowIds.none());
+        });
   }
 
   private <R extends Row> List<R> rowsOf(Table<R> table, RowIds orderIds) {

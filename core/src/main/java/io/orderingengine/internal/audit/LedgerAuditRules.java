@@ -1,32 +1,37 @@
 package io.orderingengine.internal.audit;
 
-import static java.util.stream.Collectors.groupingBy;
-
 import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.internal.order.ledger.ProviderPayment;
 import io.orderingengine.internal.order.ledger.ProviderRefund;
 import io.orderingengine.internal.order.mapper.ClosedMarkEncoding;
 import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
 import io.orderingengine.internal.order.mapper.LedgerPersistence;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderOutline;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredLedger;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.mapper.WriteOffRows;
+import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
-import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The audit rules for payment ledgers. Recomputes every order's ledger, with two queries per chunk
  * of orders.
  */
 final class LedgerAuditRules {
+  static final OrderParts PARTS =
+      OrderParts.of(
+          OrderPart.PROVIDER_PAYMENTS, OrderPart.LEDGER_ENTRIES, OrderPart.SHARED_PAYMENTS);
+
   private final StoreQueries queries;
   private final SumComparison outside;
   private final SumComparison owed;
@@ -73,39 +78,29 @@ final class LedgerAuditRules {
    * Audits the ledgers of a chunk of orders. The ledger of an order without provider payments is
    * not recomputed, because comparing the sums of its rows is sufficient.
    */
-  void orders(List<OrderRows> chunk) {
-    Map<Long, List<OutsidePaymentRow>> payments =
-        queries.outsidePayments(RowIds.of(chunk, rows -> rows.order().id())).stream()
-            .collect(groupingBy(OutsidePaymentRow::orderId));
-    Map<Long, List<RepaymentRow>> entries =
-        queries.repayments(RowIds.of(payments.keySet(), id -> id)).stream()
-            .collect(groupingBy(RepaymentRow::orderId));
+  void orders(List<LoadedOrder> chunk) {
     List<OrderRows> marked = new ArrayList<>();
-    for (OrderRows order : chunk) {
-      long id = order.order().id();
-      outside.expected(id, new OrderOutline(order).held());
-      List<RepaymentRow> own = entries.getOrDefault(id, List.of());
-      boolean isValid = own.stream().allMatch(LedgerEntryEncoding::isValid);
-      if (payments.containsKey(id) && isValid) {
-        recompute(order, StoredLedger.of(order, payments.get(id), own, queries));
+    for (LoadedOrder order : chunk) {
+      outside.expected(order.id(), new OrderOutline(order.rows()).held());
+      StoredLedger ledger = StoredLedger.of(order);
+      boolean isValid = ledger.entries().stream().allMatch(LedgerEntryEncoding::isValid);
+      if (!ledger.payments().isEmpty() && isValid) {
+        recompute(order.rows(), ledger);
       }
-      if (ClosedMarkEncoding.isMarked(order.order()) && isValid) {
-        marked.add(order);
+      if (ClosedMarkEncoding.isMarked(order.row()) && isValid) {
+        marked.add(order.rows());
       }
     }
-    checkMarks(StoredOrder.read(marked, queries));
+    OrderLoader.complete(
+            marked, StoredOrder.SELECTION.and(OrderParts.WRITE_OFFS).unverified(), queries)
+        .forEach(this::checkMark);
   }
 
-  private void checkMarks(List<StoredOrder> marked) {
-    List<StoredOrder> due = marked.stream().filter(order -> order.facts().amountDue() > 0).toList();
-    WriteOffRows writeOffs = WriteOffRows.read(RowIds.of(due, StoredOrder::id), queries);
-    marked.forEach(
-        order ->
-            hidden.actual(
-                order.id(),
-                ClosedMarkEncoding.mayBeMarked(order.facts(), writeOffs.cover(order.facts()))
-                    ? 0
-                    : 1));
+  private void checkMark(LoadedOrder order) {
+    OrderFacts facts = StoredOrder.of(order).facts();
+    hidden.actual(
+        order.id(),
+        ClosedMarkEncoding.mayBeMarked(facts, WriteOffRows.of(order).cover(facts)) ? 0 : 1);
   }
 
   private void recompute(OrderRows order, StoredLedger source) {

@@ -1,36 +1,34 @@
 package io.orderingengine.internal.audit;
 
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.RefundItemEncoding;
 import io.orderingengine.internal.order.model.ReturnedLine;
 import io.orderingengine.internal.order.model.ValueSplit;
 import io.orderingengine.order.Exchange;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RefundItemRow;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** The audit rules that compare the lines of refunds with the refunds and the order's items. */
 final class RefundItemAuditRules {
-  private final StoreQueries queries;
+
   private final SumComparison links;
   private final SumComparison units;
   private final SumComparison amounts;
   private final Map<SumComparison, ToLongFunction<ReturnedLine>> parts;
 
-  RefundItemAuditRules(SumComparisons comparisons, StoreQueries queries) {
-    this.queries = queries;
+  RefundItemAuditRules(SumComparisons comparisons) {
     links = comparisons.of("number of refund lines of order");
     units = comparisons.of("units in the lines of refund");
     amounts = comparisons.of("amount of refund");
@@ -45,27 +43,16 @@ final class RefundItemAuditRules {
     links.actual(row.orderId(), 1);
   }
 
-  void orders(List<OrderRows> chunk, Function<OrderRows, List<Exchange>> exchanges) {
-    List<OrderRows> returned =
-        chunk.stream()
-            .filter(rows -> rows.items().stream().anyMatch(item -> item.refunded() > 0))
-            .toList();
-    Map<Long, List<RefundItemRow>> lines =
-        OptionalTables.ofOrders(
-                Table.REFUND_ITEMS, RowIds.of(returned, rows -> rows.order().id()), queries)
-            .stream()
-            .collect(Collectors.groupingBy(RefundItemRow::orderId));
-    if (lines.isEmpty()) {
-      return;
-    }
-    Map<Long, List<RefundRow>> refunds =
-        queries.refunds(RowIds.of(lines.keySet(), id -> id)).stream()
-            .collect(Collectors.groupingBy(RefundRow::orderId));
-    for (OrderRows rows : returned) {
-      long id = rows.order().id();
-      if (lines.containsKey(id)) {
-        order(rows, exchanges.apply(rows), refunds.getOrDefault(id, List.of()), lines.get(id));
-      }
+  static OrderParts parts(OrderRows rows) {
+    return rows.items().stream().anyMatch(item -> item.refunded() > 0)
+        ? OrderParts.CREDIT_NOTES
+        : OrderParts.NONE;
+  }
+
+  void order(LoadedOrder order) {
+    List<RefundItemRow> lines = order.get(Table.REFUND_ITEMS);
+    if (!lines.isEmpty()) {
+      order(order.rows(), order.exchanges(), order.get(Table.REFUNDS), lines);
     }
   }
 

@@ -4,8 +4,11 @@ import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.internal.execution.MissingTables;
 import io.orderingengine.internal.execution.RetryPolicy;
-import io.orderingengine.internal.order.mapper.ExchangeEncoding;
-import io.orderingengine.order.Exchange;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRow;
@@ -20,7 +23,6 @@ import io.orderingengine.spi.Table;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -69,8 +71,8 @@ public final class StoreAuditor {
     credits = new StoreCreditAuditRules(comparisons, queries);
     returns = new ReturnAuditRules(comparisons, queries);
     replacements = new ReplacementAuditRules(comparisons, queries);
-    refundItems = new RefundItemAuditRules(comparisons, queries);
-    taxes = new TaxAuditRules(comparisons, queries);
+    refundItems = new RefundItemAuditRules(comparisons);
+    taxes = new TaxAuditRules(comparisons);
     couponProducts = new CouponProductAuditRules(comparisons, queries);
   }
 
@@ -155,14 +157,21 @@ public final class StoreAuditor {
   private void orders(List<OrderRow> chunk, ShortageAuditRules shortages) {
     chunk.forEach(order -> rules.completeOrders.expected(order.id(), 1));
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
-    Function<OrderRows, List<Exchange>> exchanged = ExchangeEncoding.read(whole, queries);
-    whole.forEach(order -> rules.order(order, exchanged.apply(order)));
-    whole.forEach(order -> exchanges.order(order, exchanged.apply(order)));
+    OrderParts parts = LedgerAuditRules.PARTS.and(OrderPart.EXCHANGES).and(taxes.parts());
+    List<LoadedOrder> loaded =
+        OrderLoader.complete(
+            whole,
+            OrderSelection.of(
+                    OrderParts.NONE, order -> parts.and(RefundItemAuditRules.parts(order)))
+                .unverified(),
+            queries);
+    loaded.forEach(order -> rules.order(order.rows(), order.exchanges()));
+    loaded.forEach(order -> exchanges.order(order.rows(), order.exchanges()));
     whole.forEach(shipments::order);
     whole.forEach(shortages::order);
-    ledgers.orders(whole);
-    refundItems.orders(whole, exchanged);
-    taxes.orders(whole, exchanged);
+    ledgers.orders(loaded);
+    loaded.forEach(refundItems::order);
+    loaded.forEach(taxes::order);
     couponProducts.orders(whole);
     rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();
   }

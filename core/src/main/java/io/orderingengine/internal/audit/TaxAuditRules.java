@@ -1,29 +1,25 @@
 package io.orderingengine.internal.audit;
 
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.order.model.AmountsByRate;
 import io.orderingengine.internal.order.model.Goods;
 import io.orderingengine.internal.order.model.Line;
-import io.orderingengine.order.Exchange;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxedAmount;
 import io.orderingengine.spi.OrderFactRow;
 import io.orderingengine.spi.OrderRow;
-import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderTaxRow;
-import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.StoreQueries;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.function.Function;
 
 /**
  * The audit rules that calculate each order's tax again, and compare it with the stored amounts.
  */
 final class TaxAuditRules {
-  private final StoreQueries queries;
+
   private final SumComparison links;
   private final SumComparison price;
   private final SumComparison gross;
@@ -31,8 +27,7 @@ final class TaxAuditRules {
   private final SumComparison charges;
   private boolean hasRows;
 
-  TaxAuditRules(SumComparisons comparisons, StoreQueries queries) {
-    this.queries = queries;
+  TaxAuditRules(SumComparisons comparisons) {
     links = comparisons.of("number of consistent tax rows of order");
     price = comparisons.of("taxed amount of order");
     gross = comparisons.of("gross amount of tax row");
@@ -40,24 +35,24 @@ final class TaxAuditRules {
     charges = comparisons.of("added tax of order item");
   }
 
-  /** Counts a row of either table. Call it for all rows before {@link #orders}. */
+  /** Counts a row of either table. Call it for all rows before {@link #parts}. */
   void row(OrderFactRow row) {
     hasRows = true;
     links.expected(row.orderId(), 1);
   }
 
-  void orders(List<OrderRows> chunk, Function<OrderRows, List<Exchange>> exchanges) {
-    Map<Long, TaxRows> stored =
-        hasRows ? TaxRows.read(RowIds.of(chunk, rows -> rows.order().id()), queries) : Map.of();
-    for (OrderRows order : chunk) {
-      TaxRows rows = stored.get(order.order().id());
-      try {
-        if (rows != null) {
-          compare(order.order(), ExchangeEncoding.goods(order, exchanges.apply(order)), rows);
-        }
-      } catch (ArithmeticException | IllegalArgumentException | NoSuchElementException corrupt) {
-        // The order's rows stay uncounted, which is reported.
+  OrderParts parts() {
+    return hasRows ? OrderParts.TAX : OrderParts.NONE;
+  }
+
+  void order(LoadedOrder order) {
+    TaxRows rows = TaxRows.of(order);
+    try {
+      if (rows != null) {
+        compare(order.row(), ExchangeEncoding.goods(order.rows(), order.exchanges()), rows);
       }
+    } catch (ArithmeticException | IllegalArgumentException | NoSuchElementException corrupt) {
+      // The order's rows stay uncounted, which is reported.
     }
   }
 

@@ -16,11 +16,16 @@ import io.orderingengine.internal.execution.ExecutionStrategy;
 import io.orderingengine.internal.execution.GroupedExecution;
 import io.orderingengine.internal.execution.MissingTables;
 import io.orderingengine.internal.execution.RetryPolicy;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
@@ -61,6 +66,13 @@ public final class CommandGateway {
   private final CompositeListener listeners;
   private final Duration timeout;
   private final OrderLookupBatcher lookups = new OrderLookupBatcher();
+  private final OrderLookupBatcher pages = new OrderLookupBatcher();
+
+  /**
+   * Whether the last shared lookup found a provider payment, so that the next one probably will.
+   */
+  private volatile boolean expectsCardOrder;
+
   private final Set<Table<?>> knownTables = ConcurrentHashMap.newKeySet();
 
   /**
@@ -119,12 +131,32 @@ public final class CommandGateway {
 
   /**
    * Looks up an order for a command, and returns null if it does not exist. With group commit,
-   * concurrent lookups share one query.
+   * concurrent lookups share their requests.
    */
-  @Nullable PrefetchedOrder lookUp(long orderId, boolean needsLedger, StoreQueries queries) {
-    return ownExecution instanceof GroupedExecution && !isJoined()
-        ? lookups.find(orderId, needsLedger, queries)
-        : OrderLookupBatcher.findAlone(orderId, needsLedger, queries);
+  @Nullable LoadedOrder lookUp(long orderId, OrderSelection selection, StoreQueries queries) {
+    if (!sharesLoads()) {
+      return OrderLoader.load(orderId, selection, queries);
+    }
+    OrderParts likely = expectsCardOrder ? PrefetchedOrder.OF_CARD_ORDER : OrderParts.NONE;
+    LoadedOrder order =
+        lookups.load(orderId, selection.expecting(likely), timeout.dividedBy(2), queries);
+    expectsCardOrder = order != null && PrefetchedOrder.hasProviderPayments(order.rows());
+    return order;
+  }
+
+  /**
+   * Loads orders for a query. Concurrent queries of single orders share requests, but not with
+   * commands, which have priority.
+   */
+  List<LoadedOrder> loadShared(RowIds ids, OrderSelection selection, StoreQueries queries) {
+    return ids.size() == 1 && sharesLoads()
+        ? Stream.ofNullable(pages.load(ids.get(0), selection, timeout.dividedBy(2), queries))
+            .toList()
+        : OrderLoader.load(ids, selection, queries);
+  }
+
+  private boolean sharesLoads() {
+    return ownExecution instanceof GroupedExecution && !isJoined();
   }
 
   /**
@@ -320,12 +352,21 @@ public final class CommandGateway {
     }
   }
 
-  /** Throws if a query would miss rows that this process may not read. The table may be missing. */
-  public void requireGrant(Table<? extends Row> table) {
-    if (read(queries -> MissingTables.isDenied(table, queries))) {
+  /**
+   * Throws if a query would miss rows that this process may not read. The tables may be missing.
+   */
+  public void requireGrants(List<Table<? extends Row>> tables) {
+    List<String> denied =
+        read(
+            queries ->
+                tables.stream()
+                    .filter(table -> MissingTables.isDenied(table, queries))
+                    .map(Table::name)
+                    .toList());
+    if (!denied.isEmpty()) {
       throw new UnsupportedOperationException(
           "this call reads the table "
-              + table
+              + denied.get(0)
               + ": GRANT SELECT on it to your database user, and restart");
     }
   }

@@ -7,7 +7,10 @@ import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderCommand;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PaymentOperations;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderConverter;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.mapper.StoredOrder;
@@ -35,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,12 +143,13 @@ public record OrderGateway(
       OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
     Require.present("orderId", orderId);
     return queries -> {
-      PrefetchedOrder known = gateway.lookUp(orderId.value(), operation.needsLedger(), queries);
+      LoadedOrder known = gateway.lookUp(orderId.value(), operation.selection(), queries);
       if (known == null || !isVisible(known.rows())) {
         return notFound(operation, new OrderNotFound(orderId), key);
       }
-      known = operation.complete(known, queries);
-      var command = new OrderCommand<>(known, operation, scope(), tracking(), options);
+
+      var command =
+          new OrderCommand<>(PrefetchedOrder.of(known), operation, scope(), tracking(), options);
       return key == null || options.isDryRun() ? command : new KeyedCommand<>(command, key);
     };
   }
@@ -175,12 +180,37 @@ public record OrderGateway(
             });
   }
 
-  /** Runs a query on an order, if the order exists and is visible to the caller. */
-  public <R> Optional<R> read(OrderId orderId, BiFunction<OrderRows, StoreQueries, R> query) {
-    long id = Require.present("orderId", orderId).value();
+  /** Loads an order, if it exists and is visible to the caller. */
+  public Optional<LoadedOrder> load(OrderId orderId, OrderSelection selection) {
+    return load(RowIds.of(Require.present("orderId", orderId).value()), selection).stream()
+        .findAny();
+  }
+
+  /** Loads the orders that exist and are visible to the caller, in any order. */
+  public List<LoadedOrder> load(RowIds ids, OrderSelection selection) {
+    return visible(gateway.read(queries -> OrderLoader.load(ids, selection, queries)));
+  }
+
+  /**
+   * Loads the visible orders in requests that concurrent callers share, and converts each with its
+   * public form.
+   */
+  public <R> List<R> loadShared(
+      RowIds ids, OrderSelection selection, BiFunction<LoadedOrder, Order, R> view) {
     return gateway.read(
-        queries ->
-            Optional.ofNullable(visible(id, queries)).map(rows -> query.apply(rows, queries)));
+        queries -> {
+          List<LoadedOrder> loaded = visible(gateway.loadShared(ids, selection, queries));
+          List<Order> orders =
+              OrderConverter.orders(
+                  loaded.stream().map(StoredOrder::of).toList(), tracking(), queries);
+          return IntStream.range(0, loaded.size())
+              .mapToObj(i -> view.apply(loaded.get(i), orders.get(i)))
+              .toList();
+        });
+  }
+
+  private List<LoadedOrder> visible(List<LoadedOrder> orders) {
+    return orders.stream().filter(order -> isVisible(order.rows())).toList();
   }
 
   public Page<Order> page(PageRequest request, CommandGateway.PageQuery<OrderRows> query) {

@@ -1,128 +1,114 @@
 package io.orderingengine.internal.gateway;
 
-import io.orderingengine.internal.order.mapper.PrefetchedOrder;
-import io.orderingengine.spi.OrderRows;
-import io.orderingengine.spi.OutsidePaymentRow;
-import io.orderingengine.spi.RowIds;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.spi.StoreQueries;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines concurrent order lookups into one query, as group commit does for writes. Thread-safe.
+ * Lets concurrent callers share the requests that load their orders, as group commit does for
+ * writes. Thread-safe.
  *
- * <p>If no query is running, a caller becomes the leader and reads the orders of all waiting
- * callers. The query starts after those callers arrived, so each caller sees every commit that
- * preceded its call. If the leader fails or takes longer than {@link #MAX_WAIT_NANOS}, each caller
- * reads its own order.
+ * <p>If no load is running, a caller becomes the leader and loads the orders of all waiting
+ * callers. It starts after they arrived, so each caller sees every commit that preceded its call.
+ * If the leader fails, each caller loads its own order.
+ *
+ * <p>A leader that takes several times as long as the previous one counts as stuck. One of the
+ * callers then replaces it, and loads for all of them, so that a slow database does not get more
+ * requests.
  */
 final class OrderLookupBatcher {
-  private static final long MAX_WAIT_NANOS = Duration.ofMillis(100).toNanos();
-  private static final int MAX_BATCH = 128;
+  private static final long MIN_WAIT_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final int STUCK_FACTOR = 4;
+  private static final int MAX_BATCH = 256;
 
-  private final AtomicBoolean isReading = new AtomicBoolean();
+  /** The calls that have no result yet, including those that a leader is loading. */
+  private final Queue<Call> waiting = new ConcurrentLinkedQueue<>();
 
-  private final Queue<Request> waiting = new ConcurrentLinkedQueue<>();
+  private final AtomicReference<@Nullable Lead> lead = new AtomicReference<>();
+  private volatile long expectedNanos;
 
-  /** One caller's lookup. The volatile write of {@code isDone} publishes the result. */
-  private static final class Request {
+  /** A running load, which counts as stuck after {@code nanos}. */
+  private record Lead(long start, long nanos) {
+    long remainingNanos() {
+      return start + nanos - System.nanoTime();
+    }
+  }
+
+  /** One caller's load. */
+  private static final class Call {
     final Thread caller = Thread.currentThread();
-    final long id;
-    final boolean needsLedger;
-    volatile boolean isTaken;
+    final OrderLoader.Request request;
     volatile boolean isDone;
-    @Nullable OrderRows rows;
 
-    /** The order's provider payments, or null if they were not read. */
-    @Nullable List<OutsidePaymentRow> payments;
+    /** Null if the leader has failed. */
+    volatile @Nullable Map<OrderLoader.Request, LoadedOrder> loaded;
 
-    Request(long id, boolean needsLedger) {
-      this.id = id;
-      this.needsLedger = needsLedger;
+    Call(OrderLoader.Request request) {
+      this.request = request;
     }
   }
 
-  /** Looks up an order without sharing the query, and returns null if it does not exist. */
-  static @Nullable PrefetchedOrder findAlone(long id, boolean needsLedger, StoreQueries queries) {
-    OrderRows rows = queries.order(id);
-    return rows == null ? null : PrefetchedOrder.of(rows, needsLedger, queries);
-  }
-
-  /** Looks up an order outside of any transaction, and returns null if it does not exist. */
-  @Nullable PrefetchedOrder find(long id, boolean needsLedger, StoreQueries queries) {
-    var request = new Request(id, needsLedger);
-    waiting.add(request);
+  /** Loads an order outside of any transaction, and returns null if it does not exist. */
+  @Nullable LoadedOrder load(
+      long id, OrderSelection selection, Duration timeout, StoreQueries queries) {
+    var call = new Call(new OrderLoader.Request(id, selection));
+    waiting.add(call);
     try {
-      await(request, queries);
+      await(call, System.nanoTime() + timeout.toNanos(), queries);
     } finally {
-      if (!request.isTaken) {
-        waiting.remove(request);
+      if (!call.isDone) {
+        waiting.remove(call);
       }
     }
-    if (!request.isDone || request.rows == null) {
-      return findAlone(id, needsLedger, queries);
-    }
-    return PrefetchedOrder.of(request.rows, request.payments, queries);
+    Map<OrderLoader.Request, LoadedOrder> loaded = call.loaded;
+    return loaded == null ? OrderLoader.load(id, selection, queries) : loaded.get(call.request);
   }
 
-  private void await(Request request, StoreQueries queries) {
-    long end = System.nanoTime() + MAX_WAIT_NANOS;
-    while (!request.isDone && end - System.nanoTime() > 0 && !request.caller.isInterrupted()) {
-      if (!request.isTaken && isReading.compareAndSet(false, true)) {
-        readForAll(queries);
+  private void await(Call call, long end, StoreQueries queries) {
+    while (!call.isDone && end - System.nanoTime() > 0 && !call.caller.isInterrupted()) {
+      Lead current = lead.get();
+      if (current != null && current.remainingNanos() > 0) {
+        LockSupport.parkNanos(this, Math.min(current.remainingNanos(), end - System.nanoTime()));
       } else {
-        LockSupport.parkNanos(this, end - System.nanoTime());
+        long wait = STUCK_FACTOR * (current == null ? expectedNanos : current.nanos);
+        var next =
+            new Lead(System.nanoTime(), Math.max(MIN_WAIT_NANOS, Math.min(MAX_WAIT_NANOS, wait)));
+        if (lead.compareAndSet(current, next)) {
+          loadForAll(next, queries);
+        }
       }
     }
   }
 
-  private void readForAll(StoreQueries queries) {
-    List<Request> batch = new ArrayList<>();
+  private void loadForAll(Lead own, StoreQueries queries) {
+    List<Call> batch = waiting.stream().limit(MAX_BATCH).toList();
     try {
-      for (Request next; batch.size() < MAX_BATCH && (next = waiting.poll()) != null; ) {
-        next.isTaken = true;
-        batch.add(next);
+      Map<OrderLoader.Request, LoadedOrder> loaded =
+          OrderLoader.load(batch.stream().map(call -> call.request).toList(), queries);
+      batch.forEach(call -> call.loaded = loaded);
+      expectedNanos = System.nanoTime() - own.start;
+    } catch (RuntimeException failure) {
+      if (batch.size() == 1 && batch.get(0).caller == Thread.currentThread()) {
+        throw failure;
       }
-      read(batch, queries);
+      // Another caller's order may be the cause, so the leader also loads its own again.
     } finally {
-      isReading.set(false);
-      Request next = waiting.peek();
+      batch.forEach(call -> call.isDone = true);
+      waiting.removeIf(call -> call.isDone);
+      lead.compareAndSet(own, null);
+      Call next = waiting.peek();
       LockSupport.unpark(next == null ? null : next.caller);
-      for (Request request : batch) {
-        request.isDone = true;
-        LockSupport.unpark(request.caller);
-      }
+      batch.forEach(call -> LockSupport.unpark(call.caller));
     }
-  }
-
-  private static void read(List<Request> batch, StoreQueries queries) {
-    Map<Long, OrderRows> orders = new HashMap<>();
-    queries
-        .orders(RowIds.of(batch, request -> request.id))
-        .forEach(rows -> orders.put(rows.order().id(), rows));
-    List<Request> withLedger =
-        batch.stream()
-            .filter(request -> orders.containsKey(request.id))
-            .filter(
-                request ->
-                    request.needsLedger
-                        || PrefetchedOrder.hasProviderPayments(
-                            Objects.requireNonNull(orders.get(request.id))))
-            .toList();
-    Map<Long, List<OutsidePaymentRow>> payments =
-        queries.outsidePayments(RowIds.of(withLedger, request -> request.id)).stream()
-            .collect(Collectors.groupingBy(OutsidePaymentRow::orderId));
-    withLedger.forEach(request -> request.payments = payments.getOrDefault(request.id, List.of()));
-    batch.forEach(request -> request.rows = orders.get(request.id));
   }
 }

@@ -8,6 +8,7 @@ import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
 import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
 import static io.orderingengine.order.OrderHistoryType.UNEXPLAINED;
 
+import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
@@ -52,7 +53,8 @@ final class HistoryReplay {
   private long fromProviders;
 
   /** Returns the history of an order, oldest first. */
-  static ReplayedOrder of(HistoryRows source) {
+  static ReplayedOrder of(LoadedOrder order) {
+    var source = new HistoryRows(order);
     var replay = new HistoryReplay(source);
     replay.run();
     return new ReplayedOrder(source, replay.entries, replay.sourceIds);

@@ -1,7 +1,8 @@
 package io.orderingengine.internal.history;
 
+import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredOrder;
-import io.orderingengine.internal.order.model.CreditNote;
+import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.report.Totals;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
  * decides when the order counts, and what it has earned; the credit notes tell which items that was
  * for.
  */
-record MoneyWalk(ReplayedOrder replayed, StoredOrder order, CreditNotes notes) {
+record MoneyWalk(ReplayedOrder replayed, CreditNotes notes) {
   /**
    * One entry of the history.
    *
@@ -27,16 +28,17 @@ record MoneyWalk(ReplayedOrder replayed, StoredOrder order, CreditNotes notes) {
    * @param notes the credit notes that this step grants
    * @param totals the order's totals after this step
    */
-  record Step(Instant time, boolean pays, boolean wasPaid, List<CreditNote> notes, Totals totals) {}
+  record Step(
+      Instant time, boolean pays, boolean wasPaid, List<NoteAmounts> notes, Totals totals) {}
 
-  static List<MoneyWalk> read(RowIds ids, StoreQueries queries) {
-    List<ReplayedOrder> orders = OrderHistories.replay(ids, queries);
-    CreditNotes notes =
-        CreditNotes.read(
-            orders.stream().flatMap(order -> order.rows().refunds().stream()).toList(), queries);
-    return orders.stream()
-        .map(order -> new MoneyWalk(order, order.rows().prefetched().stored(), notes))
+  static List<MoneyWalk> read(RowIds ids, OrderParts more, StoreQueries queries) {
+    return OrderHistories.replay(ids, more.and(OrderParts.CREDIT_NOTES), queries).stream()
+        .map(order -> new MoneyWalk(order, new CreditNotes(order.rows().loaded())))
         .toList();
+  }
+
+  StoredOrder order() {
+    return notes.order();
   }
 
   List<Step> steps() {
@@ -48,7 +50,7 @@ record MoneyWalk(ReplayedOrder replayed, StoredOrder order, CreditNotes notes) {
     new OrderRevenue(replayed.rows(), replayed.history())
         .replay(
             (index, time, totals) -> {
-              List<CreditNote> granted =
+              List<NoteAmounts> granted =
                   granted(types.get(index), replayed.sourceIds().get(index), pending);
               steps.add(new Step(time, index == paid, paid >= 0 && index > paid, granted, totals));
             });
@@ -59,17 +61,17 @@ record MoneyWalk(ReplayedOrder replayed, StoredOrder order, CreditNotes notes) {
    * A deduction precedes the payment, even if a skewed clock has dated it later. A refund that pays
    * an invoice has two entries, of which the first takes its note.
    */
-  private List<CreditNote> granted(OrderHistoryType type, long sourceId, List<RefundRow> pending) {
+  private List<NoteAmounts> granted(OrderHistoryType type, long sourceId, List<RefundRow> pending) {
     return switch (type) {
       case PAID -> take(pending, row -> row.deductedAmount() != null);
       case REFUNDED -> take(pending, row -> row.id() == sourceId);
-      case CANCELLED -> List.of(CreditNotes.ofCancellation(order));
+      case CANCELLED -> List.of(notes.ofCancellation());
       default -> List.of();
     };
   }
 
-  private List<CreditNote> take(List<RefundRow> pending, Predicate<RefundRow> isDue) {
-    List<CreditNote> due = pending.stream().filter(isDue).map(notes::of).toList();
+  private List<NoteAmounts> take(List<RefundRow> pending, Predicate<RefundRow> isDue) {
+    List<NoteAmounts> due = pending.stream().filter(isDue).map(notes::of).toList();
     pending.removeIf(isDue);
     return due;
   }

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.history;
 
-import io.orderingengine.internal.order.model.CreditNote;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.report.Charges;
 import io.orderingengine.spi.RowIds;
@@ -21,7 +22,7 @@ public final class OrderCharges {
 
   /** Returns the charges of each order that exists, over all days, by order id. */
   public static Map<Long, Charges> ofOrders(RowIds ids, StoreQueries queries) {
-    return MoneyWalk.read(ids, queries).stream()
+    return MoneyWalk.read(ids, OrderParts.NONE, queries).stream()
         .collect(
             Collectors.toMap(
                 walk -> walk.order().id(), walk -> afterSale(walk, (time, change) -> {})));
@@ -40,7 +41,7 @@ public final class OrderCharges {
     Charges withoutRevenue = charges(all, 0, order.pricing().price());
     Charges total = Charges.ZERO;
     for (MoneyWalk.Step step : walk.steps()) {
-      for (CreditNote note : step.notes()) {
+      for (NoteAmounts note : step.notes()) {
         withoutRevenue =
             withoutRevenue.plus(
                 step.wasPaid()

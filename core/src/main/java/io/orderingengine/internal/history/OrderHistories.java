@@ -1,38 +1,70 @@
 package io.orderingengine.internal.history;
 
-import io.orderingengine.internal.order.mapper.OrderVersions;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.model.PaidBy;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the histories of orders. */
 public final class OrderHistories {
+  private static final OrderParts COMMON =
+      OrderParts.LEDGER.and(
+          OrderPart.EXCHANGES, OrderPart.REFUNDS, OrderPart.CHANGES, OrderPart.WRITE_OFF_ENDS);
+  private static final OrderParts LIKELY =
+      OrderParts.of(
+          OrderPart.PROVIDER_PAYMENTS,
+          OrderPart.LEDGER_ENTRIES,
+          OrderPart.REFUNDS,
+          OrderPart.CHANGES);
+
+  /** The rows of a whole history. */
+  public static final OrderSelection WHOLE =
+      OrderSelection.onDemand(
+              COMMON.and(
+                  OrderPart.LIKELY_WRITE_OFFS,
+                  OrderPart.SHIPMENTS,
+                  OrderPart.REASONS,
+                  OrderPart.PREDECESSOR,
+                  OrderPart.SUCCESSOR,
+                  OrderPart.BALANCE_ENTRIES))
+          .expecting(LIKELY.and(OrderPart.SHIPMENTS, OrderPart.REASONS, OrderPart.PREDECESSOR));
+
+  /** The rows that affect the amounts of a paid order. */
+  private static final OrderSelection MONEY =
+      OrderSelection.onDemand(COMMON.and(OrderPart.WRITE_OFFS, OrderPart.UNUSUAL_BALANCE_ENTRIES))
+          .expecting(LIKELY.and(OrderPart.WRITE_OFFS));
+
   private OrderHistories() {}
 
   /** Returns an order's history, oldest first. */
-  public static List<OrderHistoryEntry> of(OrderRows order, StoreQueries queries) {
-    return List.copyOf(HistoryReplay.of(HistoryRows.read(order, queries)).history());
+  public static List<OrderHistoryEntry> of(LoadedOrder order) {
+    return List.copyOf(HistoryReplay.of(order).history());
   }
 
   /** Returns the accounts of the orders that exist, in any order. */
   public static List<OrderAccount> accounts(RowIds ids, StoreQueries queries) {
-    return replay(ids, queries).stream()
+    return replay(ids, OrderParts.NONE, queries).stream()
         .map(order -> new OrderRevenue(order.rows(), order.history()).account())
         .toList();
   }
 
   /** Returns what has paid an order that exists. */
   public static PaidBy paidBy(OrderId id, StoreQueries queries) {
-    OrderRows order = Objects.requireNonNull(queries.order(id.value()));
-    return wasPaidByReturn(of(order, queries)) ? PaidBy.RETURNS : PaidBy.CUSTOMER;
+    LoadedOrder order = Objects.requireNonNull(OrderLoader.load(id.value(), WHOLE, queries));
+    return wasPaidByReturn(of(order)) ? PaidBy.RETURNS : PaidBy.CUSTOMER;
   }
 
   /** Returns whether an invoice became paid only because returned units left nothing due. */
@@ -47,24 +79,25 @@ public final class OrderHistories {
 
   /**
    * Returns the orders that exist, with their histories. The amounts in a history might be inexact
-   * for the time before the order was paid. An order that has changed during the read is read again
-   * by itself, and so is one whose history needs the remaining rows.
+   * for the time before the order was paid. An order whose history needs the remaining rows is
+   * loaded again.
+   *
+   * @param more the parts that the caller needs besides the history
    */
-  static List<ReplayedOrder> replay(RowIds ids, StoreQueries queries) {
-    List<HistoryRows> all = HistoryRows.readMoney(ids, queries);
-    RowIds changed = OrderVersions.changed(all.stream().map(HistoryRows::rows).toList(), queries);
-    List<ReplayedOrder> orders = new ArrayList<>();
-    for (HistoryRows rows : all) {
-      long id = rows.rows().order().id();
-      ReplayedOrder order = changed.indexOf(id) < 0 ? HistoryReplay.of(rows) : null;
-      if (order == null
-          || order.history().get(order.history().size() - 1).type()
-              == OrderHistoryType.UNEXPLAINED) {
-        order =
-            HistoryReplay.of(HistoryRows.read(Objects.requireNonNull(queries.order(id)), queries));
-      }
-      orders.add(order);
-    }
-    return orders;
+  static List<ReplayedOrder> replay(RowIds ids, OrderParts more, StoreQueries queries) {
+    Map<Boolean, List<ReplayedOrder>> byNeed =
+        OrderLoader.load(ids, MONEY.and(more).expecting(more), queries).stream()
+            .map(HistoryReplay::of)
+            .collect(
+                Collectors.partitioningBy(
+                    order ->
+                        order.history().get(order.history().size() - 1).type()
+                            == OrderHistoryType.UNEXPLAINED));
+    RowIds again =
+        RowIds.of(byNeed.getOrDefault(true, List.of()), order -> order.rows().loaded().id());
+    return Stream.concat(
+            byNeed.getOrDefault(false, List.of()).stream(),
+            OrderLoader.load(again, WHOLE.and(more), queries).stream().map(HistoryReplay::of))
+        .toList();
   }
 }

@@ -10,7 +10,6 @@ import static io.orderingengine.order.OrderHistoryType.REFUNDED;
 import static io.orderingengine.order.OrderHistoryType.SHIPMENT_VOIDED;
 import static io.orderingengine.order.OrderHistoryType.SHIPPED;
 
-import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderReason;
@@ -23,6 +22,7 @@ import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderReplacementRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -72,7 +72,7 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
 
   /** Returns the id of the other order at this end of a replacement, or null. */
   private @Nullable String linkedOrder(ToLongFunction<OrderReplacementRow> end) {
-    return source.replacements().stream()
+    return source.loaded().get(Table.ORDER_REPLACEMENTS).stream()
         .mapToLong(end)
         .filter(id -> id != order().id())
         .mapToObj(Long::toString)
@@ -146,9 +146,7 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   private Stream<HistoryStep> shipments() {
-    return OrderConverter.shipments(
-            source.rows().shipmentItems(id -> source.prefetched().shipmentItems()))
-        .stream()
+    return source.loaded().shipments().stream()
         .flatMap(
             shipment ->
                 Stream.concat(

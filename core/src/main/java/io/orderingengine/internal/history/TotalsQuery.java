@@ -1,6 +1,6 @@
 package io.orderingengine.internal.history;
 
-import io.orderingengine.internal.order.mapper.TaxRows;
+import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.DayTotals;
@@ -75,7 +75,8 @@ public final class TotalsQuery {
           new Charges(Money.of(sums.charges()), Money.ZERO, Money.of(sums.deducted())));
     }
     for (RowIds batch : reader.read(this::changedOrders).chunks().toList()) {
-      for (MoneyWalk walk : reader.read(queries -> MoneyWalk.read(batch, queries))) {
+      for (MoneyWalk walk :
+          reader.read(queries -> MoneyWalk.read(batch, OrderParts.NONE, queries))) {
         OrderCharges.afterSale(
             walk, (time, change) -> days.merge(period.indexOf(time), change, Charges::plus));
       }
@@ -94,12 +95,11 @@ public final class TotalsQuery {
             sums.stream().map(TaxSums::deductedOrderId).filter(Objects::nonNull).toList(),
             Long::longValue);
     for (RowIds batch : reader.read(this::changedOrders).and(deducted).chunks().toList()) {
-      Map<Long, TaxRows> rows = reader.read(queries -> TaxRows.read(batch, queries));
-      for (MoneyWalk walk : reader.read(queries -> MoneyWalk.read(batch, queries))) {
+
+      for (MoneyWalk walk :
+          reader.read(queries -> MoneyWalk.read(batch, OrderParts.TAX, queries))) {
         OrderTaxes.afterSale(
-            walk,
-            rows.get(walk.order().id()),
-            (time, change) -> days.merge(period.indexOf(time), change, TaxColumns::plus));
+            walk, (time, change) -> days.merge(period.indexOf(time), change, TaxColumns::plus));
       }
     }
     Map<LocalDate, List<TaxTotals>> all = new TreeMap<>();
@@ -154,7 +154,7 @@ public final class TotalsQuery {
 
   private Map<Integer, Totals> afterSales(RowIds ids, StoreQueries queries) {
     Map<Integer, Totals> days = new HashMap<>();
-    for (ReplayedOrder order : OrderHistories.replay(ids, queries)) {
+    for (ReplayedOrder order : OrderHistories.replay(ids, OrderParts.NONE, queries)) {
       new OrderRevenue(order.rows(), order.history())
           .afterSale((time, change) -> days.merge(period.indexOf(time), change, Totals::plus));
     }

@@ -1,11 +1,14 @@
 package io.orderingengine.internal.job;
 
 import io.orderingengine.internal.command.order.ExpireOrders;
+import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.order.mapper.ClosedMarkEncoding;
 import io.orderingengine.internal.order.mapper.GracePeriodEncoding;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.model.GracePeriod;
 import io.orderingengine.internal.order.model.OpenPayment;
@@ -48,6 +51,8 @@ public final class OrderExpiry {
    * processes have already expired all the orders that it found.
    */
   private static final int MAX_SEARCHES = 100;
+
+  private static final OrderSelection SELECTION = OrderOperation.cancel().selection();
 
   private final OrderGateway calls;
   private final CommandGateway gateway;
@@ -143,7 +148,17 @@ public final class OrderExpiry {
 
   private static List<PrefetchedOrder> readAgain(
       List<PrefetchedOrder> orders, StoreQueries queries) {
-    return orders.stream().map(order -> order.readAgain(queries).withClaim(queries)).toList();
+    return prefetch(
+        orders.stream()
+            .map(order -> Objects.requireNonNull(queries.order(order.rows().order().id())))
+            .toList(),
+        queries);
+  }
+
+  private static List<PrefetchedOrder> prefetch(List<OrderRows> orders, StoreQueries queries) {
+    return OrderLoader.complete(orders, SELECTION, queries).stream()
+        .map(PrefetchedOrder::of)
+        .toList();
   }
 
   /** Pages through the overdue orders with open payments, to update or end their grace period. */
@@ -180,7 +195,7 @@ public final class OrderExpiry {
         waiting.isEmpty()
             ? List.of()
             : queries.openPayments(RowIds.of(waiting, rows -> rows.order().id()));
-    List<PrefetchedOrder> found = new ArrayList<>();
+    List<OrderRows> found = new ArrayList<>();
     for (OrderRows rows : waiting) {
       Instant deadline = Objects.requireNonNull(rows.order().expiresAt());
       List<OpenPayment> open =
@@ -189,19 +204,20 @@ public final class OrderExpiry {
               .map(GracePeriodEncoding::decode)
               .toList();
       if (period.needsStep(open, deadline, now)) {
-        found.add(PrefetchedOrder.of(rows, false, queries).withClaim(queries));
+        found.add(rows);
       }
     }
-    return found;
+    return prefetch(found, queries);
   }
 
   /** Returns overdue orders without open payments, except those that failed earlier in this run. */
   private List<PrefetchedOrder> findExpired(int limit, Set<Long> failedIds, StoreQueries queries) {
-    return queries.expiredOrders(gateway.now(), Instant.EPOCH, limit + failedIds.size()).stream()
-        .filter(order -> !failedIds.contains(order.order().id()))
-        .limit(limit)
-        .map(order -> PrefetchedOrder.of(order, false, queries).withClaim(queries))
-        .toList();
+    return prefetch(
+        queries.expiredOrders(gateway.now(), Instant.EPOCH, limit + failedIds.size()).stream()
+            .filter(order -> !failedIds.contains(order.order().id()))
+            .limit(limit)
+            .toList(),
+        queries);
   }
 
   /** Returns as many orders from the start of the list as one commit can cancel. */

@@ -6,8 +6,9 @@ import static io.orderingengine.order.OrderStatus.PLACED;
 
 import io.orderingengine.internal.order.mapper.ClosedMarkEncoding;
 import io.orderingengine.internal.order.mapper.GracePeriodEncoding;
+import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderOutline;
-import io.orderingengine.internal.order.mapper.OrderVersions;
+import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.mapper.WriteOffRows;
 import io.orderingengine.order.OrderQuery;
@@ -55,11 +56,7 @@ public record OrderSearch(OrderQuery query) {
     return fillPage(
         wanted,
         next -> merged(queries.openReversedOrders(next), queries.overRefundedOrders(next), next),
-        rows ->
-            pursued(
-                StoredOrder.read(rows, queries).stream()
-                    .filter(order -> order.facts().status() != PLACED),
-                queries));
+        rows -> pursued(rows, queries).filter(order -> order.facts().status() != PLACED));
   }
 
   /** Finds the unpaid orders that have nothing left to ship, and are not written off. */
@@ -68,11 +65,7 @@ public record OrderSearch(OrderQuery query) {
     return fillPage(
         wanted,
         next -> merged(queries.emptiedInvoices(next), queries.orders(shipped, next), next),
-        rows ->
-            pursued(
-                StoredOrder.read(rows, queries).stream()
-                    .filter(order -> order.facts().unitsToShip() == 0),
-                queries));
+        rows -> pursued(rows, queries).filter(order -> order.facts().unitsToShip() == 0));
   }
 
   /** Merges two pages. If an order is in both, the later result wins. */
@@ -84,11 +77,16 @@ public record OrderSearch(OrderQuery query) {
     return keyset.page(byId.values().stream(), OrderRows::order);
   }
 
-  private static Stream<StoredOrder> pursued(Stream<StoredOrder> orders, StoreQueries queries) {
-    List<StoredOrder> due = orders.filter(order -> order.facts().amountDue() > 0).toList();
-    WriteOffRows writeOffs = WriteOffRows.read(RowIds.of(due, StoredOrder::id), queries);
-    OrderVersions.requireUnchanged(due.stream().map(StoredOrder::rows).toList(), queries);
-    return due.stream().filter(order -> !writeOffs.cover(order.facts()));
+  private static Stream<StoredOrder> pursued(List<OrderRows> found, StoreQueries queries) {
+    return OrderLoader.complete(found, StoredOrder.SELECTION.and(OrderParts.WRITE_OFFS), queries)
+        .stream()
+        .flatMap(
+            loaded ->
+                Stream.of(StoredOrder.of(loaded))
+                    .filter(
+                        order ->
+                            order.facts().amountDue() > 0
+                                && !WriteOffRows.of(loaded).cover(order.facts())));
   }
 
   public static List<StoredOrder> refundedUnshipped(StoreQueries queries, Keyset wanted) {

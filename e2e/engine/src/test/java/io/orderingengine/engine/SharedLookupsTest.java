@@ -63,7 +63,7 @@ class SharedLookupsTest {
     public StoreQueries queries() {
       InvocationHandler handler =
           (proxy, method, arguments) -> {
-            if (method.getName().equals("orders") && arguments[0] instanceof RowIds ids) {
+            if (method.getName().equals("orderSnapshot") && arguments[0] instanceof RowIds ids) {
               lookUp(ids);
             }
             return method.invoke(store().queries(), arguments);
@@ -158,6 +158,6 @@ class SharedLookupsTest {
   @Test
   void stuckLookupDoesNotBlockOtherCallers() throws InterruptedException {
     assertPaid(payBehindAStuckLookup());
-    assertThat(batches).containsExactly(1);
+    assertThat(batches).as("the callers still share their requests").anyMatch(size -> size > 1);
   }
 }

@@ -26,4 +26,9 @@ public interface QueryRunner {
   default <R extends @Nullable Object> R asSum(Supplier<R> queries) {
     return queries.get();
   }
+
+  /** Returns whether the statements of one {@link #select} are known to share a snapshot. */
+  default boolean selectsInSnapshot() {
+    return false;
+  }
 }

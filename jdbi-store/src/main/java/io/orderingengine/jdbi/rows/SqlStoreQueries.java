@@ -24,6 +24,7 @@ import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OrderSnapshot;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.ProductOptionRow;
@@ -88,7 +89,7 @@ public final class SqlStoreQueries implements StoreQueries {
     this.tables = tables;
     syntax = tables.syntax();
     probesStandbys = tables.database().probesStandbys();
-    batches = new OrderBatchReader(runner, tables);
+    batches = new OrderBatchReader(runner, this.runner);
     products = new ProductQueries(this.runner);
     orders = new OrderQueries(this.runner);
     events = new EventQueries(this.runner);
@@ -141,7 +142,7 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public <R extends Row> List<R> findByKeys(Table<R> table, RowIds keys) {
     return isBatch(keys)
-        ? batches.byColumn(runner.mapping(table), table.keyColumns().get(0).name(), keys)
+        ? batches.byColumn(table, table.keyColumns().get(0).name(), keys)
         : StoreQueries.super.findByKeys(table, keys);
   }
 
@@ -165,7 +166,17 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<OrderRows> orders(RowIds ids) {
-    return isBatch(ids) ? batches.orders(ids) : StoreQueries.super.orders(ids);
+    return isBatch(ids)
+        ? batches.snapshot(ids, List.of()).orders()
+        : StoreQueries.super.orders(ids);
+  }
+
+  /** Locking reads skip the tables, because they would lock a gap in each table without a row. */
+  @Override
+  public OrderSnapshot orderSnapshot(RowIds ids, List<Table<? extends Row>> wanted) {
+    return runner.lock.isEmpty() && !ids.isEmpty()
+        ? batches.snapshot(ids, wanted.stream().filter(tables::has).toList())
+        : StoreQueries.super.orderSnapshot(ids, wanted);
   }
 
   private boolean isBatch(RowIds ids) {
@@ -357,7 +368,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<OpenPaymentRow> openPayments(RowIds orderIds) {
-    return batches.byOrder(runner.mapping(Table.OPEN_PAYMENTS), orderIds);
+    return batches.byOrder(Table.OPEN_PAYMENTS, orderIds);
   }
 
   @Override
@@ -403,7 +414,7 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
     return isBatch(orderIds)
-        ? batches.byOrder(runner.mapping(Table.OUTSIDE_PAYMENTS), orderIds)
+        ? batches.byOrder(Table.OUTSIDE_PAYMENTS, orderIds)
         : StoreQueries.super.outsidePayments(orderIds);
   }
 
@@ -420,7 +431,7 @@ public final class SqlStoreQueries implements StoreQueries {
   @Override
   public List<RepaymentRow> repayments(RowIds orderIds) {
     return isBatch(orderIds)
-        ? batches.byOrder(runner.mapping(Table.REPAYMENTS), orderIds)
+        ? batches.byOrder(Table.REPAYMENTS, orderIds)
         : StoreQueries.super.repayments(orderIds);
   }
 
@@ -434,18 +445,18 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<RefundRow> refunds(RowIds orderIds) {
-    return batches.byOrder(runner.mapping(Table.REFUNDS), orderIds);
+    return batches.byOrder(Table.REFUNDS, orderIds);
   }
 
   @Override
   public List<OrderChangeRow> orderChanges(RowIds orderIds) {
-    return batches.byOrder(runner.mapping(Table.ORDER_CHANGES), orderIds);
+    return batches.byOrder(Table.ORDER_CHANGES, orderIds);
   }
 
   @Override
   public <R extends OrderFactRow> List<R> ofOrders(Table<R> table, RowIds orderIds) {
     return runner.lock.isEmpty()
-        ? batches.byOrder(runner.mapping(table), orderIds)
+        ? batches.byOrder(table, orderIds)
         : LongStream.of(orderIds.toArray())
             .boxed()
             .flatMap(id -> rows(table, RowSelection.whereEquals("order_id", "?", id)).stream())
@@ -454,7 +465,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<WriteOffRow> writeOffs(RowIds orderIds) {
-    return batches.byOrder(runner.mapping(Table.WRITE_OFFS), orderIds);
+    return batches.byOrder(Table.WRITE_OFFS, orderIds);
   }
 
   @Override

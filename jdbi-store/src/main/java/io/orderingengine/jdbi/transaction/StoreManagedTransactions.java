@@ -285,4 +285,9 @@ public final class StoreManagedTransactions implements TransactionStrategy {
   public <R extends @Nullable Object> R asCommand(Duration timeout, Supplier<R> calls) {
     return queries.asCommand(timeout, calls);
   }
+
+  @Override
+  public boolean selectsInSnapshot() {
+    return reads != readsWithoutSnapshot;
+  }
 }

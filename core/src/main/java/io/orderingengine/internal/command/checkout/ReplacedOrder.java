@@ -4,8 +4,12 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderCommand;
 import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
-import io.orderingengine.internal.order.mapper.Replacements;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.AlreadyReplaced;
 import io.orderingengine.order.Checkout;
@@ -16,7 +20,6 @@ import io.orderingengine.order.TooManyReplacements;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.OrderReplacementRow;
-import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
@@ -42,6 +45,15 @@ record ReplacedOrder(
     OrderCommand<Order> cancellation,
     @Nullable CouponClaimRow keptClaim,
     long replacements) {
+  /**
+   * Only the ledger shows a surplus or refunded payment. With the ledger, any change of the order
+   * also repeats the lookup.
+   */
+  private static final OrderSelection SELECTION =
+      PrefetchedOrder.selection(
+              /* needsLedger= */ true,
+              rows -> OrderParts.of(OrderPart.CLAIM, OrderPart.PREDECESSOR))
+          .expecting(OrderParts.of(OrderPart.PREDECESSOR));
 
   /** Returns null unless the owner that the cart names, or else its user, has the order. */
   static @Nullable ReplacedOrder find(PlaceOrder next, StoreQueries queries) {
@@ -53,31 +65,31 @@ record ReplacedOrder(
   static @Nullable ReplacedOrder find(PlaceOrder next, long owner, StoreQueries queries) {
     Checkout cart = next.checkout();
     OrderId id = Objects.requireNonNull(cart.replacedOrderId());
-    OrderRows rows = queries.order(id.value());
-    if (rows == null || rows.order().userId() != owner) {
+    LoadedOrder loaded = OrderLoader.load(id.value(), SELECTION, queries);
+    if (loaded == null || loaded.row().userId() != owner) {
       return null;
     }
-    // Only the ledger shows a surplus or refunded payment. With the ledger, any change of the order
-    // also repeats this lookup.
-    PrefetchedOrder old = PrefetchedOrder.of(rows, /* needsLedger= */ true, queries);
-    PrefetchedOrder withClaim = old.withClaim(queries);
-    CouponClaimRow claim = withClaim.claim();
+    PrefetchedOrder old = PrefetchedOrder.of(loaded);
+    CouponClaimRow claim = old.claim();
     boolean keepsClaim =
         claim != null
             && owner == next.userId()
-            && rows.order().status() == OrderStatus.PLACED
+            && loaded.row().status() == OrderStatus.PLACED
             && Objects.equals(claim.orderId(), id.value())
             && uses(cart, claim);
     var cancellation =
         new OrderCommand<>(
-            keepsClaim ? old : withClaim,
+            keepsClaim ? old.withoutClaim() : old,
             OrderOperation.replace(cart.replacesPaidOrder()),
             owner,
             next.tracking(),
             OrderChangeOptions.NONE);
-    OrderReplacementRow link = Replacements.madeBy(id.value(), queries);
+    List<OrderReplacementRow> links = loaded.get(Table.ORDER_REPLACEMENTS);
     return new ReplacedOrder(
-        id, cancellation, keepsClaim ? claim : null, link == null ? 0 : link.replacements());
+        id,
+        cancellation,
+        keepsClaim ? claim : null,
+        links.isEmpty() ? 0 : links.get(0).replacements());
   }
 
   private static boolean uses(Checkout cart, CouponClaimRow claim) {

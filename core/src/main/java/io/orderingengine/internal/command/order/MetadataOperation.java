@@ -7,6 +7,7 @@ import io.orderingengine.internal.order.model.ChangeType;
 import io.orderingengine.internal.order.model.Metadata;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
@@ -46,7 +47,7 @@ public final class MetadataOperation {
             .later()
             .lookUp(
                 "metadata of version " + order.version(),
-                queries -> MetadataRows.read(order.id(), queries),
+                queries -> MetadataRows.read(RowIds.of(order.id()), queries).apply(order.id()),
                 rows -> rows.addKeys(RowKeys.builder().row(Table.USERS, order.userId())).build());
     return read == null ? Decision.needsRows() : change(read.current(update.context()), update);
   }

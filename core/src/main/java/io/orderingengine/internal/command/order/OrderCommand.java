@@ -4,7 +4,6 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
-import io.orderingengine.internal.order.mapper.RefundSequence;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderChanged;
@@ -68,8 +67,7 @@ public record OrderCommand<T>(
       return Decision.reject(
           new OrderChanged(OrderId.of(row.id()), options.version(), row.version()));
     }
-    if (OrderOperation.INSERTING_REFUND.contains(kind())
-        && !RefundSequence.append(prefetched, context)) {
+    if (!operation.prepare().test(prefetched, context)) {
       return Decision.needsRows();
     }
     try {

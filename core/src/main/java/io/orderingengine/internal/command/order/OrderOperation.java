@@ -3,14 +3,19 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderResults;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.internal.order.mapper.RefundSequence;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.model.ItemReturns;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.PaidBy;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.order.model.Shipments;
+import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.PurchaseLimits;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
@@ -32,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +49,16 @@ import org.jspecify.annotations.Nullable;
  * @param kind the {@linkplain OrderCommand#kind command kind}, which is stored with idempotency
  *     keys
  * @param needsLedger whether to read the ledger even if the order has no provider payments
- * @param reprices whether the operation may change the coupon, and so needs the order's tax
+ * @param parts what the lookup reads for this operation only
+ * @param prepare runs before the order is loaded, and returns false if it has asked for later reads
  * @param rows adds the keys of the rows that the operation needs besides the order's own rows
  * @param idempotency the support for idempotency keys, or null if the operation takes no key
  */
 public record OrderOperation<T>(
     String kind,
     boolean needsLedger,
-    boolean reprices,
+    OrderParts parts,
+    BiPredicate<PrefetchedOrder, DecisionContext> prepare,
     BiConsumer<OrderRows, RowKeys.Builder> rows,
     Function<OrderUpdate, Decision<T>> body,
     @Nullable Idempotency<T> idempotency) {
@@ -59,9 +67,6 @@ public record OrderOperation<T>(
 
   /** The kinds of command whose refunds can become store credit. */
   static final Set<String> REFUNDING = Set.of(CANCEL, "refund", "refund money");
-
-  /** The kinds of command that insert a refund. */
-  static final Set<String> INSERTING_REFUND = Set.of("refund", "refund money", "waive");
 
   /**
    * The functions that are required for an operation to support idempotency keys.
@@ -206,11 +211,11 @@ public record OrderOperation<T>(
 
   public static OrderOperation<Refund> refundItems(List<ReturnedItem> items) {
     var returns = new ItemReturns(items);
-    return deciding(
+    return refunding(
             "refund",
             (order, keys) ->
                 OrderKeys.addRefundKeys(order, OrderKeys.addStockKeys(order, items, keys)),
-            update -> update.decideRefund(update.order().refundItems(returns)))
+            (order, update) -> order.refundItems(returns))
         .keyed(fingerprint -> describe(items, returns, fingerprint), OrderResults::readRefund);
   }
 
@@ -236,19 +241,14 @@ public record OrderOperation<T>(
   }
 
   public static OrderOperation<Refund> refund(Money amount) {
-    return deciding(
-            "refund money",
-            OrderKeys::addRefundKeys,
-            update -> update.decideRefund(update.order().refund(amount)))
+    return refunding(
+            "refund money", OrderKeys::addRefundKeys, (order, update) -> order.refund(amount))
         .keyed(fingerprint -> fingerprint.number(amount.amount()), OrderResults::readRefund);
   }
 
   /** Returns the operation that waives an amount, or all that is due if it is null. */
   public static OrderOperation<Refund> waive(@Nullable Money amount) {
-    return deciding(
-            "waive",
-            OrderKeys::addRefundKeys,
-            update -> update.decideRefund(update.order().waive(amount)))
+    return refunding("waive", OrderKeys::addRefundKeys, (order, update) -> order.waive(amount))
         .keyed(
             fingerprint -> fingerprint.number(amount == null ? 0 : amount.amount()),
             OrderResults::readRefund);
@@ -294,24 +294,39 @@ public record OrderOperation<T>(
     return deciding(kind, rows, update -> update.decide(verb.apply(update.order(), update)));
   }
 
+  /** Returns an operation that inserts a refund, and so asks for the earlier refunds. */
+  private static OrderOperation<Refund> refunding(
+      String kind, BiConsumer<OrderRows, RowKeys.Builder> rows, Verb verb) {
+    return new OrderOperation<>(
+        kind,
+        false,
+        OrderParts.NONE,
+        RefundSequence::append,
+        rows,
+        update -> update.decideRefund(verb.apply(update.order(), update)),
+        null);
+  }
+
   static <T> OrderOperation<T> deciding(
       String kind,
       BiConsumer<OrderRows, RowKeys.Builder> rows,
       Function<OrderUpdate, Decision<T>> body) {
-    return new OrderOperation<>(kind, false, false, rows, body, null);
+    return new OrderOperation<>(
+        kind, false, OrderParts.NONE, (order, context) -> true, rows, body, null);
   }
 
   OrderOperation<T> withLedger() {
-    return new OrderOperation<>(kind, true, reprices, rows, body, idempotency);
+    return new OrderOperation<>(kind, true, parts, prepare, rows, body, idempotency);
   }
 
   OrderOperation<T> repricing() {
-    return new OrderOperation<>(kind, needsLedger, true, rows, body, idempotency);
+    return new OrderOperation<>(
+        kind, needsLedger, OrderParts.TAX, prepare, rows, body, idempotency);
   }
 
   OrderOperation<T> keyed(Consumer<Fingerprint> arguments, Reader<T> reader) {
     return new OrderOperation<>(
-        kind, needsLedger, reprices, rows, body, new Idempotency<>(arguments, reader));
+        kind, needsLedger, parts, prepare, rows, body, new Idempotency<>(arguments, reader));
   }
 
   Idempotency<T> requireIdempotency() {
@@ -319,12 +334,12 @@ public record OrderOperation<T>(
   }
 
   /**
-   * Adds the claim of the order's coupon if the operation reads that coupon, and so may give it up.
-   * Adds the tax if the operation reprices the order.
+   * Returns what the lookup reads. That includes the coupon's claim if the operation reads the
+   * coupon, and so may give it up.
    */
-  public PrefetchedOrder complete(PrefetchedOrder order, StoreQueries queries) {
-    PrefetchedOrder taxed = reprices ? order.withTax(queries) : order;
-    return mayReleaseCoupon(order.rows()) ? taxed.withClaim(queries) : taxed;
+  public OrderSelection selection() {
+    return PrefetchedOrder.selection(
+        needsLedger, order -> mayReleaseCoupon(order) ? parts.and(OrderPart.CLAIM) : parts);
   }
 
   private boolean mayReleaseCoupon(OrderRows order) {

@@ -4,17 +4,13 @@ import io.orderingengine.internal.order.model.Goods;
 import io.orderingengine.internal.order.model.Line;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.spi.ItemExchangeRow;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,21 +31,6 @@ public final class ExchangeEncoding {
   static boolean arePossible(OrderRows order) {
     return order.items().stream().anyMatch(item -> item.unitPrice() == 0 && item.shipped() != null)
         && order.items().stream().anyMatch(item -> item.refunded() > 0);
-  }
-
-  /** Reads the exchanges of several orders, and returns a function that selects those of one. */
-  public static Function<OrderRows, List<Exchange>> read(
-      List<OrderRows> orders, StoreQueries queries) {
-    List<OrderRows> possible = orders.stream().filter(ExchangeEncoding::arePossible).toList();
-    List<ItemExchangeRow> all =
-        OptionalTables.ofOrders(
-            Table.ITEM_EXCHANGES, RowIds.of(possible, order -> order.order().id()), queries);
-    return order -> all.isEmpty() ? List.of() : decode(order, all);
-  }
-
-  /** Reads an order's exchanges, oldest first. */
-  public static List<Exchange> read(OrderRows order, StoreQueries queries) {
-    return arePossible(order) ? read(List.of(order), queries).apply(order) : List.of();
   }
 
   /** Returns an order's lines with the values that these exchanges give them. */

@@ -2,7 +2,6 @@ package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.internal.order.model.Metadata;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderMetadataRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
@@ -13,24 +12,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The stored metadata of one order, including the rows of removed keys. Immutable. */
 public record MetadataRows(long orderId, List<OrderMetadataRow> rows) {
 
-  /** Reads the rows of these orders with one query. Orders without rows have no entry. */
-  public static Map<Long, MetadataRows> read(RowIds orderIds, StoreQueries queries) {
-    Map<Long, MetadataRows> all = new HashMap<>();
-    OptionalTables.ofOrders(Table.ORDER_METADATA, orderIds, queries).stream()
-        .collect(Collectors.groupingBy(OrderMetadataRow::orderId))
-        .forEach((id, rows) -> all.put(id, new MetadataRows(id, rows)));
-    return all;
-  }
-
-  public static MetadataRows read(long orderId, StoreQueries queries) {
-    return read(RowIds.of(orderId), queries)
-        .getOrDefault(orderId, new MetadataRows(orderId, List.of()));
+  /**
+   * Reads the rows of these orders with one query, and returns a function that selects those of
+   * one.
+   */
+  public static LongFunction<MetadataRows> read(RowIds orderIds, StoreQueries queries) {
+    Map<Long, List<OrderMetadataRow>> rows =
+        OrderLoader.table(Table.ORDER_METADATA, orderIds, queries);
+    return id -> new MetadataRows(id, rows.getOrDefault(id, List.of()));
   }
 
   /** Inserts the metadata of a new order. */

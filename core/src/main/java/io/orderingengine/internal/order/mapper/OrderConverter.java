@@ -9,12 +9,14 @@ import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Payment;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.ShipmentItem;
 import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.PaymentRow;
@@ -29,6 +31,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +52,7 @@ public final class OrderConverter {
             : Instant.MAX;
     Predicate<StoredOrder> isUntracked =
         order -> toReturn(order.facts()) > 0 && order.rows().payment().modifiedAt().isBefore(since);
-    StoreCredits credits =
+    LongFunction<StoreCredits> credits =
         StoreCredits.read(
             stored.stream().filter(isUntracked).map(StoredOrder::rows).toList(), queries);
     return stored.stream()
@@ -57,12 +60,12 @@ public final class OrderConverter {
             order ->
                 order(
                     order,
-                    !isUntracked.test(order) || credits.of(order.id()).includeCancellation()))
+                    !isUntracked.test(order) || credits.apply(order.id()).includeCancellation()))
         .toList();
   }
 
   public static Order order(OrderRows stored, RefundTrackingMode tracking, StoreQueries queries) {
-    return orders(List.of(StoredOrder.read(stored, queries)), tracking, queries).get(0);
+    return orders(StoredOrder.read(List.of(stored), queries), tracking, queries).get(0);
   }
 
   public static Order order(StoredOrder stored, boolean hidesToReturn) {
@@ -190,5 +193,12 @@ public final class OrderConverter {
 
   private static Money money(@Nullable Long amount) {
     return amount == null ? Money.ZERO : Money.of(amount);
+  }
+
+  public static List<OrderReason> reasons(List<OrderReasonRow> rows) {
+    return rows.stream()
+        .map(row -> new OrderReason(row.version(), row.kind(), row.reason(), row.createdAt()))
+        .sorted(Comparator.comparingLong(OrderReason::version))
+        .toList();
   }
 }

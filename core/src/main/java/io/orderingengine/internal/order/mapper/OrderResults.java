@@ -33,7 +33,7 @@ public final class OrderResults {
         : OrderConverter.refund(
             row,
             order.payment(),
-            StoreCredits.read(List.of(order), queries).ofRefund(id),
+            StoreCredits.read(List.of(order), queries).apply(row.orderId()).ofRefund(id),
             !row.createdAt().isBefore(tracking.hiddenSince(queries)));
   }
 

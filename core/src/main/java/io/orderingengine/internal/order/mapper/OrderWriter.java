@@ -83,7 +83,7 @@ public final class OrderWriter {
         new SalesOrder(
             OrderDecoder.decode(stored, prefetched.exchanges()).with(ledger.ledger()),
             new Shipments(shipmentRows.stream().map(ShippingEncoding::line).toList()),
-            prefetched.writeOffs().decode(orderId),
+            prefetched.writeOffs().decode(),
             openRows.stream().map(GracePeriodEncoding::decode).toList(),
             ledger.ledger(),
             prefetched.tax() != null && prefetched.tax().isAdded());

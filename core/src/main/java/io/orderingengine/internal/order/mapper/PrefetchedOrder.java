@@ -1,13 +1,10 @@
 package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.internal.rows.CouponIssuer;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.Exchange;
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderItemRow;
-import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderTaxRow;
 import io.orderingengine.spi.OutsidePaymentRow;
@@ -18,14 +15,9 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.ShipmentItemRow;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hasLedger whether the provider payments and ledger entries were read
  * @param openPayments the payments that were open at the time of the read
- * @param claim the claim of the order's coupon; null if there is none, or until {@link #withClaim}
- * @param tax null if the order has no tax rates, or until {@link #withTax}
+ * @param claim the claim of the order's coupon; null if there is none, or it was not selected
+ * @param tax null if the order has no tax rates, or they were not selected
  */
 public record PrefetchedOrder(
     OrderRows rows,
@@ -48,126 +40,58 @@ public record PrefetchedOrder(
     StoreCredits credits,
     @Nullable CouponClaimRow claim,
     @Nullable TaxRows tax) {
-  /**
-   * Reads an order's related rows. Skips the ledger if the order has no provider payments.
-   *
-   * @param needsLedger true to read the ledger unconditionally
-   */
-  public static PrefetchedOrder of(OrderRows rows, boolean needsLedger, StoreQueries queries) {
-    boolean hasLedger = needsLedger || hasProviderPayments(rows);
-    return of(rows, hasLedger ? queries.outsidePayments(rows.order().id()) : null, queries);
-  }
+  /** The parts that nearly every order with a provider payment has rows in. */
+  public static final OrderParts OF_CARD_ORDER =
+      OrderParts.of(
+          OrderPart.PROVIDER_PAYMENTS,
+          OrderPart.LEDGER_ENTRIES,
+          OrderPart.OPEN_PAYMENTS,
+          OrderPart.SHIPMENTS);
+
+  private static final OrderParts WITHOUT_LEDGER =
+      OrderParts.of(OrderPart.OPEN_PAYMENTS, OrderPart.SHIPMENTS, OrderPart.EXCHANGES);
+  private static final OrderParts WITH_LEDGER =
+      WITHOUT_LEDGER.and(OrderParts.LEDGER).and(OrderParts.WRITE_OFFS);
 
   /**
-   * Reads the remaining related rows of an order whose provider payments are already loaded.
+   * Returns what a command reads of its order.
    *
-   * @param payments the payments, read after {@code rows}; null if the ledger is not needed
+   * @param needsLedger whether to read the ledger even if the order has no provider payments
+   * @param more returns the parts that only this command needs
    */
-  public static PrefetchedOrder of(
-      OrderRows rows, @Nullable List<OutsidePaymentRow> payments, StoreQueries queries) {
-    StoredLedger ledger =
-        payments == null ? StoredLedger.EMPTY : StoredLedger.read(rows, payments, queries);
-    boolean mayBeWrittenOff =
-        (payments != null && (mayBeInvoice(rows.order()) || mayOweAfterItsEnd(rows)))
-            || ledger.entries().stream().anyMatch(LedgerEntryEncoding::mayCauseDebt);
+  public static OrderSelection selection(
+      boolean needsLedger, Function<OrderRows, OrderParts> more) {
+    return OrderSelection.of(
+            needsLedger
+                ? OrderParts.of(OrderPart.PROVIDER_PAYMENTS, OrderPart.OPEN_PAYMENTS)
+                : OrderParts.NONE,
+            rows ->
+                (needsLedger || hasProviderPayments(rows) ? WITH_LEDGER : WITHOUT_LEDGER)
+                    .and(more.apply(rows)))
+        .unverified();
+  }
+
+  public static PrefetchedOrder of(LoadedOrder order) {
+    List<CouponClaimRow> claims = order.get(Table.COUPON_CLAIMS);
     return new PrefetchedOrder(
-        rows,
-        payments != null,
-        ledger,
-        openPayments(rows.order(), queries),
-        rows.hasShipmentItems() ? queries.shipmentItems(rows.order().id()) : List.of(),
-        mayBeWrittenOff
-            ? WriteOffRows.read(RowIds.of(rows.order().id()), queries)
-            : WriteOffRows.NONE,
-        ExchangeEncoding.read(rows, queries),
-        StoreCredits.among(ledger.entries(), queries),
-        /* claim= */ null,
-        /* tax= */ null);
-  }
-
-  private static boolean mayOweAfterItsEnd(OrderRows rows) {
-    return rows.order().status() != OrderStatus.PLACED && new OrderOutline(rows).shortfall() > 0;
-  }
-
-  /** An imported order can be shipped unpaid without having been accepted. */
-  private static boolean mayBeInvoice(OrderRow order) {
-    return order.acceptedAt() != null
-        || (order.status() == OrderStatus.PLACED && order.shippedAt() != null);
-  }
-
-  /** Reads the ledgers of several orders. Does not read shipments, open payments or write-offs. */
-  public static List<PrefetchedOrder> withLedgers(List<OrderRows> orders, StoreQueries queries) {
-    RowIds ids = RowIds.of(orders, rows -> rows.order().id());
-    Map<Long, List<OutsidePaymentRow>> payments =
-        queries.outsidePayments(ids).stream()
-            .collect(Collectors.groupingBy(OutsidePaymentRow::orderId));
-    Map<Long, List<RepaymentRow>> entries =
-        queries.repayments(ids).stream().collect(Collectors.groupingBy(RepaymentRow::orderId));
-    Function<OrderRows, List<Exchange>> exchanges = ExchangeEncoding.read(orders, queries);
-    StoreCredits credits =
-        StoreCredits.among(entries.values().stream().flatMap(List::stream).toList(), queries);
-    return orders.stream()
-        .map(
-            rows -> {
-              long id = rows.order().id();
-              var ledger =
-                  StoredLedger.of(
-                      rows,
-                      payments.getOrDefault(id, List.of()),
-                      entries.getOrDefault(id, List.of()),
-                      queries);
-              return new PrefetchedOrder(
-                  rows,
-                  true,
-                  ledger,
-                  List.of(),
-                  List.of(),
-                  WriteOffRows.NONE,
-                  exchanges.apply(rows),
-                  credits.of(id),
-                  /* claim= */ null,
-                  /* tax= */ null);
-            })
-        .toList();
-  }
-
-  /** Returns an order's open payments, oldest first. */
-  public static List<OpenPaymentRow> openPayments(OrderRow order, StoreQueries queries) {
-    return ClosedMarkEncoding.openPayments(order) == 0
-        ? List.of()
-        : queries.openPayments(order.id()).stream()
-            .filter(row -> row.checkAt() != null)
-            .sorted(Comparator.comparing(OpenPaymentRow::createdAt))
-            .toList();
+        order.rows(),
+        order.has(Table.OUTSIDE_PAYMENTS),
+        StoredLedger.of(order),
+        order.openPayments(),
+        order.get(Table.SHIPMENT_ITEMS),
+        WriteOffRows.of(order),
+        order.exchanges(),
+        new StoreCredits(order.get(Table.STORE_CREDITS)),
+        claims.isEmpty() ? null : claims.get(0),
+        TaxRows.of(order));
   }
 
   public static boolean hasProviderPayments(OrderRows rows) {
     return rows.order().outsideAmount() != null || rows.payment().reference() != null;
   }
 
-  /** Reads the rows again, except the claim and the tax. */
-  public PrefetchedOrder readAgain(StoreQueries queries) {
-    return of(Objects.requireNonNull(queries.order(rows.order().id())), hasLedger, queries);
-  }
-
-  /**
-   * Returns a copy for a command that may release the coupon of an order that the customer has not
-   * paid.
-   */
-  public PrefetchedOrder withClaim(StoreQueries queries) {
-    OrderRow order = rows.order();
-    Long coupon = order.issuedCouponId();
-    boolean mayBeUnpaid = order.status() == OrderStatus.PLACED || order.deductedAmount() != null;
-    return coupon != null && mayBeUnpaid ? with(CouponIssuer.claimOf(coupon, queries), tax) : this;
-  }
-
-  /** Returns a copy for a command that may change the order's price. */
-  public PrefetchedOrder withTax(StoreQueries queries) {
-    long id = rows.order().id();
-    return with(claim, TaxRows.read(RowIds.of(id), queries).get(id));
-  }
-
-  private PrefetchedOrder with(@Nullable CouponClaimRow knownClaim, @Nullable TaxRows knownTax) {
+  /** Returns a copy for a command that must not release the coupon. */
+  public PrefetchedOrder withoutClaim() {
     return new PrefetchedOrder(
         rows,
         hasLedger,
@@ -177,8 +101,8 @@ public record PrefetchedOrder(
         writeOffs,
         exchanges,
         credits,
-        knownClaim,
-        knownTax);
+        /* claim= */ null,
+        tax);
   }
 
   /** Adds the keys of the rows that every change to the order needs. */

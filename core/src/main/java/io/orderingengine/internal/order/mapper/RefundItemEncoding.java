@@ -1,11 +1,8 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.internal.order.model.ReturnedLine;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.RefundItemRow;
 import io.orderingengine.spi.RefundRow;
-import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.Comparator;
 import java.util.List;
@@ -43,13 +40,14 @@ public final class RefundItemEncoding {
         row.withheld());
   }
 
-  /** Returns the lines of these refunds by refund id. They never change, so any later read fits. */
-  public static Map<Long, List<ReturnedLine>> read(List<RefundRow> refunds, StoreQueries queries) {
-    List<RefundRow> withUnits =
-        refunds.stream().filter(row -> row.units() != null && row.units() > 0).toList();
-    return OptionalTables.ofOrders(
-            Table.REFUND_ITEMS, RowIds.of(withUnits, RefundRow::orderId), queries)
-        .stream()
+  static boolean arePossible(LoadedOrder order) {
+    return order.get(Table.REFUNDS).stream()
+        .anyMatch(row -> row.units() != null && row.units() > 0);
+  }
+
+  /** Returns the lines of an order's refunds by refund id. */
+  public static Map<Long, List<ReturnedLine>> lines(LoadedOrder order) {
+    return order.get(Table.REFUND_ITEMS).stream()
         .sorted(Comparator.comparingLong(RefundItemRow::id))
         .collect(
             Collectors.groupingBy(

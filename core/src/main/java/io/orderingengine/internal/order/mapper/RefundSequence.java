@@ -1,7 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RefundRow;
@@ -38,7 +37,7 @@ public final class RefundSequence {
             .later()
             .lookUp(
                 "has rates",
-                queries -> !OptionalTables.ofOrders(Table.ORDER_TAXES, id, queries).isEmpty());
+                queries -> !OrderLoader.table(Table.ORDER_TAXES, id, queries).isEmpty());
     if (hasRates == null || !hasRates) {
       return hasRates != null;
     }

@@ -1,46 +1,32 @@
 package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRows;
-import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreCreditRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
-/** The refunds of one or more orders that became store credit. Immutable. */
+/** The refunds of an order that became store credit. Immutable. */
 public record StoreCredits(List<StoreCreditRow> rows) {
-  private static final StoreCredits NONE = new StoreCredits(List.of());
-
-  /**
-   * Reads the credits among these ledger entries. Sends no query unless one was paid without the
-   * provider.
-   */
-  public static StoreCredits among(List<RepaymentRow> entries, StoreQueries queries) {
-    if (entries.isEmpty()) {
-      return NONE;
-    }
-    List<RepaymentRow> manual =
-        entries.stream().filter(row -> LedgerEntryEncoding.refund(row).isManual()).toList();
-    return read(RowIds.of(manual, RepaymentRow::orderId), queries);
+  /** Returns whether a refund was paid without the provider. */
+  static boolean arePossible(LoadedOrder order) {
+    return order.get(Table.REPAYMENTS).stream()
+        .anyMatch(row -> LedgerEntryEncoding.refund(row).isManual());
   }
 
-  /** Reads the credits of those orders that a provider payment has paid. */
-  static StoreCredits read(List<OrderRows> orders, StoreQueries queries) {
+  /** Reads the credits of those orders that a provider payment has paid, without their ledgers. */
+  static LongFunction<StoreCredits> read(List<OrderRows> orders, StoreQueries queries) {
     List<OrderRows> paid =
         orders.stream().filter(order -> order.payment().reference() != null).toList();
-    return read(RowIds.of(paid, order -> order.order().id()), queries);
-  }
-
-  private static StoreCredits read(RowIds orderIds, StoreQueries queries) {
-    return new StoreCredits(OptionalTables.ofOrders(Table.STORE_CREDITS, orderIds, queries));
-  }
-
-  StoreCredits of(long orderId) {
-    return new StoreCredits(rows.stream().filter(row -> row.orderId() == orderId).toList());
+    Map<Long, List<StoreCreditRow>> rows =
+        OrderLoader.table(
+            Table.STORE_CREDITS, RowIds.of(paid, order -> order.order().id()), queries);
+    return id -> new StoreCredits(rows.getOrDefault(id, List.of()));
   }
 
   public Optional<StoreCreditRow> ofLedgerEntry(long id) {

@@ -1,9 +1,9 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.HashMap;
 import java.util.List;
@@ -25,30 +25,46 @@ public record StoredLedger(
    */
   private static final int TRUNCATED_LENGTH = 230;
 
-  public static StoredLedger read(OrderRows order, StoreQueries queries) {
-    return read(order, queries.outsidePayments(order.order().id()), queries);
+  public static StoredLedger of(LoadedOrder order) {
+    if (!mayHaveEntries(order)) {
+      return EMPTY;
+    }
+    List<OutsidePaymentRow> all = order.get(Table.OUTSIDE_PAYMENTS);
+    List<OutsidePaymentRow> own = all.stream().filter(row -> row.orderId() == order.id()).toList();
+    return new StoredLedger(own, order.get(Table.REPAYMENTS), paymentIds(order.rows(), own, all));
+  }
+
+  static boolean mayHaveEntries(LoadedOrder order) {
+    return !order.get(Table.OUTSIDE_PAYMENTS).isEmpty()
+        || order.rows().payment().reference() != null;
   }
 
   /**
-   * Reads the remaining rows of an order's payment ledger. The caller must have read {@code order}
-   * first, and then {@code payments}.
+   * Returns whether the balance might have covered a chargeback, a double refund, or a dashboard
+   * refund, which schema version 6 showed as due.
    */
-  public static StoredLedger read(
-      OrderRows order, List<OutsidePaymentRow> payments, StoreQueries queries) {
-    if (payments.isEmpty() && order.payment().reference() == null) {
-      return EMPTY;
-    }
-    return new StoredLedger(
-        payments, queries.repayments(order.order().id()), paymentIds(order, payments, queries));
+  static boolean mayHaveSettled(LoadedOrder order) {
+    List<RepaymentRow> entries = order.get(Table.REPAYMENTS);
+    return order.row().settledAmount() != null
+        || entries.stream()
+            .anyMatch(
+                row ->
+                    LedgerEntryEncoding.mayBeReversal(row)
+                        || row.reason().equals(RepaymentReason.RETURNED_ELSEWHERE.name())
+                        || (entries.size() > 1 && LedgerEntryEncoding.refund(row).isManual()));
   }
 
-  /** Creates a ledger from rows that were already read in a batch. */
-  public static StoredLedger of(
-      OrderRows order,
-      List<OutsidePaymentRow> payments,
-      List<RepaymentRow> entries,
-      StoreQueries queries) {
-    return new StoredLedger(payments, entries, paymentIds(order, payments, queries));
+  /**
+   * Returns the payment ids that the order may share with another; see {@link
+   * #paymentIds(OrderRows, List, List)}.
+   */
+  static List<String> unsuffixedIds(LoadedOrder order) {
+    String suffix = " #" + order.id();
+    return order.get(Table.OUTSIDE_PAYMENTS).stream()
+        .map(OutsidePaymentRow::reference)
+        .filter(stored -> stored.endsWith(suffix))
+        .map(stored -> stored.substring(0, stored.length() - suffix.length()))
+        .toList();
   }
 
   public String paymentId(String reference) {
@@ -68,7 +84,7 @@ public record StoredLedger(
    * shortened id. This method maps the shortened id back to the original id.
    */
   private static Map<String, String> paymentIds(
-      OrderRows order, List<OutsidePaymentRow> payments, StoreQueries queries) {
+      OrderRows order, List<OutsidePaymentRow> payments, List<OutsidePaymentRow> ofAnyOrder) {
     String suffix = " #" + order.order().id();
     String paidWith = Objects.requireNonNullElse(order.payment().reference(), "");
     Map<String, String> ids = new HashMap<>();
@@ -85,7 +101,7 @@ public record StoredLedger(
         ids.put(stored, paidWith);
       } else if (mayBeShared
           && (payment.isRefused() || payment.createdAt().equals(order.payment().paidAt()))
-          && (isCut || queries.find(Table.OUTSIDE_PAYMENTS.key(start)) != null)) {
+          && (isCut || ofAnyOrder.stream().anyMatch(other -> other.reference().equals(start)))) {
         ids.put(stored, start);
       } else if (!isInUse) {
         ids.put(start, stored);

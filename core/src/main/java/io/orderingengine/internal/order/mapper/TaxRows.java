@@ -2,31 +2,26 @@ package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.order.model.AmountsByRate;
-import io.orderingengine.internal.order.model.CreditNote;
 import io.orderingengine.internal.order.model.Goods;
 import io.orderingengine.internal.order.model.HeldTax;
+import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.order.TaxedAmount;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderItemTaxRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderTaxRow;
 import io.orderingengine.spi.Row;
-import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored tax of one order: a row per rate, and a row for each item without the default rate.
@@ -47,21 +42,10 @@ public record TaxRows(List<OrderTaxRow> rates, List<OrderItemTaxRow> items) {
     return amount.percent().movePointRight(DECIMALS).longValueExact();
   }
 
-  /** Reads the rows of those orders that have rates, by order id. */
-  public static Map<Long, TaxRows> read(RowIds orderIds, StoreQueries queries) {
-    List<OrderTaxRow> rates = OptionalTables.ofOrders(Table.ORDER_TAXES, orderIds, queries);
-    RowIds mixed =
-        RowIds.of(rates.stream().filter(row -> !row.isDefault()).toList(), OrderTaxRow::orderId);
-    Map<Long, List<OrderItemTaxRow>> items =
-        mixed.isEmpty()
-            ? Map.of()
-            : queries.ofOrders(Table.ORDER_ITEM_TAXES, mixed).stream()
-                .collect(Collectors.groupingBy(OrderItemTaxRow::orderId));
-    Map<Long, TaxRows> all = new HashMap<>();
-    rates.stream()
-        .collect(Collectors.groupingBy(OrderTaxRow::orderId))
-        .forEach((id, rows) -> all.put(id, new TaxRows(rows, items.getOrDefault(id, List.of()))));
-    return all;
+  /** Returns null if the order has no rates. */
+  public static @Nullable TaxRows of(LoadedOrder order) {
+    List<OrderTaxRow> rates = order.get(Table.ORDER_TAXES);
+    return rates.isEmpty() ? null : new TaxRows(rates, order.get(Table.ORDER_ITEM_TAXES));
   }
 
   /** Inserts the rows of a new order. A rate has a row even while a coupon makes its items free. */
@@ -101,7 +85,7 @@ public record TaxRows(List<OrderTaxRow> rates, List<OrderItemTaxRow> items) {
    * Returns the tax of the order and of these credit notes. Uses only values of these rows that
    * never change, so they may be older or newer than the order.
    */
-  public OrderTax decode(OrderRow order, Goods goods, List<CreditNote> notes) {
+  public OrderTax decode(OrderRow order, Goods goods, List<NoteAmounts> notes) {
     OrderTaxRow standard = rates.stream().filter(OrderTaxRow::isDefault).findAny().orElseThrow();
     BigDecimal percent = percent(standard.percentMicros());
     TaxRates all =

@@ -128,7 +128,7 @@ public record Goods(List<Line> lines, List<Exchange> exchanges, @Nullable Instan
   }
 
   /** Follows a replacement's exchanges backwards. Their times may come from clocks that differ. */
-  Line orderedLineOf(Line line) {
+  public Line orderedLineOf(Line line) {
     Line ordered = line;
     for (int hops = 0; hops < exchanges.size(); hops++) { // corrupt rows can form a cycle
       int index = indexOfExchange(exchanges, ordered.id());

@@ -41,7 +41,7 @@ public final class HeldTax {
    * @param fee the cart's fee, without any added tax
    * @param notes all credit notes, oldest first
    */
-  public static OrderTax of(Goods goods, long fee, TaxRates rates, List<CreditNote> notes) {
+  public static OrderTax of(Goods goods, long fee, TaxRates rates, List<NoteAmounts> notes) {
     var tax = new HeldTax(goods, ofOrder(goods, fee, rates));
     Map<Long, TaxBreakdown> refunds = new LinkedHashMap<>();
     notes.forEach(note -> refunds.put(note.id(), tax.refund(note)));
@@ -70,7 +70,7 @@ public final class HeldTax {
     return TaxBreakdown.of(cart.pricesIncludeTax(), lines, cart.fee(), List.of());
   }
 
-  private TaxBreakdown refund(CreditNote note) {
+  private TaxBreakdown refund(NoteAmounts note) {
     long left = note.amount();
     List<TaxedAmount> lines = new ArrayList<>();
     for (ReturnedLine line : note.lines()) {

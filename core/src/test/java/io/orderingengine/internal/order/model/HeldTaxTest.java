@@ -37,15 +37,15 @@ class HeldTaxTest {
                   TestOrder.line(MUG, 3, price.lines().get(0)),
                   TestOrder.line(BOWL, 3, price.lines().get(1)))
               .paidByCard();
-      List<CreditNote> notes = refundAtRandom(order, random, most);
-      notes.add(CreditNote.ofCancellation(order.facts(), price.fee()));
+      List<NoteAmounts> notes = refundAtRandom(order, random, most);
+      notes.add(NoteAmounts.ofCancellation(order.facts(), price.fee()));
 
       OrderTax tax = HeldTax.of(order.facts().goods(), fee, rates, notes);
 
       assertThat(tax.order()).as("seed %s", seed).isEqualTo(price.tax());
       assertThat(tax.order().gross().amount()).as("seed %s", seed).isEqualTo(price.payment());
       List<TaxedAmount> parts = new ArrayList<>();
-      for (CreditNote note : notes) {
+      for (NoteAmounts note : notes) {
         TaxBreakdown refund = tax.refunds().get(note.id());
         assertThat(refund.gross().amount()).as("seed %s", seed).isEqualTo(note.amount());
         parts.addAll(refund.rates());
@@ -57,8 +57,8 @@ class HeldTaxTest {
     }
   }
 
-  private static List<CreditNote> refundAtRandom(TestOrder order, Random random, int most) {
-    List<CreditNote> notes = new ArrayList<>();
+  private static List<NoteAmounts> refundAtRandom(TestOrder order, Random random, int most) {
+    List<NoteAmounts> notes = new ArrayList<>();
     for (long id = 100; id < 106; id++) {
       Money amount = Money.of(1 + random.nextLong(most));
       ReturnedItem item = ReturnedItem.toStock(random.nextBoolean() ? MUG : BOWL, 1);
@@ -71,7 +71,7 @@ class HeldTaxTest {
       long before = order.facts().money().refunded();
       if (order.attempt(verb) == null) {
         notes.add(
-            new CreditNote(
+            new NoteAmounts(
                 id, order.facts().money().refunded() - before, 0, order.refundLines(), 0));
       }
     }

@@ -9,11 +9,11 @@ import java.util.List;
  * @param amount what is granted, which can differ from the sum of the lines and the fee
  * @param deducted the part of the amount that lowered the amount due of an unpaid order
  */
-public record CreditNote(long id, long amount, long deducted, List<ReturnedLine> lines, long fee) {
+public record NoteAmounts(long id, long amount, long deducted, List<ReturnedLine> lines, long fee) {
   /** Returns the note of a cancellation, which takes back all that refunds have left. */
-  public static CreditNote ofCancellation(OrderFacts order, long fee) {
+  public static NoteAmounts ofCancellation(OrderFacts order, long fee) {
     long amount = order.pricing().price() - order.money().refunded();
-    return new CreditNote(order.id().value(), amount, 0, ValueSplit.remaining(order.goods()), fee);
+    return new NoteAmounts(order.id().value(), amount, 0, ValueSplit.remaining(order.goods()), fee);
   }
 
   /** Returns the sum of the lines and the fee. */

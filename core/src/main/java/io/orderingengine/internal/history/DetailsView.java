@@ -1,0 +1,116 @@
+package io.orderingengine.internal.history;
+
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.MetadataRows;
+import io.orderingengine.internal.order.mapper.OrderConverter;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
+import io.orderingengine.internal.order.model.Goods;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.CreditNoteLine;
+import io.orderingengine.order.Exchange;
+import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderLine;
+import io.orderingengine.order.OrderTax;
+import io.orderingengine.order.RefundLine;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.order.TaxedAmount;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Derives an order's {@link OrderDetails} from its rows. */
+public enum DetailsView {
+  FOR_CUSTOMER,
+  FOR_SHOP;
+
+  public OrderSelection selection() {
+    OrderParts common =
+        OrderParts.TAX.and(OrderPart.METADATA, OrderPart.SHIPMENTS, OrderPart.SUCCESSOR);
+    OrderParts parts = this == FOR_SHOP ? common.and(OrderPart.REASONS) : common;
+    return CreditNotes.FOR_ITEMIZED.and(parts).expecting(parts);
+  }
+
+  public OrderDetails of(LoadedOrder loaded, Order order) {
+    var notes = new CreditNotes(loaded);
+    OrderTax tax = notes.tax();
+    TaxBreakdown sale = tax == null ? null : tax.order();
+    return new OrderDetails(
+        order,
+        lines(order, notes.order().facts().goods(), sale),
+        new MetadataRows(loaded.id(), loaded.get(Table.ORDER_METADATA)).decode().entries(),
+        loaded.shipments(),
+        loaded.exchanges(),
+        sale,
+        notes.itemized().stream()
+            .map(refund -> note(refund, tax == null ? null : tax.refunds().get(refund.id())))
+            .toList(),
+        loaded.successor(),
+        this == FOR_SHOP ? OrderConverter.reasons(loaded.get(Table.ORDER_REASONS)) : List.of());
+  }
+
+  private static List<OrderLine> lines(Order order, Goods goods, @Nullable TaxBreakdown tax) {
+    List<OrderLine> lines = new ArrayList<>();
+    for (int i = 0; i < order.items().size(); i++) {
+      OrderItem item = order.items().get(i);
+      long exchanged =
+          goods.exchanges().stream()
+              .filter(each -> each.returnedItemId() == item.id())
+              .mapToLong(Exchange::quantity)
+              .sum();
+      if (exchanged < item.quantity()) {
+        Money unitPrice = Money.of(goods.orderedLineOf(goods.lines().get(i)).price().perUnit());
+        lines.add(
+            new OrderLine(
+                item.id(),
+                item.optionId(),
+                item.name(),
+                item.quantity() - exchanged,
+                unitPrice,
+                tax == null ? null : tax.lines().get(i).percent()));
+      }
+    }
+    return lines;
+  }
+
+  private static CreditNote note(ItemizedRefund refund, @Nullable TaxBreakdown tax) {
+    List<CreditNoteLine> lines = new ArrayList<>();
+    for (RefundLine line : refund.lines()) {
+      lines.add(
+          new CreditNoteLine(
+              CreditNoteLine.Type.RETURN,
+              line.itemId(),
+              line.name(),
+              line.quantity(),
+              line.amount(),
+              line.charge(),
+              line.withheld(),
+              tax == null ? null : tax.lines().get(lines.size())));
+    }
+    if (refund.fee().isPositive()) {
+      lines.add(withoutItem(CreditNoteLine.Type.FEE, refund.fee(), tax == null ? null : tax.fee()));
+    }
+    if (refund.unallocated().amount() != 0) {
+      lines.add(withoutItem(CreditNoteLine.Type.ADJUSTMENT, refund.unallocated(), null));
+    }
+    return new CreditNote(
+        refund.id(),
+        refund.cancellation(),
+        refund.createdAt(),
+        refund.amount(),
+        refund.deducted(),
+        lines,
+        tax);
+  }
+
+  private static CreditNoteLine withoutItem(
+      CreditNoteLine.Type type, Money amount, @Nullable TaxedAmount tax) {
+    return new CreditNoteLine(type, null, null, 0, amount, Money.ZERO, Money.ZERO, tax);
+  }
+}

@@ -1,0 +1,89 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.order.Exchange;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.Table;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The selected rows of one order. Immutable once the {@link OrderLoader} has returned it. */
+public final class LoadedOrder {
+  private final OrderRows rows;
+  private final Map<Table<?>, List<? extends Row>> tables = new HashMap<>();
+  final OrderSelection selection;
+  final OrderParts parts;
+
+  LoadedOrder(OrderRows rows, OrderSelection selection) {
+    this.rows = rows;
+    this.selection = selection;
+    parts = selection.parts().apply(rows);
+  }
+
+  void add(Table<?> table, List<? extends Row> more) {
+    tables.merge(
+        table,
+        more,
+        (first, second) -> Stream.<Row>concat(first.stream(), second.stream()).toList());
+  }
+
+  public long id() {
+    return rows.order().id();
+  }
+
+  public OrderRow row() {
+    return rows.order();
+  }
+
+  public OrderRows rows() {
+    return rows;
+  }
+
+  /** Returns whether the table was read for this order. */
+  public boolean has(Table<?> table) {
+    return tables.containsKey(table);
+  }
+
+  /** Returns the order's rows in a table, or no rows if it was not read. */
+  @SuppressWarnings("unchecked") // each table is mapped to its own rows
+  public <R extends Row> List<R> get(Table<R> table) {
+    return (List<R>) tables.getOrDefault(table, List.of());
+  }
+
+  /** Returns the exchanges, oldest first. */
+  public List<Exchange> exchanges() {
+    return has(Table.ITEM_EXCHANGES)
+        ? ExchangeEncoding.decode(rows, get(Table.ITEM_EXCHANGES))
+        : List.of();
+  }
+
+  public List<Shipment> shipments() {
+    return OrderConverter.shipments(rows.shipmentItems(id -> get(Table.SHIPMENT_ITEMS)));
+  }
+
+  /** Returns the payments that are still open, oldest first. */
+  public List<OpenPaymentRow> openPayments() {
+    return has(Table.OPEN_PAYMENTS)
+        ? get(Table.OPEN_PAYMENTS).stream()
+            .filter(row -> row.checkAt() != null)
+            .sorted(Comparator.comparing(OpenPaymentRow::createdAt))
+            .toList()
+        : List.of();
+  }
+
+  public @Nullable OrderId successor() {
+    return get(Table.ORDER_REPLACEMENTS).stream()
+        .filter(link -> link.replacedOrderId() == id())
+        .map(link -> OrderId.of(link.orderId()))
+        .findAny()
+        .orElse(null);
+  }
+}

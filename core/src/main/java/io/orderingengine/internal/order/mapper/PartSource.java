@@ -1,0 +1,150 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.OptionalTables;
+import io.orderingengine.spi.OrderFactRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderSnapshot;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the rows of an {@link OrderPart} come from.
+ *
+ * @param orderId returns a row's order; null unless an {@link OrderSnapshot} can hold the rows
+ * @param query reads the rows if no snapshot holds them
+ */
+record PartSource(Table<? extends Row> table, @Nullable Function<Row, Long> orderId, Query query) {
+  /** A balance entry may be dated this much earlier than its order, because clocks differ. */
+  private static final Duration CLOCK_SKEW = Duration.ofDays(1);
+
+  /** A query for several orders. */
+  interface Query {
+    /** Returns a function that selects the rows of one order, or null to leave the part unread. */
+    @Nullable Function<LoadedOrder, List<? extends Row>> read(
+        List<LoadedOrder> orders, StoreQueries queries);
+  }
+
+  static <R extends Row> PartSource byOrder(
+      Table<R> table, Function<R, Long> orderId, BiFunction<StoreQueries, RowIds, List<R>> query) {
+    return new PartSource(
+        table,
+        row -> orderId.apply(table.rowType().cast(row)),
+        (orders, queries) ->
+            index(query.apply(queries, RowIds.of(orders, LoadedOrder::id)), orderId, OrderRow::id));
+  }
+
+  /** Returns a source that has no rows if the store lacks the table. */
+  static <R extends Row> PartSource optional(
+      Table<R> table, Function<R, Long> orderId, BiFunction<StoreQueries, RowIds, List<R>> query) {
+    return byOrder(
+        table,
+        orderId,
+        (queries, ids) -> OptionalTables.read(table, queries, () -> query.apply(queries, ids)));
+  }
+
+  static <R extends OrderFactRow> PartSource facts(Table<R> table) {
+    return optional(table, OrderFactRow::orderId, (queries, ids) -> queries.ofOrders(table, ids));
+  }
+
+  static <R extends OrderFactRow> PartSource required(Table<R> table) {
+    return byOrder(table, OrderFactRow::orderId, (queries, ids) -> queries.ofOrders(table, ids));
+  }
+
+  /**
+   * Returns a source that stays unread if the store lacks the table, so that no command writes it.
+   */
+  static <R extends OrderFactRow> PartSource ifPresent(Table<R> table) {
+    return new PartSource(
+        table,
+        null,
+        (orders, queries) ->
+            OptionalTables.exists(table, queries)
+                ? required(table).query.read(orders, queries)
+                : null);
+  }
+
+  static <R extends Row> PartSource byKey(
+      Table<R> table, ToLongFunction<OrderRow> ofOrder, Function<R, Long> ofRow) {
+    return new PartSource(
+        table,
+        null,
+        (orders, queries) -> {
+          RowIds keys = RowIds.of(orders, order -> ofOrder.applyAsLong(order.row()));
+          return index(OptionalTables.findByKeys(table, keys, queries), ofRow, ofOrder);
+        });
+  }
+
+  /** Returns the payments of any order whose ids an order shares; see {@link StoredLedger}. */
+  static PartSource sharedPayments() {
+    return new PartSource(
+        Table.OUTSIDE_PAYMENTS,
+        null,
+        (orders, queries) ->
+            order ->
+                StoredLedger.unsuffixedIds(order).stream()
+                    .flatMap(id -> Stream.ofNullable(queries.find(Table.OUTSIDE_PAYMENTS.key(id))))
+                    .filter(payment -> payment.orderId() != order.id())
+                    .toList());
+  }
+
+  /** A store may return entries from other times, but all stores must give the same history. */
+  static PartSource balanceEntries() {
+    return new PartSource(
+        Table.BALANCE_HISTORIES,
+        null,
+        (orders, queries) -> {
+          List<BalanceHistoryRow> all =
+              queries.balanceEntriesOf(
+                  orders.stream().map(LoadedOrder::row).toList(), PartSource::earliestEntry);
+          return order ->
+              all.stream()
+                  .filter(row -> Objects.equals(row.orderId(), order.id()))
+                  .filter(row -> !row.createdAt().isBefore(earliestEntry(order.row())))
+                  .filter(row -> !row.createdAt().isAfter(order.row().modifiedAt()))
+                  .distinct()
+                  .toList();
+        });
+  }
+
+  private static Instant earliestEntry(OrderRow order) {
+    return Collections.max(List.of(Instant.EPOCH, order.createdAt().minus(CLOCK_SKEW)));
+  }
+
+  static <R> BiFunction<StoreQueries, RowIds, List<R>> each(
+      BiFunction<StoreQueries, Long, List<R>> query) {
+    return (queries, ids) ->
+        LongStream.of(ids.toArray())
+            .boxed()
+            .flatMap(id -> query.apply(queries, id).stream())
+            .toList();
+  }
+
+  /** Returns a function that selects an order's rows, or null if the snapshot lacks the table. */
+  @Nullable Function<LoadedOrder, List<? extends Row>> in(OrderSnapshot snapshot) {
+    List<? extends Row> rows = snapshot.rows().get(table);
+    return rows == null || orderId == null ? null : index(rows, orderId, OrderRow::id);
+  }
+
+  private static <R extends Row> Function<LoadedOrder, List<? extends Row>> index(
+      List<R> rows, Function<? super R, Long> ofRow, ToLongFunction<OrderRow> ofOrder) {
+    Map<Long, List<R>> byKey =
+        rows.isEmpty() ? Map.of() : rows.stream().collect(Collectors.groupingBy(ofRow));
+    return order -> byKey.getOrDefault(ofOrder.applyAsLong(order.row()), List.of());
+  }
+}

@@ -1,0 +1,123 @@
+package io.orderingengine.order;
+
+import io.orderingengine.support.Require;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything that an order's page, email or invoice shows, as of one moment; see {@link
+ * Orders#details(OrderId)}. Immutable.
+ */
+public final class OrderDetails {
+  private final Order order;
+  private final List<OrderLine> lines;
+  private final Map<String, String> metadata;
+  private final List<Shipment> shipments;
+  private final List<Exchange> exchanges;
+  private final @Nullable TaxBreakdown tax;
+  private final List<CreditNote> creditNotes;
+  private final @Nullable OrderId successor;
+  private final List<OrderReason> reasons;
+
+  /** Creates an instance with immutable copies of the collections. */
+  public OrderDetails(
+      Order order,
+      List<OrderLine> lines,
+      Map<String, String> metadata,
+      List<Shipment> shipments,
+      List<Exchange> exchanges,
+      @Nullable TaxBreakdown tax,
+      List<CreditNote> creditNotes,
+      @Nullable OrderId successor,
+      List<OrderReason> reasons) {
+    this.order = Require.present("order", order);
+    this.lines = List.copyOf(lines);
+    this.metadata = Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
+    this.shipments = List.copyOf(shipments);
+    this.exchanges = List.copyOf(exchanges);
+    this.tax = tax;
+    this.creditNotes = List.copyOf(creditNotes);
+    this.successor = successor;
+    this.reasons = List.copyOf(reasons);
+  }
+
+  /** Returns the order. */
+  public Order order() {
+    return order;
+  }
+
+  /**
+   * Returns the items as the customer has them after all exchanges. Their prices add up to the
+   * {@linkplain Order#totalAmount total of the goods}.
+   */
+  public List<OrderLine> lines() {
+    return lines;
+  }
+
+  /** Returns the order's {@linkplain Orders#metadata(OrderId) metadata}. */
+  public Map<String, String> metadata() {
+    return metadata;
+  }
+
+  /** Returns the shipments, oldest first, including those that were voided. */
+  public List<Shipment> shipments() {
+    return shipments;
+  }
+
+  /** Returns the exchanges, oldest first. */
+  public List<Exchange> exchanges() {
+    return exchanges;
+  }
+
+  /**
+   * Returns the tax of the order's price, which refunds do not change, or null if its cart had no
+   * rates.
+   */
+  public @Nullable TaxBreakdown tax() {
+    return tax;
+  }
+
+  /** Returns a credit note for each of the {@linkplain Orders#refunds refunds}, oldest first. */
+  public List<CreditNote> creditNotes() {
+    return creditNotes;
+  }
+
+  /** Returns the order that has {@linkplain Checkout#replacing replaced} this one, or null. */
+  public @Nullable OrderId successor() {
+    return successor;
+  }
+
+  /**
+   * Returns the shop's internal {@linkplain Orders#reasons reasons}. Empty in a {@linkplain
+   * UserOrders user's view}.
+   */
+  public List<OrderReason> reasons() {
+    return reasons;
+  }
+
+  /** Omits the metadata and the reasons, which may hold personal data. */
+  @Override
+  public String toString() {
+    return "OrderDetails[order=%s, shipments=%s, creditNotes=%s]"
+        .formatted(order, shipments, creditNotes);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof OrderDetails that && components().equals(that.components());
+  }
+
+  @Override
+  public int hashCode() {
+    return components().hashCode();
+  }
+
+  private List<?> components() {
+    return Arrays.asList(
+        order, lines, metadata, shipments, exchanges, tax, creditNotes, successor, reasons);
+  }
+}

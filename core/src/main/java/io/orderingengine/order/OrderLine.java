@@ -1,0 +1,25 @@
+package io.orderingengine.order;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.value.Money;
+import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An order item as the customer has it after all exchanges; see {@link OrderDetails#lines}.
+ * Immutable.
+ *
+ * @param itemId the {@linkplain OrderItem#id order item}
+ * @param optionId the item's option
+ * @param name the item's {@linkplain OrderItem#name name}, or null
+ * @param quantity the units that were not exchanged, including those that were refunded
+ * @param unitPrice the price before discounts. A replacement has that of the units that it replaced
+ * @param taxPercent the tax rate, or null if the order has no rates
+ */
+public record OrderLine(
+    long itemId,
+    ProductOptionId optionId,
+    @Nullable String name,
+    long quantity,
+    Money unitPrice,
+    @Nullable BigDecimal taxPercent) {}
