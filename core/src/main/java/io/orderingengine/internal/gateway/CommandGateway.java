@@ -68,9 +68,7 @@ public final class CommandGateway {
   private final OrderLookupBatcher lookups = new OrderLookupBatcher();
   private final OrderLookupBatcher pages = new OrderLookupBatcher();
 
-  /**
-   * Whether the last shared lookup found a provider payment, so that the next one probably will.
-   */
+  /** Whether the last shared lookup needed the ledger, so that the next one probably will. */
   private volatile boolean expectsCardOrder;
 
   private final Set<Table<?>> knownTables = ConcurrentHashMap.newKeySet();
@@ -140,7 +138,7 @@ public final class CommandGateway {
     OrderParts likely = expectsCardOrder ? PrefetchedOrder.OF_CARD_ORDER : OrderParts.NONE;
     LoadedOrder order =
         lookups.load(orderId, selection.expecting(likely), timeout.dividedBy(2), queries);
-    expectsCardOrder = order != null && PrefetchedOrder.hasProviderPayments(order.rows());
+    expectsCardOrder = order != null && order.has(Table.OUTSIDE_PAYMENTS);
     return order;
   }
 

@@ -86,7 +86,7 @@ public record PrefetchedOrder(
         TaxRows.of(order));
   }
 
-  public static boolean hasProviderPayments(OrderRows rows) {
+  private static boolean hasProviderPayments(OrderRows rows) {
     return rows.order().outsideAmount() != null || rows.payment().reference() != null;
   }
 

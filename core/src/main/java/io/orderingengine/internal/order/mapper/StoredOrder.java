@@ -27,16 +27,21 @@ public record StoredOrder(OrderRows rows, OrderFacts facts) {
 
   /** Completes the orders that a search has found. */
   public static List<StoredOrder> read(List<OrderRows> orders, StoreQueries queries) {
-    return OrderLoader.complete(orders, SELECTION, queries).stream().map(StoredOrder::of).toList();
+    List<StoredOrder> plain = orders.stream().map(StoredOrder::ofNew).toList();
+    return plain.stream().anyMatch(StoredOrder::needsMoreRows)
+        ? OrderLoader.complete(orders, SELECTION, queries).stream().map(StoredOrder::of).toList()
+        : plain;
   }
 
   private static OrderParts parts(OrderRows rows) {
-    boolean hasEndedOrPaid =
-        rows.payment().paidAt() != null || rows.order().status() != OrderStatus.PLACED;
-    return (hasEndedOrPaid && new OrderOutline(rows).shortfall() > 0)
-            || ExchangeEncoding.arePossible(rows)
+    return ofNew(rows).needsMoreRows()
         ? OrderParts.LEDGER.and(OrderPart.EXCHANGES)
         : OrderParts.NONE;
+  }
+
+  private boolean needsMoreRows() {
+    boolean hasEndedOrPaid = facts.lifecycle().wasPaid() || facts.status() == OrderStatus.CANCELLED;
+    return (hasEndedOrPaid && facts.money().shortfall() > 0) || ExchangeEncoding.arePossible(rows);
   }
 
   public long id() {
