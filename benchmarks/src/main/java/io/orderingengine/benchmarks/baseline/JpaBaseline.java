@@ -7,6 +7,7 @@ import io.orderingengine.benchmarks.baseline.JpaEntities.CommandKey;
 import io.orderingengine.benchmarks.baseline.JpaEntities.CommandKeyId;
 import io.orderingengine.benchmarks.baseline.JpaEntities.Coupon;
 import io.orderingengine.benchmarks.baseline.JpaEntities.IssuedCoupon;
+import io.orderingengine.benchmarks.baseline.JpaEntities.OpenPayment;
 import io.orderingengine.benchmarks.baseline.JpaEntities.Order;
 import io.orderingengine.benchmarks.baseline.JpaEntities.OrderItem;
 import io.orderingengine.benchmarks.baseline.JpaEntities.Payment;
@@ -14,6 +15,7 @@ import io.orderingengine.benchmarks.baseline.JpaEntities.ProductDetails;
 import io.orderingengine.benchmarks.baseline.JpaEntities.Shipment;
 import io.orderingengine.benchmarks.shop.BusinessRuleException;
 import io.orderingengine.benchmarks.shop.Cart;
+import io.orderingengine.benchmarks.shop.OrderPage;
 import io.orderingengine.benchmarks.shop.SimulatedApplicationTransaction;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -50,6 +52,9 @@ public final class JpaBaseline extends RetryingBaseline {
 
   private static final String ITEMS =
       "FROM ordering_order_item i WHERE i.orderId = :id ORDER BY i.productDetailId";
+
+  private static final String OPEN_PAYMENT =
+      "FROM ordering_open_payment p WHERE p.reference = :reference";
 
   static {
     // Route Hibernate's log through SLF4J, to keep it off the terminal.
@@ -104,19 +109,70 @@ public final class JpaBaseline extends RetryingBaseline {
 
   @Override
   public long placeAndPay(Cart cart) {
-    PricedOrder placed =
-        factory.callInTransaction(
-            entities -> place(entities, cart, cart.digest(), /* usesBalance= */ false));
+    PricedOrder placed = placeUnpaid(cart);
+    factory.runInTransaction(entities -> pay(entities, placed));
+    return placed.id;
+  }
+
+  @Override
+  public long placeOpenAndPay(Cart cart) {
+    PricedOrder placed = placeUnpaid(cart);
+    String reference = "card-" + placed.id;
+    factory.runInTransaction(
+        entities ->
+            entities.persist(
+                JpaEntities.openPayment(entities.find(Order.class, placed.id), reference)));
     factory.runInTransaction(
         entities -> {
-          Order order = changeStatus(entities, placed.id, "PLACED", "PAID");
-          BusinessRuleException.unless(order.paymentAmount == placed.paid, "the amount differs");
-          Payment payment = changePayment(entities, order, "PAID");
-          payment.paidAt = order.modifiedAt;
-          payment.reference = "card-" + order.id;
-          entities.persist(JpaEntities.providerPayment(payment));
+          OpenPayment open =
+              entities
+                  .createQuery(OPEN_PAYMENT, OpenPayment.class)
+                  .setParameter("reference", reference)
+                  .getSingleResult();
+          pay(entities, placed);
+          open.checkAt = null;
+          open.modifiedAt = Instant.now();
         });
     return placed.id;
+  }
+
+  private PricedOrder placeUnpaid(Cart cart) {
+    return factory.callInTransaction(
+        entities -> place(entities, cart, cart.digest(), /* usesBalance= */ false));
+  }
+
+  private static void pay(EntityManager entities, PricedOrder placed) {
+    Order order = changeStatus(entities, placed.id, "PLACED", "PAID");
+    BusinessRuleException.unless(order.paymentAmount == placed.paid, "the amount differs");
+    Payment payment = changePayment(entities, order, "PAID");
+    payment.paidAt = order.modifiedAt;
+    payment.reference = "card-" + order.id;
+    entities.persist(JpaEntities.providerPayment(payment));
+  }
+
+  @Override
+  public OrderPage orderPage(long user, long order) {
+    return factory.callInTransaction(entities -> JpaOrderPage.read(entities, user, order));
+  }
+
+  @Override
+  public void ship(long id, String trackingNumber) {
+    factory.runInTransaction(
+        entities -> {
+          Order order = entities.find(Order.class, id, PESSIMISTIC_WRITE);
+          BusinessRuleException.unless(
+              order.status.equals("PAID") && order.shippedAt == null,
+              "the order cannot be shipped");
+          List<OrderItem> items = items(entities, order);
+          order.version++;
+          order.modifiedAt = Instant.now();
+          order.shippedAt = order.modifiedAt;
+          for (OrderItem item : items) {
+            item.shipped = item.quantity;
+            item.modifiedAt = order.modifiedAt;
+          }
+          JpaEntities.parcel(order, items, trackingNumber).forEach(entities::persist);
+        });
   }
 
   @Override
@@ -209,9 +265,15 @@ public final class JpaBaseline extends RetryingBaseline {
     return payment;
   }
 
+  private static List<OrderItem> items(EntityManager entities, Order order) {
+    return entities
+        .createQuery(ITEMS, OrderItem.class)
+        .setParameter("id", order.id)
+        .getResultList();
+  }
+
   private static void restock(EntityManager entities, Order order) {
-    List<OrderItem> items =
-        entities.createQuery(ITEMS, OrderItem.class).setParameter("id", order.id).getResultList();
+    List<OrderItem> items = items(entities, order);
     List<ProductDetails> skus =
         flushAndLock(entities, items.stream().map(item -> item.productDetailId).toList());
     for (int i = 0; i < skus.size(); i++) {

@@ -51,14 +51,48 @@ final class JpaEntities {
     history.issuedCouponId = from.cart.coupon();
     history.amount = -from.paid;
 
-    var key = new CommandKey();
-    key.id = new CommandKeyId(user, "order", from.cart.key());
-    key.content = digest;
-    key.resultId = from.id;
-    key.createdAt = from.time;
+    CommandKey key = key(new CommandKeyId(user, "order", from.cart.key()), digest, order);
     return isPaid
         ? List.of(order, payment, history, event(order), key)
         : List.of(order, payment, event(order), key);
+  }
+
+  private static CommandKey key(CommandKeyId id, String content, Order order) {
+    var key = new CommandKey();
+    key.id = id;
+    key.content = content;
+    key.resultId = order.id;
+    key.createdAt = order.modifiedAt;
+    return key;
+  }
+
+  static OpenPayment openPayment(Order order, String reference) {
+    var open = newRow(new OpenPayment(), order.id, Instant.now());
+    open.orderId = order.id;
+    open.reference = reference;
+    open.checkAt = order.expiresAt;
+    open.modifiedAt = open.createdAt;
+    return open;
+  }
+
+  /** Returns the entities for a parcel with all items, its event and its idempotency key. */
+  static List<Object> parcel(Order order, List<OrderItem> items, String trackingNumber) {
+    List<Object> rows = new ArrayList<>();
+    for (OrderItem item : items) {
+      var shipped = newRow(new ShipmentItem(), item.id, order.modifiedAt);
+      shipped.shipmentId = order.id;
+      shipped.orderId = order.id;
+      shipped.orderItemId = item.id;
+      shipped.productDetailId = item.productDetailId;
+      shipped.quantity = item.quantity;
+      shipped.reference = trackingNumber;
+      rows.add(shipped);
+    }
+    Event event = event(order);
+    event.type = "ORDER_SHIPPED";
+    rows.add(event);
+    rows.add(key(new CommandKeyId(order.id, "ship", trackingNumber), trackingNumber, order));
+    return rows;
   }
 
   static OrderAddress address(long order, Address from) {
@@ -216,6 +250,9 @@ final class JpaEntities {
     long paymentAmount;
     long version = 1;
     Instant modifiedAt;
+
+    @Column(insertable = false)
+    @Nullable Instant shippedAt;
   }
 
   @Entity(name = "ordering_order_item")
@@ -226,6 +263,33 @@ final class JpaEntities {
     long quantity;
     long discountShare;
     Instant modifiedAt;
+
+    @Column(insertable = false)
+    @Nullable Long shipped;
+  }
+
+  @Entity(name = "ordering_shipment_item")
+  static class ShipmentItem extends Row {
+    long shipmentId;
+    long orderId;
+    long orderItemId;
+    long productDetailId;
+    long quantity;
+    String reference;
+  }
+
+  @Entity(name = "ordering_open_payment")
+  static class OpenPayment extends Row {
+    long orderId;
+    String reference;
+    @Nullable Instant checkAt;
+    Instant modifiedAt;
+  }
+
+  @Entity(name = "ordering_refund")
+  static class Refund extends Row {
+    long orderId;
+    long amount;
   }
 
   @Entity(name = "ordering_payment")

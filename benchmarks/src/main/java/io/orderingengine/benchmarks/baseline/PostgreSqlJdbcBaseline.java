@@ -2,6 +2,7 @@ package io.orderingengine.benchmarks.baseline;
 
 import io.orderingengine.benchmarks.shop.BusinessRuleException;
 import io.orderingengine.benchmarks.shop.Cart;
+import io.orderingengine.benchmarks.shop.OrderPage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -135,6 +136,35 @@ public final class PostgreSqlJdbcBaseline extends JdbcBaseline {
       INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at)
       SELECT id + 1, id % 13, 'ORDER_PAID', id, user_id, payment_amount, version, now() FROM o""";
 
+  private static final String OPEN_PAYMENT =
+      """
+      INSERT INTO ordering_open_payment (id, order_id, reference, check_at, created_at, modified_at)
+      SELECT id, id, ?, expires_at, now(), now() FROM ordering_order WHERE id = ?""";
+
+  private static final String PAY_AND_CLOSE =
+      PAY
+          + "; UPDATE ordering_open_payment SET check_at = NULL, modified_at = now() WHERE reference = ?";
+
+  private static final String SHIP =
+      """
+      WITH o AS (
+        UPDATE ordering_order SET shipped_at = now(), version = version + 1, modified_at = now()
+        WHERE id = ? AND status = 'PAID' AND shipped_at IS NULL
+        RETURNING id, user_id, payment_amount, version, CAST(? AS VARCHAR) AS tracking),
+      i AS (
+        UPDATE ordering_order_item SET shipped = quantity, modified_at = now()
+        WHERE order_id = (SELECT id FROM o) RETURNING id, product_detail_id, quantity),
+      s AS (
+        INSERT INTO ordering_shipment_item (id, shipment_id, order_id, order_item_id,
+          product_detail_id, quantity, reference, created_at)
+        SELECT i.id, o.id, o.id, i.id, product_detail_id, quantity, tracking, now() FROM o, i),
+      k AS (
+        INSERT INTO ordering_command_key (scope, command, idempotency_key, content, result_id,
+          created_at)
+        SELECT id, 'ship', tracking, tracking, id, now() FROM o)
+      INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at)
+      SELECT id + 2, id % 13, 'ORDER_SHIPPED', id, user_id, payment_amount, version, now() FROM o""";
+
   /**
    * The SQL that cancels an order. It locks rows in the same sequence as a checkout: first the
    * balance, then the coupon, then the stock.
@@ -235,13 +265,38 @@ public final class PostgreSqlJdbcBaseline extends JdbcBaseline {
 
   @Override
   public long placeAndPay(Cart cart) throws SQLException {
-    PricedOrder order;
-    try (Connection connection = pool.getConnection()) {
-      order = read(connection, cart);
-      write(connection, PLACE, order, cart.digest());
-    }
+    PricedOrder order = placeUnpaid(cart);
     change(PAY, order.id, order.paid, "card-" + order.id);
     return order.id;
+  }
+
+  @Override
+  public long placeOpenAndPay(Cart cart) throws SQLException {
+    PricedOrder order = placeUnpaid(cart);
+    String reference = "card-" + order.id;
+    change(OPEN_PAYMENT, reference, order.id);
+    change(PAY_AND_CLOSE, order.id, order.paid, reference, reference);
+    return order.id;
+  }
+
+  private PricedOrder placeUnpaid(Cart cart) throws SQLException {
+    try (Connection connection = pool.getConnection()) {
+      PricedOrder order = read(connection, cart);
+      write(connection, PLACE, order, cart.digest());
+      return order;
+    }
+  }
+
+  @Override
+  public OrderPage orderPage(long user, long order) throws SQLException {
+    try (Connection connection = pool.getConnection()) {
+      return PostgreSqlOrderPage.read(connection, user, order);
+    }
+  }
+
+  @Override
+  public void ship(long order, String trackingNumber) throws SQLException {
+    change(SHIP, order, trackingNumber);
   }
 
   @Override

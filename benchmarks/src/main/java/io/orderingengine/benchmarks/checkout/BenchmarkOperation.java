@@ -8,6 +8,9 @@ public enum BenchmarkOperation {
   /** An order that is placed, and then paid through a provider. */
   CARD_ORDER,
 
+  /** A whole card purchase: place, open the payment, record it, read the page, and ship. */
+  PURCHASE,
+
   /** A checkout followed by its cancellation. */
   CANCELLATION,
 

@@ -6,6 +6,7 @@ import io.orderingengine.benchmarks.database.StoreKind;
 import io.orderingengine.benchmarks.shop.Cart;
 import io.orderingengine.benchmarks.shop.CartGenerator;
 import io.orderingengine.benchmarks.shop.Implementation;
+import io.orderingengine.benchmarks.shop.OrderPage;
 import io.orderingengine.benchmarks.shop.SeedData;
 import io.orderingengine.benchmarks.shop.ShopOperations;
 import io.orderingengine.benchmarks.shop.Workload;
@@ -28,8 +29,9 @@ final class BenchmarkTrial {
   private final ShopOperations operations;
   private final AtomicInteger orders = new AtomicInteger();
   private final AtomicInteger claims = new AtomicInteger();
-  private final LongAdder secondEvents = new LongAdder();
+  private final LongAdder laterEvents = new LongAdder();
   private final LongAdder applicationRows = new LongAdder();
+  private final LongAdder purchases = new LongAdder();
   private int issuedCoupons;
   private int firstComeCoupons;
   private boolean hasSoldOutSku;
@@ -97,11 +99,12 @@ final class BenchmarkTrial {
     return switch (path) {
       case CHECKOUT -> operations.checkout(nextCart());
       case CARD_ORDER -> {
-        secondEvents.increment();
+        laterEvents.increment();
         yield operations.placeAndPay(nextCart());
       }
+      case PURCHASE -> purchase(nextCart());
       case CANCELLATION -> {
-        secondEvents.increment();
+        laterEvents.increment();
         yield operations.cancel(operations.checkout(nextCart()));
       }
       case JOINED_TRANSACTION -> {
@@ -120,6 +123,18 @@ final class BenchmarkTrial {
         yield 0;
       }
     };
+  }
+
+  private long purchase(Cart cart) throws SQLException {
+    purchases.increment();
+    laterEvents.add(2);
+    long order = operations.placeOpenAndPay(cart);
+    OrderPage page = operations.orderPage(cart.user(), order);
+    if (!page.confirms(cart)) {
+      throw new IllegalStateException(page + " does not match " + cart);
+    }
+    operations.ship(order, "parcel-" + order);
+    return order;
   }
 
   Cart nextCart() {
@@ -150,7 +165,10 @@ final class BenchmarkTrial {
     }
     StoredRowVerifier.requireEqual(
         "rows of the application", applicationRows.sum(), shop.applicationRows());
-    new StoredRowVerifier(shop, carts)
-        .verify(operations, kind, orders.get(), secondEvents.sum(), claims.get());
+    var verifier = new StoredRowVerifier(shop, carts);
+    verifier.verify(operations, kind, orders.get(), laterEvents.sum(), claims.get());
+    if (purchases.sum() > 0) {
+      verifier.verifyPurchases(purchases.sum());
+    }
   }
 }

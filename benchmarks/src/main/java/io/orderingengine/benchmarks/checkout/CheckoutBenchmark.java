@@ -172,6 +172,11 @@ public class CheckoutBenchmark {
   }
 
   @Benchmark
+  public long purchase(Caller caller) throws SQLException {
+    return trial.run();
+  }
+
+  @Benchmark
   public long cancellation(Caller caller) throws SQLException {
     return trial.run();
   }

@@ -9,6 +9,7 @@ import io.orderingengine.benchmarks.shop.Implementation;
 import io.orderingengine.benchmarks.shop.SeedData;
 import io.orderingengine.benchmarks.shop.ShopOperations;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.Table;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ record StoredRowVerifier(BenchmarkStore shop, CartGenerator carts) {
    * have an address, every order must have its user's address.
    *
    * @param completed the number of orders
-   * @param changed the number of payments and cancellations
+   * @param changed the number of payments, shipments and cancellations
    * @param issued the number of issued first-come coupons
    * @throws IllegalStateException if the rows are inconsistent or a row count is wrong
    */
@@ -63,6 +64,29 @@ record StoredRowVerifier(BenchmarkStore shop, CartGenerator carts) {
     if (carts.hasAddress()) {
       requireEqual("orders with their address", completed, countOrdersWithAddress(kind));
     }
+  }
+
+  /**
+   * Verifies that each purchase has closed its open payment, and shipped with a tracking number.
+   */
+  void verifyPurchases(long purchases) {
+    long seeded = carts.rows().lastId();
+    requireEqual(
+        "closed payments",
+        purchases,
+        rows(Table.OPEN_PAYMENTS, seeded).filter(row -> row.checkAt() == null).count());
+    requireEqual(
+        "shipped orders",
+        purchases,
+        rows(Table.ORDERS, seeded).filter(row -> row.shippedAt() != null).count());
+    requireEqual(
+        "tracked parcels",
+        purchases,
+        rows(Table.SHIPMENT_ITEMS, seeded)
+            .filter(row -> row.reference() != null)
+            .mapToLong(ShipmentItemRow::orderId)
+            .distinct()
+            .count());
   }
 
   private long countOrdersWithAddress(Implementation kind) throws SQLException {

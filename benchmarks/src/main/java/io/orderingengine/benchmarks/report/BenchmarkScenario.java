@@ -64,6 +64,7 @@ record BenchmarkScenario(String name, Setup setup, Work work, int callers) {
     HOT_WITHOUT_KEYS("hot SKU, no foreign keys", BenchmarkOperation.CHECKOUT),
     SPREAD("spread", BenchmarkOperation.CHECKOUT),
     CARD("card order", BenchmarkOperation.CARD_ORDER),
+    PURCHASE("whole card purchase, hot SKU", BenchmarkOperation.PURCHASE),
     CANCEL("checkout and cancel", BenchmarkOperation.CANCELLATION),
     COUPON("first-come coupon", BenchmarkOperation.COUPON_ISSUE),
     SOLD_OUT("sold-out rejection", BenchmarkOperation.SOLD_OUT),

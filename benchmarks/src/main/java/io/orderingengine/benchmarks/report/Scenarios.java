@@ -27,6 +27,7 @@ final class Scenarios {
           new BenchmarkScenario("spread", POSTGRESQL, Work.SPREAD, 64),
           new BenchmarkScenario("single", POSTGRESQL, Work.SPREAD, 1),
           new BenchmarkScenario("card", POSTGRESQL, Work.CARD, 64),
+          new BenchmarkScenario("purchase", POSTGRESQL, Work.PURCHASE, 128),
           new BenchmarkScenario("cancel", POSTGRESQL, Work.CANCEL, 64),
           new BenchmarkScenario("coupon", POSTGRESQL, Work.COUPON, 64),
           new BenchmarkScenario("sold-out", POSTGRESQL, Work.SOLD_OUT, 64),
@@ -71,7 +72,15 @@ final class Scenarios {
   static final List<BenchmarkScenario> PUBLISHED =
       named(
           List.of(
-              "hot-1", "hot-8", "hot", "joined-hot", "mysql-hot-8", "mysql-hot", "h2", "memory"));
+              "hot-1",
+              "hot-8",
+              "hot",
+              "purchase",
+              "joined-hot",
+              "mysql-hot-8",
+              "mysql-hot",
+              "h2",
+              "memory"));
 
   private Scenarios() {}
 

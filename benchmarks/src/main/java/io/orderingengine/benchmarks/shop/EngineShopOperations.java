@@ -9,8 +9,11 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderLine;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.UserId;
@@ -69,9 +72,43 @@ public record EngineShopOperations(
 
   @Override
   public long placeAndPay(Cart cart) {
+    return pay(engine.orders().place(checkoutOf(cart), cart.key()).orElseThrow());
+  }
+
+  @Override
+  public long placeOpenAndPay(Cart cart) {
     Order order = engine.orders().place(checkoutOf(cart), cart.key()).orElseThrow();
+    return pay(engine.payments().open(order.id(), "card-" + order.id()).orElseThrow());
+  }
+
+  private long pay(Order order) {
     PaymentEvent received = PaymentEvent.received("card-" + order.id(), order.toPay());
     return engine.payments().record(order.id(), received).orElseThrow().id().value();
+  }
+
+  @Override
+  public OrderPage orderPage(long user, long order) {
+    OrderDetails details =
+        engine.orders().forUser(UserId.of(user)).details(OrderId.of(order)).orElseThrow();
+    return new OrderPage(
+        details.order().payment().status().name(),
+        details.order().paymentAmount().amount(),
+        details.lines().stream().map(EngineShopOperations::pageItem).toList(),
+        details.metadata(),
+        details.shipments().stream()
+            .map(parcel -> Objects.requireNonNull(parcel.reference()))
+            .toList(),
+        details.creditNotes().stream().map(note -> note.amount().amount()).toList());
+  }
+
+  private static OrderPage.Item pageItem(OrderLine line) {
+    return new OrderPage.Item(line.optionId().value(), line.quantity(), line.unitPrice().amount());
+  }
+
+  @Override
+  public void ship(long order, String trackingNumber) {
+    NewShipment parcel = NewShipment.ofRest().reference(trackingNumber);
+    engine.orders().ship(OrderId.of(order), parcel, trackingNumber).orElseThrow();
   }
 
   @Override

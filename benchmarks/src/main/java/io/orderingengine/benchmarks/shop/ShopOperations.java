@@ -20,6 +20,24 @@ public interface ShopOperations extends AutoCloseable {
     throw unsupported();
   }
 
+  /**
+   * Places an order, opens its card payment and records it, in three transactions. Returns the
+   * order's id.
+   */
+  default long placeOpenAndPay(Cart cart) throws SQLException {
+    throw unsupported();
+  }
+
+  /** Reads the page of one of the user's orders. */
+  default OrderPage orderPage(long user, long order) throws SQLException {
+    throw unsupported();
+  }
+
+  /** Ships a paid order in one parcel. The tracking number is also the idempotency key. */
+  default void ship(long order, String trackingNumber) throws SQLException {
+    throw unsupported();
+  }
+
   /** Cancels an order that was paid from the balance, and returns the order's id. */
   default long cancel(long order) throws SQLException {
     throw unsupported();
