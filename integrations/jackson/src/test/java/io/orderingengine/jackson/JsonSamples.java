@@ -5,12 +5,14 @@ import io.orderingengine.catalog.ProductMatch;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Rejection;
 import java.io.IOException;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -25,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +76,9 @@ final class JsonSamples {
                 .<Class<?>>map(JsonSamples::load)
                 .filter(type -> !Outcome.class.isAssignableFrom(type))
                 .filter(type -> type.isRecord() && Modifier.isPublic(type.getModifiers()));
-        return Stream.concat(records, Stream.of(ProductPage.class, ProductMatch.class)).toList();
+        return Stream.concat(
+                records, Stream.of(ProductPage.class, ProductMatch.class, OrderDetails.class))
+            .toList();
       }
     }
   }
@@ -130,6 +135,13 @@ final class JsonSamples {
           (Product) of(Product.class), List.of((ProductOption) of(ProductOption.class)));
     } else if (type == ProductPage.class) {
       return new ProductPage(List.of((ProductMatch) of(ProductMatch.class)), 1, 1, 1);
+    } else if (type == OrderDetails.class) {
+      Constructor<?> constructor = type.getConstructors()[0];
+      List<Object> arguments = new ArrayList<>();
+      for (Type parameter : constructor.getGenericParameterTypes()) {
+        arguments.add(of(parameter));
+      }
+      return constructor.newInstance(arguments.toArray());
     }
     RecordComponent[] components = type.getRecordComponents();
     if (components == null) {

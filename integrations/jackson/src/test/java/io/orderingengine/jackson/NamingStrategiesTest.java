@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.PropertyNamingStrategy;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.jackson.internal.JacksonMixIns;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.value.Money;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -76,6 +78,17 @@ final class NamingStrategiesTest {
             .fieldNames()
             .forEachRemaining(name -> assertThat(name).matches(naming.pattern()));
       }
+    }
+  }
+
+  @Test
+  void orderDetailsAreReadWithoutTaxAndSuccessor() throws Exception {
+    for (Naming naming : NAMINGS) {
+      ObjectNode tree = naming.two().valueToTree(JsonSamples.of(OrderDetails.class));
+      String json = tree.putNull("tax").without("successor").toString();
+      assertThat(naming.two().readValue(json, OrderDetails.class))
+          .isEqualTo(naming.three().readValue(json, OrderDetails.class))
+          .matches(details -> details.tax() == null && details.successor() == null);
     }
   }
 

@@ -158,8 +158,14 @@ final class OpenApiModelConverter implements ModelConverter {
                   .schemaProperty(true)
                   .propertyName(name)
                   .resolveAsRef(true);
-          schema.addProperty(name, context.resolve(property));
-          schema.addRequiredItem(name);
+          Schema<?> value = context.resolve(property);
+          if (accessor.getAnnotatedReturnType().isAnnotationPresent(Nullable.class)) {
+            schema.addProperty(
+                name, new OpenApiRecordCustomizer(resolver.isOpenapi31()).orNull(value));
+          } else {
+            schema.addProperty(name, value);
+            schema.addRequiredItem(name);
+          }
           schema.setType("object");
           schema.addType("object");
         }

@@ -75,7 +75,7 @@ record OpenApiRecordCustomizer(boolean is31) {
 
   private Schema<?> nullable(Schema<?> property) {
     if (property.get$ref() != null) {
-      return new ComposedSchema().addOneOfItem(property).addOneOfItem(onlyNull());
+      return orNull(property);
     }
     if (property.getEnum() != null && property.getEnum().stream().noneMatch(any -> any == null)) {
       property.addEnumItemObject(null);
@@ -86,6 +86,13 @@ record OpenApiRecordCustomizer(boolean is31) {
       property.addType("null");
     }
     return property;
+  }
+
+  /**
+   * Returns a schema that also matches null. Leaves the argument unchanged, so it may be shared.
+   */
+  Schema<?> orNull(Schema<?> property) {
+    return new ComposedSchema().addOneOfItem(property).addOneOfItem(onlyNull());
   }
 
   /**

@@ -113,8 +113,8 @@ public final class SampleRecords {
     if (!type.isRecord()) {
       Constructor<?> constructor = type.getConstructors()[0];
       List<Object> arguments = new ArrayList<>();
-      for (Type parameter : constructor.getGenericParameterTypes()) {
-        arguments.add(value(parameter, whole));
+      for (AnnotatedType parameter : constructor.getAnnotatedParameterTypes()) {
+        arguments.add(valueOrNull(parameter, whole));
       }
       return constructor.newInstance(arguments.toArray());
     }
@@ -122,13 +122,14 @@ public final class SampleRecords {
     Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class[]::new);
     Object[] values = new Object[components.length];
     for (int i = 0; i < values.length; i++) {
-      AnnotatedType component = components[i].getAnnotatedType();
-      values[i] =
-          whole || !component.isAnnotationPresent(Nullable.class)
-              ? value(component.getType(), whole)
-              : null;
+      values[i] = valueOrNull(components[i].getAnnotatedType(), whole);
     }
     return type.getDeclaredConstructor(types).newInstance(values);
+  }
+
+  private static @Nullable Object valueOrNull(AnnotatedType type, boolean whole)
+      throws ReflectiveOperationException {
+    return whole || !type.isAnnotationPresent(Nullable.class) ? value(type.getType(), whole) : null;
   }
 
   private static Object value(Type type, boolean whole) throws ReflectiveOperationException {

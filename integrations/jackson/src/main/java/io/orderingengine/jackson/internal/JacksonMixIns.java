@@ -21,12 +21,19 @@ import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.DelayedEvents;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.Exchange;
 import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderLine;
+import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.RefundLine;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Amounts;
@@ -37,6 +44,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import io.orderingengine.value.Rejection;
+import java.beans.ConstructorProperties;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.Comparator;
@@ -73,6 +81,7 @@ public final class JacksonMixIns {
           entry(DelayedEvents.class, DelayedEventsMixIn.class),
           entry(ProductPage.class, ProductPageMixIn.class),
           entry(ProductMatch.class, ProductMatchMixIn.class),
+          entry(OrderDetails.class, OrderDetailsMixIn.class),
           entry(TaxTotals.class, TaxTotalsMixIn.class),
           entry(OrderItem.class, OrderItemMixIn.class),
           entry(RecordedPaymentEvent.class, RecordedPaymentEventMixIn.class));
@@ -263,6 +272,61 @@ public final class JacksonMixIns {
 
     @JsonProperty(access = READ_ONLY)
     abstract Money lowestPrice();
+  }
+
+  /**
+   * Uses {@code ConstructorProperties}, whose names are implicit, so that a naming strategy renames
+   * {@code creditNotes}.
+   */
+  private abstract static class OrderDetailsMixIn {
+    @ConstructorProperties({
+      "order",
+      "lines",
+      "metadata",
+      "shipments",
+      "exchanges",
+      "tax",
+      "creditNotes",
+      "successor",
+      "reasons"
+    })
+    OrderDetailsMixIn(
+        Order order,
+        List<OrderLine> lines,
+        Map<String, String> metadata,
+        List<Shipment> shipments,
+        List<Exchange> exchanges,
+        @Nullable TaxBreakdown tax,
+        List<CreditNote> creditNotes,
+        @Nullable OrderId successor,
+        List<OrderReason> reasons) {}
+
+    @JsonProperty
+    abstract Order order();
+
+    @JsonProperty
+    abstract List<OrderLine> lines();
+
+    @JsonProperty
+    abstract Map<String, String> metadata();
+
+    @JsonProperty
+    abstract List<Shipment> shipments();
+
+    @JsonProperty
+    abstract List<Exchange> exchanges();
+
+    @JsonProperty
+    abstract @Nullable TaxBreakdown tax();
+
+    @JsonProperty
+    abstract List<CreditNote> creditNotes();
+
+    @JsonProperty
+    abstract @Nullable OrderId successor();
+
+    @JsonProperty
+    abstract List<OrderReason> reasons();
   }
 
   private interface RefundLineMixIn {

@@ -4,6 +4,7 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.ReturnedItem;
@@ -94,6 +95,11 @@ class OpenApiSampleController {
   @GetMapping("/products")
   ProductPage products() throws Exception {
     return (ProductPage) SampleRecords.sample(ProductPage.class, true);
+  }
+
+  @GetMapping("/order-details")
+  OrderDetails orderDetails(@RequestParam("whole") boolean whole) throws Exception {
+    return (OrderDetails) SampleRecords.sample(OrderDetails.class, whole);
   }
 
   @GetMapping("/credit-note")

@@ -119,6 +119,16 @@ abstract class OpenApiSuite {
   }
 
   @Test
+  void orderDetailsMatchSchemaWithAndWithoutTaxAndSuccessor() {
+    assertDocumented("get /order-details", 200, http.get("/order-details?whole=true"));
+    assertDocumented("get /order-details", 200, http.get("/order-details?whole=false"));
+    JsonNode properties = api.root().requiredAt("/components/schemas/OrderDetails/properties");
+    assertThat(properties.at("/creditNotes/items/$ref").asText()).endsWith("/CreditNote");
+    assertThat(properties.at("/tax/oneOf/0/$ref").asText()).endsWith("/TaxBreakdown");
+    assertThat(properties.at("/metadata/additionalProperties/type").asText()).isEqualTo("string");
+  }
+
+  @Test
   void problemOfQuoteHasItsCodeIfEnabled() {
     JsonResponse quote = http.post("/cart/quote", "", cart(21));
     assertDocumented("post /cart/quote", 200, quote);
