@@ -13,6 +13,7 @@ import io.orderingengine.examples.shop.HttpBrowser;
 import io.orderingengine.examples.shop.HttpBrowser.Tab;
 import io.orderingengine.examples.shop.ShopApplication;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
@@ -143,6 +144,33 @@ final class DemoStorefrontTest {
             "Gross 8% $8.00 $0.64 $8.64 Credit note 2",
             "set of 6 5% $5.25 Delivery 8% $4.32 Adjustment $1.08 Refund $10.65",
             "5% $5.00 $0.25 $5.25 8% $5.00 $0.40 $5.40");
+  }
+
+  @Test
+  void pagesShowCurrentSizeAndTrackingNumbersOfValidParcels() {
+    ProductOptionId medium =
+        engine.catalog().findOptionByExternalId("HARBOR-T-SHIRT-M").orElseThrow().id();
+    ProductOptionId small =
+        engine.catalog().findOptionByExternalId("HARBOR-T-SHIRT-S").orElseThrow().id();
+    OrderId order = buy(small);
+    String price = payByCard(order).text().replaceFirst(".*T-shirt, S (8% \\S+).*", "$1");
+    engine.orders().voidShipment(order, ship(order, "VOIDED")).orElseThrow();
+    ship(order, "1Z-FIRST");
+    engine
+        .orders()
+        .exchange(order, ReturnedItem.toStock(small, 1), medium, order + "/size")
+        .orElseThrow();
+    ship(order, "1Z-SECOND");
+
+    assertThat(browser.get("/store/orders/" + order).text())
+        .containsSubsequence("T-shirt, M " + price, "Parcel 1", "1Z-FIRST", "Parcel 2", "1Z-SECOND")
+        .doesNotContain("T-shirt, S", "VOIDED", "Credit note");
+    assertThat(myOrders().text()).contains("T-shirt, M").doesNotContain("T-shirt, S");
+  }
+
+  private long ship(OrderId order, String trackingNumber) {
+    NewShipment parcel = NewShipment.ofRest().reference(trackingNumber);
+    return engine.orders().ship(order, parcel, trackingNumber).orElseThrow().id();
   }
 
   @Test

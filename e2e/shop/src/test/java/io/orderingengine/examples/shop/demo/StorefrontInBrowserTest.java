@@ -115,6 +115,7 @@ final class StorefrontInBrowserTest {
     click("header a[href='/store/orders']", "Details and credit note");
     look("orders");
     click("article:last-of-type a", "Includes $2.06 tax.");
+    await("Tracking number 1Z999AA10123456784");
     look("credit-note");
     click("#log-out", "Log in");
     visit.browser.navigate().back();

@@ -5,6 +5,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.examples.shop.storefront.Contact;
 import io.orderingengine.examples.shop.storefront.Pricing;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
@@ -47,7 +48,8 @@ final class DemoOrders {
     }
     OrderId partlyReturned =
         buy("Ada", ADA, "ZIP-HOODIE-M", "WOOL-SOCKS-M", "FIELD-CAP-M", "NOTEBOOK-A5");
-    orders.ship(partlyReturned).orElseThrow();
+    NewShipment parcel = NewShipment.ofRest().reference("1Z999AA10123456784");
+    orders.ship(partlyReturned, parcel, partlyReturned + "/parcel-1").orElseThrow();
     List<ReturnedItem> returned =
         List.of(
             ReturnedItem.toStock(option("FIELD-CAP-M"), 1),

@@ -8,14 +8,16 @@ import static io.orderingengine.order.OrderState.PAYMENT_REVERSED;
 import static io.orderingengine.order.OrderState.REFUNDED;
 import static io.orderingengine.order.OrderState.SHIPPED;
 import static io.orderingengine.order.OrderState.SHIPPED_UNPAID;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -27,6 +29,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -59,15 +62,8 @@ public final class MyOrders {
     this.engine = engine;
   }
 
-  /** An order with its metadata, and the order that has replaced it, if any. */
-  record Entry(Order order, Map<String, String> metadata, @Nullable OrderId successor) {
-    public Contact contact() {
-      return Contact.of(metadata);
-    }
-  }
-
   /** Returns the current or the cancelled orders, by merging one page of each user. */
-  Page<Entry> page(List<UserId> users, boolean isCancelled, @Nullable Position after) {
+  Page<OrderDetails> page(List<UserId> users, boolean isCancelled, @Nullable Position after) {
     PageRequest request = after == null ? FIRST_PAGE : FIRST_PAGE.after(after);
     List<Order> all = new ArrayList<>();
     boolean hasMore = false;
@@ -82,27 +78,29 @@ public final class MyOrders {
         hasMore || all.size() > shown.size()
             ? Optional.of(request.after(position(shown.get(shown.size() - 1))))
             : Optional.empty();
-    return new Page<>(entries(shown), next);
+    return new Page<>(details(shown), next);
   }
 
   private static Position position(Order order) {
     return new Position(order.createdAt(), order.id().value());
   }
 
-  List<Entry> entries(List<Order> orders) {
-    List<OrderId> ids = orders.stream().map(Order::id).toList();
-    Map<OrderId, Map<String, String>> metadata = engine.orders().metadata(ids);
-    Map<OrderId, OrderId> successors = new HashMap<>();
+  private List<OrderDetails> details(List<Order> orders) {
+    Map<OrderId, OrderDetails> found = new HashMap<>();
     orders.stream()
-        .map(Order::userId)
-        .distinct()
-        .forEach(user -> successors.putAll(engine.orders().forUser(user).successors(ids)));
-    return orders.stream()
-        .map(
-            order ->
-                new Entry(
-                    order, metadata.getOrDefault(order.id(), Map.of()), successors.get(order.id())))
-        .toList();
+        .collect(groupingBy(Order::userId, mapping(Order::id, toList())))
+        .forEach((user, ids) -> found.putAll(engine.orders().forUser(user).details(ids)));
+    return orders.stream().map(order -> Objects.requireNonNull(found.get(order.id()))).toList();
+  }
+
+  /** Reads the order again, with everything that its page shows. */
+  OrderDetails details(Order order) {
+    return own(order).details(order.id()).orElseThrow();
+  }
+
+  /** Returns the delivery address in one line. Templates call it as {@code @myOrders}. */
+  public String address(OrderDetails details) {
+    return Contact.of(details.metadata()).line();
   }
 
   /**
@@ -114,15 +112,6 @@ public final class MyOrders {
         .find(id)
         .filter(order -> users.contains(order.userId()))
         .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
-  }
-
-  List<ItemizedRefund> creditNotes(Order order) {
-    return own(order).refunds(order.id());
-  }
-
-  /** Returns the tax of the order and of its credit notes, or null if its cart had no rates. */
-  @Nullable OrderTax tax(Order order) {
-    return own(order).taxes(List.of(order.id())).get(order.id());
   }
 
   Money points(UserId user) {

@@ -2,10 +2,10 @@ package io.orderingengine.examples.shop.storefront;
 
 import io.orderingengine.examples.shop.payment.PaymentUnavailableException;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.ui.Model;
@@ -39,9 +39,9 @@ final class OrderController {
       @RequestParam(defaultValue = "false") boolean cancelled,
       @RequestParam Optional<PageRequest> from,
       Model model) {
-    Page<MyOrders.Entry> page =
+    Page<OrderDetails> page =
         orders.page(visit.users(), cancelled, from.map(PageRequest::after).orElse(null));
-    model.addAttribute("entries", page.items()).addAttribute("cancelled", cancelled);
+    model.addAttribute("orders", page.items()).addAttribute("cancelled", cancelled);
     model.addAttribute("older", page.next().map(PageRequest::token).orElse(null));
     return "orders";
   }
@@ -49,16 +49,15 @@ final class OrderController {
   /** Shows an order. The provider sends the customer back to this page. */
   @GetMapping("/{id}")
   String show(@PathVariable OrderId id, Model model) {
+    Order order = find(id);
     try {
-      model.addAttribute("isUnderWay", cards.isUnderWay(find(id)));
+      model.addAttribute("isUnderWay", cards.isUnderWay(order));
       visit.cart(); // empties the cart if the customer has finished the payment page
     } catch (PaymentUnavailableException failure) {
       model.addAttribute("problem", problems.of(failure));
     }
-    Order order = find(id); // the provider may have reported a payment just now
-    model.addAttribute("entry", orders.entries(List.of(order)).get(0));
-    model.addAttribute("creditNotes", orders.creditNotes(order));
-    model.addAttribute("tax", orders.tax(order)); // read later, so that it covers every note
+    OrderDetails details = orders.details(order); // includes a payment that was reported just now
+    model.addAttribute("details", details).addAttribute("contact", Contact.of(details.metadata()));
     model.addAttribute("points", orders.points(order.userId()));
     return "order";
   }

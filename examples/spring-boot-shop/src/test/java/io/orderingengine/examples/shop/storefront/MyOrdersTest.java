@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.examples.shop.storefront.MyOrders.Entry;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.TaxRates;
@@ -59,10 +59,10 @@ final class MyOrdersTest {
     }
 
     assertThat(mine.page(List.of(ada), false, null).items())
-        .extracting(entry -> entry.order().id())
+        .extracting(details -> details.order().id())
         .containsExactly(latest.id(), oldest.id());
     assertThat(mine.page(List.of(ada), true, null).items())
-        .extracting(Entry::successor)
+        .extracting(OrderDetails::successor)
         .hasSize(10)
         .doesNotContainNull();
   }
@@ -79,7 +79,7 @@ final class MyOrdersTest {
     assertThat(
             Page.stream(
                 MyOrders.FIRST_PAGE, page -> mine.page(List.of(ada, guest), false, page.after())))
-        .extracting(entry -> entry.order().id())
+        .extracting(details -> details.order().id())
         .isEqualTo(newestFirst);
   }
 
@@ -89,10 +89,9 @@ final class MyOrdersTest {
     mine.cancel(order);
     mine.cancel(order); // a double click, which has read the order before the cancellation
 
-    ItemizedRefund note = mine.creditNotes(order).get(0);
+    CreditNote note = mine.details(order).creditNotes().get(0);
     assertThat(note.amount()).isEqualTo(Money.of(10_80));
-    assertThat(Objects.requireNonNull(mine.tax(order)).refunds())
-        .hasEntrySatisfying(note.id(), refund -> assertThat(refund.tax()).isEqualTo(Money.of(80)));
+    assertThat(Objects.requireNonNull(note.tax()).tax()).isEqualTo(Money.of(80));
   }
 
   @Test
