@@ -20,6 +20,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderQuery;
@@ -284,6 +285,22 @@ final class OrdersPageTest {
     assertThat(engine.balances().history(ada.id(), PageRequest.newestFirst(1)).items())
         .extracting(BalanceEntry::reason)
         .containsExactly("ticket 4711");
+  }
+
+  @Test
+  void pageListsOnlyTheReplacementAfterAnExchange() {
+    ProductOptionId mug = shop.product("Mug", 4_000, 5).id();
+    ProductOptionId cup = shop.product("Cup", 4_000, 5).id();
+    OrderId id = engine.orders().checkout(Checkout.by(ada.id()).item(mug, 2)).orElseThrow().id();
+    engine.orders().ship(id).orElseThrow();
+    engine.orders().exchange(id, ReturnedItem.toStock(mug, 2), cup, requestId).orElseThrow();
+    UserOrders own = engine.orders().forUser(ada.id());
+    List<String> page = new ArrayList<>();
+    // tag::details[]
+    OrderDetails details = own.details(id).orElseThrow();
+    details.lines().forEach(line -> page.add(line.quantity() + " x " + line.name()));
+    // end::details[]
+    assertThat(page).containsExactly("2 x Acme Cup, standard");
   }
 
   @Test

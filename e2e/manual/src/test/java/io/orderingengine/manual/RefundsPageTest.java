@@ -6,14 +6,14 @@ import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.CreditNoteLine;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
-import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
@@ -26,6 +26,7 @@ import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -108,18 +109,18 @@ final class RefundsPageTest {
     replaceOrder(threeMugs().addCharge(mug.id(), Money.of(240)));
     payAndShip();
     refund(mugs(2).keep(Money.of(100)));
-    var note = new StringBuilder();
+    orders.refund(order, Money.of(50)).orElseThrow();
+    List<String> page = new ArrayList<>();
 
     // tag::creditNote[]
-    for (ItemizedRefund refund : orders.forUser(ada.id()).refunds(order)) {
-      for (RefundLine line : refund.lines()) {
-        note.append(line.quantity() + " x " + line.name() + ": " + line.amount() + "\n");
+    for (CreditNote note : orders.details(order).orElseThrow().creditNotes()) {
+      for (CreditNoteLine line : note.lines()) {
+        page.add(Objects.toString(line.name(), line.type().name()) + ": " + line.amount());
       }
-      note.append("Refunded " + refund.amount());
     }
     // end::creditNote[]
 
-    assertThat(note).hasToString("2 x Acme Mug, standard: 2060\nRefunded 2060");
+    assertThat(page).containsExactly("Acme Mug, standard: 2060", "ADJUSTMENT: 50");
   }
 
   @Test

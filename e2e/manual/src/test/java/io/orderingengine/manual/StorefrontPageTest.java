@@ -14,6 +14,7 @@ import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
@@ -28,7 +29,6 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -90,7 +90,7 @@ final class StorefrontPageTest {
 
     Order second = orders.place(lastMug().item(plate.id(), 1).replacing(first.id())).orElseThrow();
 
-    assertThat(myOrders(ada.id())).containsExactly(second);
+    assertThat(myOrders(ada.id())).map(OrderDetails::order).containsExactly(second);
     assertThat(events(EventType.ORDER_CANCELLED))
         .extracting(OrderingEvent::subtype)
         .containsExactly(EventSubtype.REPLACED);
@@ -104,11 +104,11 @@ final class StorefrontPageTest {
   }
 
   // tag::myOrders[]
-  List<Order> myOrders(UserId user) {
+  List<OrderDetails> myOrders(UserId user) {
     UserOrders own = orders.forUser(user);
     List<Order> page = own.page(OrderQuery.all(), PageRequest.newestFirst(20)).items();
-    Map<OrderId, OrderId> replaced = own.successors(page.stream().map(Order::id).toList());
-    return page.stream().filter(order -> !replaced.containsKey(order.id())).toList();
+    var details = own.details(page.stream().map(Order::id).toList());
+    return details.values().stream().filter(each -> each.successor() == null).toList();
   }
 
   // end::myOrders[]
@@ -116,9 +116,15 @@ final class StorefrontPageTest {
   @Test
   void cancelButtonFollowsParcelsAndTheCancellation() {
     OrderId id = orders.checkout(Checkout.by(ada.id()).item(plate.id(), 2)).orElseThrow().id();
-    assertThat(myOrders(ada.id())).extracting(Order::canCancel).containsExactly(true);
+    assertThat(myOrders(ada.id()))
+        .map(OrderDetails::order)
+        .extracting(Order::canCancel)
+        .containsExactly(true);
     long parcel = orders.ship(id, NewShipment.of(plate.id(), 1), "parcel").orElseThrow().id();
-    assertThat(myOrders(ada.id())).extracting(Order::canCancel).containsExactly(false);
+    assertThat(myOrders(ada.id()))
+        .map(OrderDetails::order)
+        .extracting(Order::canCancel)
+        .containsExactly(false);
 
     assertThat(orders.voidShipment(id, parcel).orElseThrow().canCancel()).isTrue();
 

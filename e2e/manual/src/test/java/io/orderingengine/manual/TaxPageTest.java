@@ -10,8 +10,8 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CouponNotChangeable;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxBreakdown;
@@ -121,10 +121,10 @@ final class TaxPageTest {
     List<String> page = new ArrayList<>();
 
     // tag::receipt[]
-    OrderTax tax = orders.forUser(ada).taxes(List.of(id)).get(id);
-    if (tax != null) { // null if the cart had no rates
-      page.add("Tax: " + tax.order().tax());
-      tax.refunds().forEach((refundId, refund) -> page.add("Refunded tax: " + refund.tax()));
+    OrderDetails details = orders.forUser(ada).details(id).orElseThrow();
+    if (details.tax() != null) { // null if the cart had no rates
+      page.add("Tax: " + details.tax().tax());
+      details.creditNotes().forEach(note -> page.add("Refunded tax: " + note.tax().tax()));
     }
     // end::receipt[]
 
