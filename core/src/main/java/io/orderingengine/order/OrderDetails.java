@@ -75,7 +75,8 @@ public final class OrderDetails {
 
   /**
    * Returns the tax of the order's price, which refunds do not change, or null if its cart had no
-   * rates.
+   * rates. Its lines follow {@link Order#items}, which differ from {@link #lines} after an
+   * exchange.
    */
   public @Nullable TaxBreakdown tax() {
     return tax;

@@ -100,9 +100,10 @@ public interface StoreQueries {
    * Override this method to read them in one round trip. Without a snapshot, read the orders first,
    * and compare their rows again last.
    *
-   * <p>The engine reads each table that the result omits with that table's own query, and only for
-   * the orders that may have rows in it. The default implementation omits all tables, so that an
-   * older store scans none needlessly.
+   * <p>The engine asks only for tables that the store {@linkplain #presenceOf declares}. It reads
+   * each table that the result omits with that table's own query, and only for the orders that may
+   * have rows in it. The default implementation omits all tables, so that an older store scans none
+   * needlessly.
    */
   default OrderSnapshot orderSnapshot(RowIds ids, List<Table<? extends Row>> tables) {
     return new OrderSnapshot(orders(ids), Map.of(), RowIds.none());

@@ -2,8 +2,11 @@ package io.orderingengine.jdbi.pool;
 
 /** The kinds of slow work that may use only a part of a pool. Each kind has its own queue. */
 public enum PoolShare {
+  /** Searches for products and customers. */
   SEARCHES("searches"),
+  /** The reports' queries over a period. */
   SUMS("sums over a period"),
+  /** The wait in a locked row's queue. */
   LOCK_WAITS("waits for locked rows");
 
   /** Assumed for a pool whose size cannot be read: HikariCP's default. */

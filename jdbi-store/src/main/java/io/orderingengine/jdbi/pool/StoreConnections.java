@@ -58,6 +58,7 @@ public final class StoreConnections implements AutoCloseable {
     return turns.run(share, monitor.limits().size(), timeout, work);
   }
 
+  /** Returns whether the pool is large enough for this kind of work. */
   public boolean hasRoomFor(PoolShare share) {
     return share.of(monitor.limits().size()) > 0;
   }

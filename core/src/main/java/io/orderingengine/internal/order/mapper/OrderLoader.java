@@ -127,7 +127,7 @@ public final class OrderLoader {
     List<Table<? extends Row>> tables = new ArrayList<>();
     for (OrderPart part : likely.list()) {
       if (part.source.orderId() != null
-          && OptionalTables.presenceOf(part.source.table(), queries) != TablePresence.ABSENT) {
+          && OptionalTables.presenceOf(part.source.table(), queries) == TablePresence.PRESENT) {
         tables.add(part.source.table());
       }
     }
