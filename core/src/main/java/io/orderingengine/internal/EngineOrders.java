@@ -7,16 +7,22 @@ import io.orderingengine.internal.command.checkout.ReplaceOrder;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.history.CreditNotes;
 import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.job.OrderExpiry;
 import io.orderingengine.internal.order.mapper.NewOrderWriter;
 import io.orderingengine.internal.order.mapper.OrderConverter;
+import io.orderingengine.internal.order.mapper.RefundPartEncoding;
 import io.orderingengine.internal.order.mapper.TaxRows;
+import io.orderingengine.internal.order.model.RefundParts;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
@@ -196,12 +202,12 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   @Override
   public Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items) {
-    return calls.run(orderId, OrderOperation.refundItems(validatedCopy(items)));
+    return calls.run(orderId, OrderOperation.grantRefund(refundOf(items)));
   }
 
   @Override
   public Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items, String key) {
-    return calls.run(orderId, OrderOperation.refundItems(validatedCopy(items)), key);
+    return calls.run(orderId, OrderOperation.grantRefund(refundOf(items)), key);
   }
 
   @Override
@@ -226,15 +232,40 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     return calls.run(orderId, OrderOperation.exchange(returned, replacement), key);
   }
 
+  @Override
+  public Outcome<Refund> grantRefund(OrderId orderId, NewRefund refund, String key) {
+    requireGrantable(refund);
+    return calls.run(orderId, OrderOperation.grantRefund(refund), key);
+  }
+
+  @Override
+  public Outcome<CreditNote> quoteRefund(OrderId orderId, NewRefund refund) {
+    requireGrantable(refund);
+    gateway.requireGrants(TaxRows.TABLES);
+    return calls
+        .load(orderId, CreditNotes.FOR_TAX)
+        .map(order -> new CreditNotes(order).quote(refund, gateway.now()))
+        .orElseGet(() -> Outcome.rejected(new OrderNotFound(orderId)));
+  }
+
+  private void requireGrantable(NewRefund refund) {
+    if (Require.present("refund", refund).equals(NewRefund.empty())) {
+      throw new InvalidArgumentException(
+          "refund", refund, "must name units, a reduction or the fee");
+    }
+    if (RefundParts.areIn(refund)) {
+      RefundPartEncoding.TABLES.forEach(gateway::requireTable);
+    }
+  }
+
   private static Money positive(Money amount) {
     Require.positive("amount", Require.present("amount", amount).amount());
     return amount;
   }
 
-  private static List<ReturnedItem> validatedCopy(List<ReturnedItem> items) {
+  private static NewRefund refundOf(List<ReturnedItem> items) {
     Require.within(1, Checkout.MAX_ITEMS, "items", Require.present("items", items).size());
-    items.forEach(item -> Require.present("items", item));
-    return List.copyOf(items);
+    return NewRefund.empty().items(items);
   }
 
   @Deprecated

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param quantity the returned units, or 0
  * @param amount what the customer gets for this part, including tax
  * @param charge the returned units' share of their item's {@linkplain OrderItem#charge charge}
+ * @param earlierReduction the returned units' share of earlier price reductions, which the amount
+ *     excludes
  * @param kept what the shop has {@linkplain ReturnedItem#keep kept} of the returned units' value
  * @param tax the rate, and what the note pays at it, which is less than the amount if a plain
  *     amount was refunded before. Null if the order has no rates, and for an adjustment, which can
@@ -24,12 +26,15 @@ public record CreditNoteLine(
     long quantity,
     Money amount,
     Money charge,
+    Money earlierReduction,
     Money kept,
     @Nullable TaxedAmount tax) {
   /** What a line's amount is for. */
   public enum Type {
     /** Units that were returned or cancelled. */
     RETURN,
+    /** A lower price for units that the customer keeps. */
+    REDUCTION,
     /** The order's fee, such as delivery. */
     FEE,
     /**

@@ -22,10 +22,11 @@ import java.util.List;
  * @param lines the units that were refunded, in the sequence of the order's items. A refund of a
  *     plain amount has none. Neither has a refund from before schema version 11, or in a custom
  *     store without the table {@code refund_item}
- * @param fee the order's fee in a cancellation, and otherwise zero
- * @param unallocated the part that belongs to no item: all of a refund without lines, or an amount
- *     that was withheld earlier and that a cancellation pays out. Negative if, after a refund of a
- *     plain amount, the lines and the fee exceed what is left to refund
+ * @param fee what is refunded of the order's fee; in a cancellation, all that is left of it
+ * @param unallocated the part that belongs to no line: a plain amount, a price reduction, or an
+ *     amount that was withheld earlier and that a cancellation pays out. Negative if, after a
+ *     refund of a plain amount, the lines and the fee exceed what is left to refund, or if an
+ *     earlier reduction is deducted. A {@link CreditNote} names the reductions
  */
 public record ItemizedRefund(
     long id,

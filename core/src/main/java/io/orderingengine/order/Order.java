@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *     refunded; null while any units are left to ship
  * @param feeAmount the total of the order-level fees, such as for delivery
  * @param balanceAmount the amount paid from the user's balance
- * @param otherRefunds the total refunded with {@link Orders#refund}, minus the total {@linkplain
- *     ReturnedItem#keep withheld} from item refunds
+ * @param otherRefunds the total refunded as plain amounts, of the fee, and as reductions of the
+ *     remaining units, minus the total {@linkplain ReturnedItem#keep withheld} from item refunds
  * @param toPay the amount due, which the customer still has to pay. After a chargeback or a
  *     {@linkplain io.orderingengine.payment.Payments#collect double refund}, even a paid or
  *     cancelled order can have an amount due

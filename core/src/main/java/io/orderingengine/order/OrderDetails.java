@@ -1,6 +1,7 @@
 package io.orderingengine.order;
 
 import io.orderingengine.support.Require;
+import io.orderingengine.value.Money;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ public final class OrderDetails {
   private final List<Exchange> exchanges;
   private final @Nullable TaxBreakdown tax;
   private final List<CreditNote> creditNotes;
+  private final Money refundableFee;
   private final @Nullable OrderId successor;
   private final List<OrderReason> reasons;
 
@@ -32,6 +34,7 @@ public final class OrderDetails {
       List<Exchange> exchanges,
       @Nullable TaxBreakdown tax,
       List<CreditNote> creditNotes,
+      Money refundableFee,
       @Nullable OrderId successor,
       List<OrderReason> reasons) {
     this.order = Require.present("order", order);
@@ -41,6 +44,7 @@ public final class OrderDetails {
     this.exchanges = List.copyOf(exchanges);
     this.tax = tax;
     this.creditNotes = List.copyOf(creditNotes);
+    this.refundableFee = Require.present("refundableFee", refundableFee);
     this.successor = successor;
     this.reasons = List.copyOf(reasons);
   }
@@ -87,6 +91,14 @@ public final class OrderDetails {
     return creditNotes;
   }
 
+  /**
+   * Returns what is left to {@linkplain NewRefund#fee(Money) refund} of the fee. Zero if the order
+   * cannot be refunded.
+   */
+  public Money refundableFee() {
+    return refundableFee;
+  }
+
   /** Returns the order that has {@linkplain Checkout#replacing replaced} this one, or null. */
   public @Nullable OrderId successor() {
     return successor;
@@ -119,6 +131,15 @@ public final class OrderDetails {
 
   private List<?> components() {
     return Arrays.asList(
-        order, lines, metadata, shipments, exchanges, tax, creditNotes, successor, reasons);
+        order,
+        lines,
+        metadata,
+        shipments,
+        exchanges,
+        tax,
+        creditNotes,
+        refundableFee,
+        successor,
+        reasons);
   }
 }

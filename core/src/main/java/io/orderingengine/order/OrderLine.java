@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param quantity the units that were not exchanged, including those that were refunded
  * @param unitPrice the price before discounts. A replacement has that of the units that it replaced
  * @param taxPercent the tax rate, or null if the order has no rates
+ * @param refundable what is left to refund for the remaining units, by their return or as a
+ *     reduction
  */
 public record OrderLine(
     long itemId,
@@ -22,4 +24,5 @@ public record OrderLine(
     @Nullable String name,
     long quantity,
     Money unitPrice,
-    @Nullable BigDecimal taxPercent) {}
+    @Nullable BigDecimal taxPercent,
+    Money refundable) {}

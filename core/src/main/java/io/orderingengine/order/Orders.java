@@ -433,9 +433,9 @@ public interface Orders {
 
   /**
    * Refunds individual units of a paid order. Each unit is refunded at the amount that was paid for
-   * it, unless the shop {@linkplain ReturnedItem#keep withholds} part of the refund. An order's
-   * refunds never exceed its payment amount. The coupon stays used until you cancel the order or
-   * call {@link #returnCoupon}.
+   * it, less its share of any {@linkplain #grantRefund reduction}, unless the shop {@linkplain
+   * ReturnedItem#keep withholds} part of the refund. An order's refunds never exceed its payment
+   * amount. The coupon stays used until you cancel the order or call {@link #returnCoupon}.
    *
    * <p>A refund to the balance is credited immediately. A refund through the provider becomes a
    * pending refund in {@code engine.payments()}, less what the customer {@linkplain
@@ -468,13 +468,13 @@ public interface Orders {
   Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items, String key);
 
   /**
-   * Refunds an amount, such as the delivery fee or a goodwill credit, for a paid order. No units
-   * are returned. For an order that was accepted unpaid, the refund reduces the amount due, as with
-   * {@link #refundItems}. If that waives the whole price of an unshipped order, the order awaits
-   * shipment like a free order.
+   * Refunds an amount, such as a goodwill credit, for a paid order. No units are returned. For an
+   * order that was accepted unpaid, the refund reduces the amount due, as with {@link
+   * #refundItems}. If that waives the whole price of an unshipped order, the order awaits shipment
+   * like a free order.
    *
    * <p>A later return does not deduct this amount, unless the order's refunds would exceed its
-   * payment amount. To deduct it, see docs/guide/refunds.md#a-return-after-a-refund.
+   * payment amount. For the fee or a price reduction, call {@link #grantRefund}.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotRefundable}, {@link TooMuchRefunded}, {@link AmountOutOfRange}.
@@ -490,6 +490,42 @@ public interface Orders {
    *     #withReason}
    */
   Outcome<Refund> refund(OrderId orderId, Money amount, String key);
+
+  /**
+   * Refunds returned units, price reductions and the fee on one credit note, each at its own tax
+   * rate. Units, unpaid orders and the route of the money are handled as by {@link #refundItems}.
+   *
+   * <p>A reduction belongs to the units of its option that remain after this refund. When some of
+   * them are returned or cancelled later, their share by value is deducted, rounded down; the last
+   * unit takes the rest. An exchange passes the share on to the replacement.
+   *
+   * <p>No item and no fee is refunded twice: {@link OrderLine#refundable} and {@link
+   * OrderDetails#refundableFee} tell what is left. After a {@link #refund} of a plain amount, the
+   * order as a whole may have less left. The units then count first, the reductions next, and the
+   * fee last.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * NotRefundable}, {@link TooManyReturned}, {@link AmbiguousReturn}, {@link RefundPartTooLarge},
+   * {@link AmountOutOfRange}.
+   *
+   * @param refund must not be empty
+   * @param key an idempotency key, in the same scope as those of {@code refundItems}; for a note,
+   *     use {@link #withReason}
+   * @throws UnsupportedOperationException for a reduction or the fee, if the store lacks their
+   *     table
+   */
+  default Outcome<Refund> grantRefund(OrderId orderId, NewRefund refund, String key) {
+    throw new UnsupportedOperationException("these orders cannot refund a fee or a reduction");
+  }
+
+  /**
+   * Returns the credit note, with its tax, that {@link #grantRefund} would issue now, or why the
+   * order rejects the refund. Changes nothing. The note's id is 0. A {@linkplain #dryRun dry run}
+   * tells where the money would go.
+   */
+  default Outcome<CreditNote> quoteRefund(OrderId orderId, NewRefund refund) {
+    throw new UnsupportedOperationException("these orders cannot quote a refund");
+  }
 
   /**
    * Replaces units of an order with as many units of another option, before or after shipment. For

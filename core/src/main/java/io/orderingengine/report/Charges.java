@@ -12,10 +12,10 @@ import io.orderingengine.value.Money;
  * @param refunded the charges of the units that were refunded after the order was paid, or
  *     cancelled with it
  * @param unallocated the money that the orders lost, or never received, and that names no item:
- *     refunds without {@linkplain io.orderingengine.order.ItemizedRefund#lines lines}, refunds in a
- *     provider's dashboard, chargebacks, waivers, and the unpaid rest of a written-off invoice. The
- *     engine cannot know how much of it is charges. Negative if such money comes back, or if a
- *     later refund or cancellation names its items
+ *     refunds without {@linkplain io.orderingengine.order.ItemizedRefund#lines lines}, refunded
+ *     fees and reductions, refunds in a provider's dashboard, chargebacks, waivers, and the unpaid
+ *     rest of a written-off invoice. The engine cannot know how much of it is charges. Negative if
+ *     such money comes back, or if a later refund or cancellation names its items
  */
 public record Charges(Money collected, Money refunded, Money unallocated) {
   /** The charges of a day on which nothing happened. */

@@ -13,4 +13,7 @@ import java.time.Instant;
 public record SettingRow(long id, String name, Instant createdAt) implements Row {
   /** The id of the row that turns on the tracking of provider refunds. */
   public static final long REFUND_TRACKING = 1;
+
+  /** The id of the row that exists once the shop has a {@link RefundPartRow}. */
+  public static final long REFUND_PARTS = 2;
 }

@@ -146,9 +146,13 @@ public final class Table<R> {
   public static final Table<OrderItemTaxRow> ORDER_ITEM_TAXES =
       new Table<>(34, "order_item_tax", OrderItemTaxRow.class);
 
+  /** Refunded fees and price reductions. */
+  public static final Table<RefundPartRow> REFUND_PARTS =
+      new Table<>(35, "refund_part", RefundPartRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(35, "command_key", CommandKeyRow.class);
+      new Table<>(36, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -187,7 +191,8 @@ public final class Table<R> {
           COUPON_PRODUCTS,
           REFUND_ITEMS,
           ORDER_TAXES,
-          ORDER_ITEM_TAXES);
+          ORDER_ITEM_TAXES,
+          REFUND_PARTS);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

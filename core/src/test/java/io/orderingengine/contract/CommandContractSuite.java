@@ -469,6 +469,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class RefundedParts extends RefundPartsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Tax extends TaxContract {
     @Override
     protected StoreFixture newFixture() {

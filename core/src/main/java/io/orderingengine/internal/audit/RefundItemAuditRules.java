@@ -2,8 +2,11 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.RefundItemEncoding;
+import io.orderingengine.internal.order.mapper.RefundPartEncoding;
+import io.orderingengine.internal.order.model.RefundPart;
 import io.orderingengine.internal.order.model.ReturnedLine;
 import io.orderingengine.internal.order.model.ValueSplit;
 import io.orderingengine.order.Exchange;
@@ -43,21 +46,21 @@ final class RefundItemAuditRules {
     links.actual(row.orderId(), 1);
   }
 
-  static OrderParts parts(OrderRows rows) {
-    return rows.items().stream().anyMatch(item -> item.refunded() > 0)
-        ? OrderParts.CREDIT_NOTES
-        : OrderParts.NONE;
+  static OrderParts parts(OrderRows rows, boolean hasRefundParts) {
+    boolean hasReturns = rows.items().stream().anyMatch(item -> item.refunded() > 0);
+    if (hasRefundParts && (hasReturns || rows.order().otherRefunds() != null)) {
+      return OrderParts.CREDIT_NOTES;
+    }
+    return hasReturns ? OrderParts.of(OrderPart.REFUNDS, OrderPart.REFUND_ITEMS) : OrderParts.NONE;
   }
 
   void order(LoadedOrder order) {
-    List<RefundItemRow> lines = order.get(Table.REFUND_ITEMS);
-    if (!lines.isEmpty()) {
-      order(order.rows(), order.exchanges(), order.get(Table.REFUNDS), lines);
+    List<RefundItemRow> all = order.get(Table.REFUND_ITEMS);
+    if (all.isEmpty()) {
+      return;
     }
-  }
-
-  private void order(
-      OrderRows rows, List<Exchange> exchanges, List<RefundRow> refunds, List<RefundItemRow> all) {
+    OrderRows rows = order.rows();
+    List<RefundRow> refunds = order.get(Table.REFUNDS);
     RowIds items =
         RowIds.of(
             rows.items().stream().filter(item -> item.refunded() > 0).toList(), OrderItemRow::id);
@@ -68,21 +71,32 @@ final class RefundItemAuditRules {
                 Collectors.groupingBy(
                     RefundItemRow::refundId,
                     Collectors.mapping(RefundItemEncoding::line, Collectors.toList())));
-    boolean areAllItemized = refunds.stream().allMatch(row -> byRefund.containsKey(row.id()));
-    refunds.forEach(row -> refund(row, byRefund.getOrDefault(row.id(), List.of()), areAllItemized));
+    boolean areAllItemized =
+        refunds.stream()
+            .allMatch(
+                row ->
+                    byRefund.containsKey(row.id())
+                        || !RefundPartEncoding.ofRefund(row.id(), order).isEmpty());
+    refunds.forEach(
+        row ->
+            refund(
+                row,
+                byRefund.getOrDefault(row.id(), List.of()),
+                RefundPart.sum(RefundPartEncoding.ofRefund(row.id(), order)),
+                areAllItemized));
     if (refunds.stream()
         .allMatch(row -> byRefund.containsKey(row.id()) || Objects.equals(row.units(), 0L))) {
-      compareParts(rows, exchanges, all.stream().map(RefundItemEncoding::line).toList());
+      compareParts(rows, order.exchanges(), all.stream().map(RefundItemEncoding::line).toList());
     }
   }
 
   /** After a refund of a plain amount, the lines can be worth more than was left to refund. */
-  private void refund(RefundRow row, List<ReturnedLine> lines, boolean isExact) {
+  private void refund(RefundRow row, List<ReturnedLine> lines, long ofParts, boolean isExact) {
     if (!lines.isEmpty()) {
       links.expected(row.orderId(), lines.size());
       units.actual(row.id(), sum(lines, ReturnedLine::units));
       units.expected(row.id(), Objects.requireNonNullElse(row.units(), 0L));
-      long value = sum(lines, ReturnedLine::amount);
+      long value = sum(lines, ReturnedLine::amount) + ofParts;
       amounts.actual(row.id(), row.amount());
       amounts.expected(row.id(), isExact ? value : Math.min(value, row.amount()));
     }

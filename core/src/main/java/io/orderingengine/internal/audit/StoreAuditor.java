@@ -9,6 +9,7 @@ import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
+import io.orderingengine.internal.order.mapper.RefundPartEncoding;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRow;
@@ -43,7 +44,7 @@ public final class StoreAuditor {
   private static final int MAX_ATTEMPTS = 5;
 
   /** The number of table scans per pass. Order items and payments are read with their orders. */
-  private static final int SCANS_PER_PASS = 22;
+  private static final int SCANS_PER_PASS = 23;
 
   private final StoreQueries queries;
   private final long lastId;
@@ -60,6 +61,8 @@ public final class StoreAuditor {
   private final TaxAuditRules taxes;
   private final CouponProductAuditRules couponProducts;
   private final ExchangeAuditRules exchanges = new ExchangeAuditRules(comparisons);
+  private final RefundPartAuditRules refundParts = new RefundPartAuditRules(comparisons);
+  private final boolean hasRefundParts;
   private int completedScans;
   private long rows;
 
@@ -67,6 +70,7 @@ public final class StoreAuditor {
     this.queries = queries;
     this.lastId = lastId;
     this.progress = progress;
+    hasRefundParts = RefundPartEncoding.areInUse(queries);
     ledgers = new LedgerAuditRules(comparisons, queries);
     credits = new StoreCreditAuditRules(comparisons, queries);
     returns = new ReturnAuditRules(comparisons, queries);
@@ -113,6 +117,11 @@ public final class StoreAuditor {
     eachRow(Table.CUSTOMER_LIMITS, rules::limit);
     eachRow(Table.REFUNDS, this::refund);
     eachRow(Table.REFUND_ITEMS, refundItems::line);
+    if (hasRefundParts) {
+      eachRow(Table.REFUND_PARTS, refundParts::part);
+    } else {
+      completedScans++;
+    }
     eachRow(Table.ORDER_TAXES, taxes::row);
     eachRow(Table.ORDER_ITEM_TAXES, taxes::row);
     eachRow(Table.OUTSIDE_PAYMENTS, ledgers::payment);
@@ -162,7 +171,8 @@ public final class StoreAuditor {
         OrderLoader.complete(
             whole,
             OrderSelection.of(
-                    OrderParts.NONE, order -> parts.and(RefundItemAuditRules.parts(order)))
+                    OrderParts.NONE,
+                    order -> parts.and(RefundItemAuditRules.parts(order, hasRefundParts)))
                 .unverified(),
             queries);
     loaded.forEach(order -> rules.order(order.rows(), order.exchanges()));
@@ -171,6 +181,7 @@ public final class StoreAuditor {
     whole.forEach(shortages::order);
     ledgers.orders(loaded);
     loaded.forEach(refundItems::order);
+    loaded.forEach(refundParts::order);
     loaded.forEach(taxes::order);
     couponProducts.orders(whole);
     rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();

@@ -130,12 +130,16 @@ public final class CommandGateway {
   /**
    * Looks up an order for a command, and returns null if it does not exist. With group commit,
    * concurrent lookups share their requests.
+   *
+   * @param rare the parts to read with the order only if that request has several tables anyway
    */
-  @Nullable LoadedOrder lookUp(long orderId, OrderSelection selection, StoreQueries queries) {
+  @Nullable LoadedOrder lookUp(
+      long orderId, OrderSelection selection, OrderParts rare, StoreQueries queries) {
     if (!sharesLoads()) {
       return OrderLoader.load(orderId, selection, queries);
     }
-    OrderParts likely = expectsCardOrder ? PrefetchedOrder.OF_CARD_ORDER : OrderParts.NONE;
+    OrderParts likely =
+        expectsCardOrder ? PrefetchedOrder.OF_CARD_ORDER.and(rare) : OrderParts.NONE;
     LoadedOrder order =
         lookups.load(orderId, selection.expecting(likely), timeout.dividedBy(2), queries);
     expectsCardOrder = order != null && order.has(Table.OUTSIDE_PAYMENTS);

@@ -143,7 +143,8 @@ public record OrderGateway(
       OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
     Require.present("orderId", orderId);
     return queries -> {
-      LoadedOrder known = gateway.lookUp(orderId.value(), operation.selection(), queries);
+      LoadedOrder known =
+          gateway.lookUp(orderId.value(), operation.selection(), operation.parts(), queries);
       if (known == null || !isVisible(known.rows())) {
         return notFound(operation, new OrderNotFound(orderId), key);
       }

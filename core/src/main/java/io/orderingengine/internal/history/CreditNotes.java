@@ -5,26 +5,37 @@ import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.RefundItemEncoding;
+import io.orderingengine.internal.order.mapper.RefundPartEncoding;
 import io.orderingengine.internal.order.mapper.RefundSequence;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.order.model.NoteAmounts;
+import io.orderingengine.internal.order.model.RefundPlan;
 import io.orderingengine.internal.order.model.ReturnedLine;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.CreditNoteLine;
 import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.RefundLine;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.order.TaxedAmount;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives one order's credit notes and their tax from its rows. Immutable. */
@@ -71,16 +82,15 @@ public final class CreditNotes {
         row.amount(),
         Objects.requireNonNullElse(row.deductedAmount(), 0L),
         lines.getOrDefault(row.id(), List.of()),
-        /* fee= */ 0);
+        RefundPartEncoding.ofRefund(row.id(), loaded));
   }
 
   NoteAmounts ofCancellation() {
-    return NoteAmounts.ofCancellation(
-        order.facts(), Objects.requireNonNullElse(loaded.row().feeAmount(), 0L));
+    return NoteAmounts.ofCancellation(order.facts(), RefundPartEncoding.decode(loaded));
   }
 
   /** Returns the refunds, oldest first, and then the cancellation if the order was paid. */
-  List<NoteAmounts> all() {
+  private List<NoteAmounts> all() {
     List<NoteAmounts> notes = new ArrayList<>(refunds.stream().map(this::of).toList());
     if (hasCancellation(loaded.rows())) {
       notes.add(ofCancellation());
@@ -90,8 +100,35 @@ public final class CreditNotes {
 
   /** Returns the tax of the order and of its notes, or null if it has no rates. */
   public @Nullable OrderTax tax() {
+    OrderTax tax = taxWithReductions();
+    if (tax == null) {
+      return null;
+    }
+    Map<Long, TaxBreakdown> notes = new LinkedHashMap<>(tax.refunds());
+    all().forEach(note -> notes.computeIfPresent(note.id(), (id, whole) -> ofReturns(whole, note)));
+    return new OrderTax(tax.order(), notes);
+  }
+
+  /** Returns a breakdown whose lines are those of the {@link ItemizedRefund}. */
+  private static TaxBreakdown ofReturns(TaxBreakdown tax, NoteAmounts note) {
+    return new TaxBreakdown(
+        tax.pricesIncludeTax(),
+        tax.lines().subList(0, note.lines().size()),
+        tax.fee(),
+        tax.rates(),
+        tax.net(),
+        tax.tax(),
+        tax.gross());
+  }
+
+  /** Returns the tax, in which each note's lines end with its reductions. */
+  @Nullable OrderTax taxWithReductions() {
+    return taxOf(all());
+  }
+
+  private @Nullable OrderTax taxOf(List<NoteAmounts> notes) {
     TaxRows rows = TaxRows.of(loaded);
-    return rows == null ? null : rows.decode(loaded.row(), order.facts().goods(), all());
+    return rows == null ? null : rows.decode(loaded.row(), order.facts().goods(), notes);
   }
 
   /** Returns the public form of the notes. */
@@ -120,12 +157,12 @@ public final class CreditNotes {
         Money.of(note.amount() - note.itemized()));
   }
 
+  private OrderItemRow item(long id) {
+    return loaded.rows().items().stream().filter(row -> row.id() == id).findAny().orElseThrow();
+  }
+
   private RefundLine line(ReturnedLine line) {
-    OrderItemRow item =
-        loaded.rows().items().stream()
-            .filter(row -> row.id() == line.lineId())
-            .findAny()
-            .orElseThrow();
+    OrderItemRow item = item(line.lineId());
     return new RefundLine(
         item.id(),
         ProductOptionId.of(item.productDetailId()),
@@ -135,5 +172,91 @@ public final class CreditNotes {
         Money.of(line.discountShare()),
         Money.of(line.charge()),
         Money.of(line.withheld()));
+  }
+
+  /** Returns the notes with their parts, given the result of {@link #taxWithReductions}. */
+  List<CreditNote> list(@Nullable OrderTax tax) {
+    Iterator<NoteAmounts> amounts = all().iterator();
+    return itemized().stream()
+        .map(each -> note(amounts.next(), each.createdAt(), each.cancellation(), tax))
+        .toList();
+  }
+
+  /** Returns the note that a further refund would get. */
+  public Outcome<CreditNote> quote(NewRefund refund, Instant now) {
+    return RefundPlan.quote(order.facts(), RefundPartEncoding.decode(loaded), refund, now)
+        .map(
+            next ->
+                note(
+                    next,
+                    now,
+                    /* isCancellation= */ false,
+                    taxOf(Stream.concat(all().stream(), Stream.of(next)).toList())));
+  }
+
+  private CreditNote note(
+      NoteAmounts note, Instant time, boolean isCancellation, @Nullable OrderTax tax) {
+    TaxBreakdown own = tax == null ? null : tax.refunds().get(note.id());
+    return new CreditNote(
+        note.id(),
+        isCancellation,
+        time,
+        Money.of(note.amount()),
+        Money.of(note.deducted()),
+        noteLines(note, own),
+        own == null ? null : ofReturns(own, note));
+  }
+
+  private List<CreditNoteLine> noteLines(NoteAmounts note, @Nullable TaxBreakdown tax) {
+    List<CreditNoteLine> lines = new ArrayList<>();
+    for (ReturnedLine line : note.lines()) {
+      long reduction = note.earlierReduction(line.lineId());
+      lines.add(
+          new CreditNoteLine(
+              CreditNoteLine.Type.RETURN,
+              line.lineId(),
+              item(line.lineId()).name(),
+              line.units(),
+              Money.of(line.amount() - reduction),
+              Money.of(line.charge()),
+              Money.of(reduction),
+              Money.of(line.withheld()),
+              tax == null ? null : tax.lines().get(lines.size())));
+    }
+    note.reductions()
+        .forEach(
+            (id, amount) ->
+                lines.add(
+                    withoutUnits(
+                        CreditNoteLine.Type.REDUCTION,
+                        item(id),
+                        amount,
+                        tax == null ? null : tax.lines().get(lines.size()))));
+    if (note.fee() > 0) {
+      lines.add(
+          withoutUnits(CreditNoteLine.Type.FEE, null, note.fee(), tax == null ? null : tax.fee()));
+    }
+    long rest = note.amount() - lines.stream().mapToLong(line -> line.amount().amount()).sum();
+    if (rest != 0) {
+      lines.add(withoutUnits(CreditNoteLine.Type.ADJUSTMENT, null, rest, null));
+    }
+    return lines;
+  }
+
+  private static CreditNoteLine withoutUnits(
+      CreditNoteLine.Type type,
+      @Nullable OrderItemRow item,
+      long amount,
+      @Nullable TaxedAmount tax) {
+    return new CreditNoteLine(
+        type,
+        item == null ? null : (Long) item.id(),
+        item == null ? null : item.name(),
+        0,
+        Money.of(amount),
+        Money.ZERO,
+        Money.ZERO,
+        Money.ZERO,
+        tax);
   }
 }

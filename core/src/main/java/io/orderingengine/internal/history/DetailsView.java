@@ -6,19 +6,17 @@ import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
+import io.orderingengine.internal.order.mapper.RefundPartEncoding;
 import io.orderingengine.internal.order.model.Goods;
-import io.orderingengine.order.CreditNote;
-import io.orderingengine.order.CreditNoteLine;
+import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.order.model.RefundParts;
 import io.orderingengine.order.Exchange;
-import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderLine;
 import io.orderingengine.order.OrderTax;
-import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.TaxBreakdown;
-import io.orderingengine.order.TaxedAmount;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
@@ -39,23 +37,26 @@ public enum DetailsView {
 
   public OrderDetails of(LoadedOrder loaded, Order order) {
     var notes = new CreditNotes(loaded);
-    OrderTax tax = notes.tax();
+    OrderTax tax = notes.taxWithReductions();
+    OrderFacts facts = notes.order().facts();
+    RefundParts parts = RefundPartEncoding.decode(loaded);
     TaxBreakdown sale = tax == null ? null : tax.order();
     return new OrderDetails(
         order,
-        lines(order, notes.order().facts().goods(), sale),
+        lines(order, facts, parts, sale),
         new MetadataRows(loaded.id(), loaded.get(Table.ORDER_METADATA)).decode().entries(),
         loaded.shipments(),
         loaded.exchanges(),
         sale,
-        notes.itemized().stream()
-            .map(refund -> note(refund, tax == null ? null : tax.refunds().get(refund.id())))
-            .toList(),
+        notes.list(tax),
+        Money.of(parts.refundableFee(facts)),
         loaded.successor(),
         this == FOR_SHOP ? OrderConverter.reasons(loaded.get(Table.ORDER_REASONS)) : List.of());
   }
 
-  private static List<OrderLine> lines(Order order, Goods goods, @Nullable TaxBreakdown tax) {
+  private static List<OrderLine> lines(
+      Order order, OrderFacts facts, RefundParts parts, @Nullable TaxBreakdown tax) {
+    Goods goods = facts.goods();
     List<OrderLine> lines = new ArrayList<>();
     for (int i = 0; i < order.items().size(); i++) {
       OrderItem item = order.items().get(i);
@@ -73,44 +74,10 @@ public enum DetailsView {
                 item.name(),
                 item.quantity() - exchanged,
                 unitPrice,
-                tax == null ? null : tax.lines().get(i).percent()));
+                tax == null ? null : tax.lines().get(i).percent(),
+                Money.of(parts.refundable(goods.lines().get(i), facts))));
       }
     }
     return lines;
-  }
-
-  private static CreditNote note(ItemizedRefund refund, @Nullable TaxBreakdown tax) {
-    List<CreditNoteLine> lines = new ArrayList<>();
-    for (RefundLine line : refund.lines()) {
-      lines.add(
-          new CreditNoteLine(
-              CreditNoteLine.Type.RETURN,
-              line.itemId(),
-              line.name(),
-              line.quantity(),
-              line.amount(),
-              line.charge(),
-              line.withheld(),
-              tax == null ? null : tax.lines().get(lines.size())));
-    }
-    if (refund.fee().isPositive()) {
-      lines.add(withoutItem(CreditNoteLine.Type.FEE, refund.fee(), tax == null ? null : tax.fee()));
-    }
-    if (refund.unallocated().amount() != 0) {
-      lines.add(withoutItem(CreditNoteLine.Type.ADJUSTMENT, refund.unallocated(), null));
-    }
-    return new CreditNote(
-        refund.id(),
-        refund.cancellation(),
-        refund.createdAt(),
-        refund.amount(),
-        refund.deducted(),
-        lines,
-        tax);
-  }
-
-  private static CreditNoteLine withoutItem(
-      CreditNoteLine.Type type, Money amount, @Nullable TaxedAmount tax) {
-    return new CreditNoteLine(type, null, null, 0, amount, Money.ZERO, Money.ZERO, tax);
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.history;
 
+import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.model.NoteAmounts;
@@ -32,7 +33,7 @@ record MoneyWalk(ReplayedOrder replayed, CreditNotes notes) {
       Instant time, boolean pays, boolean wasPaid, List<NoteAmounts> notes, Totals totals) {}
 
   static List<MoneyWalk> read(RowIds ids, OrderParts more, StoreQueries queries) {
-    return OrderHistories.replay(ids, more.and(OrderParts.CREDIT_NOTES), queries).stream()
+    return OrderHistories.replay(ids, more.and(OrderPart.REFUND_ITEMS), queries).stream()
         .map(order -> new MoneyWalk(order, new CreditNotes(order.rows().loaded())))
         .toList();
   }

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 
 /**
  * Derives what one order adds to the report of charges, and when. The difference between its
- * revenue and the price of what the customer still has is unallocated.
+ * revenue and the price of what the customer still has is unallocated. That includes refunded fees
+ * and reductions, as in the store's sums, so their rows are not read.
  */
 public final class OrderCharges {
   private OrderCharges() {}

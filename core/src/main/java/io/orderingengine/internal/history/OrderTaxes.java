@@ -20,7 +20,7 @@ final class OrderTaxes {
   /** Reports each change with its time, except what {@link StoreQueries#taxSums} counts. */
   static void afterSale(MoneyWalk walk, BiConsumer<Instant, TaxColumns> changes) {
     StoredOrder order = walk.order();
-    OrderTax tax = walk.notes().tax();
+    OrderTax tax = walk.notes().taxWithReductions();
     var price =
         new Price(
             tax == null ? AmountsByRate.NONE : AmountsByRate.of(tax.order().rates()),

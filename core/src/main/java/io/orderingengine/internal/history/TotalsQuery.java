@@ -1,5 +1,6 @@
 package io.orderingengine.internal.history;
 
+import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Charges;
@@ -97,7 +98,9 @@ public final class TotalsQuery {
     for (RowIds batch : reader.read(this::changedOrders).and(deducted).chunks().toList()) {
 
       for (MoneyWalk walk :
-          reader.read(queries -> MoneyWalk.read(batch, OrderParts.TAX, queries))) {
+          reader.read(
+              queries ->
+                  MoneyWalk.read(batch, OrderParts.TAX.and(OrderPart.REFUND_PARTS), queries))) {
         OrderTaxes.afterSale(
             walk, (time, change) -> days.merge(period.indexOf(time), change, TaxColumns::plus));
       }

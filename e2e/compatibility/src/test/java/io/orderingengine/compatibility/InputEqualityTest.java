@@ -17,7 +17,9 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Grouping;
@@ -79,6 +81,11 @@ final class InputEqualityTest {
     TaxRates rates = TaxRates.percentIncluded(19);
     return List.of(
         cart,
+        NewRefund.empty(),
+        NewRefund.empty().fee(FIVE),
+        NewRefund.empty().remainingFee(),
+        NewRefund.empty().addReduction(MUG, FIVE),
+        NewRefund.empty().item(ReturnedItem.toStock(MUG, 1)),
         Checkout.by(UserId.of(2)).item(MUG, 1),
         cart.item(MUG, 1),
         cart.coupon(IssuedCouponId.of(1)),

@@ -53,7 +53,8 @@ public final class CommitStatements {
           Table.ITEM_EXCHANGES,
           Table.COUPON_CLAIMS,
           Table.ORDER_REPLACEMENTS,
-          Table.REFUND_ITEMS);
+          Table.REFUND_ITEMS,
+          Table.REFUND_PARTS);
 
   /**
    * The tables with a unique key that concurrent commands compete for. Their rows never reference a

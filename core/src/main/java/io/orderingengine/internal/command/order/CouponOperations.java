@@ -4,6 +4,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
+import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderResults;
 import io.orderingengine.internal.order.model.CustomerCoupon;
 import io.orderingengine.internal.order.model.SalesOrder;
@@ -56,7 +57,7 @@ public final class CouponOperations {
                   ? Decision.needsRows()
                   : update.decide(call(use, coupon, update));
             })
-        .repricing()
+        .reading(OrderParts.TAX)
         .keyed(fingerprint -> describe(choice, fingerprint), OrderResults::readOrder);
   }
 

@@ -13,10 +13,12 @@ import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.model.ItemReturns;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.PaidBy;
+import io.orderingengine.internal.order.model.RefundParts;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.order.model.Shipments;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.PurchaseLimits;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -27,6 +29,7 @@ import io.orderingengine.order.Shipment;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
@@ -160,7 +163,7 @@ public record OrderOperation<T>(
             "remove coupon",
             OrderKeys::addRepricingKeys,
             (order, update) -> order.removeCoupon(update.coupons()))
-        .repricing();
+        .reading(OrderParts.TAX);
   }
 
   public static OrderOperation<Order> returnCoupon() {
@@ -209,23 +212,38 @@ public record OrderOperation<T>(
         (order, update) -> order.changeShipmentReference(id, reference));
   }
 
-  public static OrderOperation<Refund> refundItems(List<ReturnedItem> items) {
-    var returns = new ItemReturns(items);
+  public static OrderOperation<Refund> grantRefund(NewRefund refund) {
     return refunding(
             "refund",
-            (order, keys) ->
-                OrderKeys.addRefundKeys(order, OrderKeys.addStockKeys(order, items, keys)),
-            (order, update) -> order.refundItems(returns))
-        .keyed(fingerprint -> describe(items, returns, fingerprint), OrderResults::readRefund);
+            (order, keys) -> {
+              OrderKeys.addRefundKeys(order, OrderKeys.addStockKeys(order, refund.items(), keys));
+              if (RefundParts.areIn(refund)) {
+                keys.row(Table.SETTINGS, SettingRow.REFUND_PARTS);
+              }
+            },
+            (order, update) -> order.grantRefund(refund, update.refundParts()))
+        .reading(OrderParts.of(OrderPart.REFUND_PARTS))
+        .keyed(fingerprint -> describe(refund, fingerprint), OrderResults::readRefund);
   }
 
-  private static void describe(
-      List<ReturnedItem> items, ItemReturns returns, Fingerprint fingerprint) {
+  private static void describe(NewRefund refund, Fingerprint fingerprint) {
+    describe(refund.items(), fingerprint);
+    if (RefundParts.areIn(refund)) {
+      Money fee = refund.fee();
+      fingerprint.text("parts").number(fee == null ? null : (Long) fee.amount());
+      refund
+          .reductions()
+          .forEach((option, amount) -> fingerprint.number(option.value()).number(amount.amount()));
+    }
+  }
+
+  private static void describe(List<ReturnedItem> items, Fingerprint fingerprint) {
     Comparator<ItemReturns.Group> sequence =
         Comparator.comparingLong(ItemReturns.Group::optionId)
             .thenComparing(
                 ItemReturns.Group::origin, Comparator.nullsLast(Comparator.naturalOrder()));
-    for (ItemReturns.Group group : returns.groups().stream().sorted(sequence).toList()) {
+    for (ItemReturns.Group group :
+        new ItemReturns(items).groups().stream().sorted(sequence).toList()) {
       fingerprint.number(group.optionId()).number(group.units()).number(group.toStock());
       if (group.origin() != null) {
         fingerprint.text(group.origin().name());
@@ -268,12 +286,18 @@ public record OrderOperation<T>(
               return PurchaseLimits.isRead(
                       update.order().facts().userId(), option, update.context().later())
                   ? update.decide(
-                      update.order().exchange(returned, replacement, update.context()::nextId))
+                      update
+                          .order()
+                          .exchange(
+                              returned,
+                              replacement,
+                              update.refundParts(),
+                              update.context()::nextId))
                   : Decision.needsRows();
             })
+        .reading(OrderParts.of(OrderPart.REFUND_PARTS))
         .keyed(
-            fingerprint ->
-                describe(items, new ItemReturns(items), fingerprint.number(replacement.value())),
+            fingerprint -> describe(items, fingerprint.number(replacement.value())),
             OrderResults::readOrder);
   }
 
@@ -319,9 +343,8 @@ public record OrderOperation<T>(
     return new OrderOperation<>(kind, true, parts, prepare, rows, body, idempotency);
   }
 
-  OrderOperation<T> repricing() {
-    return new OrderOperation<>(
-        kind, needsLedger, OrderParts.TAX, prepare, rows, body, idempotency);
+  OrderOperation<T> reading(OrderParts more) {
+    return new OrderOperation<>(kind, needsLedger, more, prepare, rows, body, idempotency);
   }
 
   OrderOperation<T> keyed(Consumer<Fingerprint> arguments, Reader<T> reader) {

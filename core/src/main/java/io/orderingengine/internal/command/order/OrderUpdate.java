@@ -11,6 +11,7 @@ import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.model.Disposal;
 import io.orderingengine.internal.order.model.GrantedRefund;
+import io.orderingengine.internal.order.model.RefundParts;
 import io.orderingengine.internal.order.model.RefundRoute;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.rows.DecisionContext;
@@ -26,6 +27,7 @@ import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +76,10 @@ public final class OrderUpdate {
 
   OrderCoupons coupons() {
     return writer.coupons();
+  }
+
+  RefundParts refundParts() {
+    return Objects.requireNonNull(prefetched.refundParts());
   }
 
   Disposal disposal() {

@@ -13,6 +13,7 @@ import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderReplacementRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RefundPartRow;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.ShipmentItemRow;
@@ -55,6 +56,9 @@ public enum OrderPart {
       PartSource.ifPresent(Table.WRITE_OFF_ENDS), order -> !order.get(Table.WRITE_OFFS).isEmpty()),
   REFUNDS(byOrder(Table.REFUNDS, RefundRow::orderId, StoreQueries::refunds)),
   REFUND_ITEMS(facts(Table.REFUND_ITEMS), RefundItemEncoding::arePossible),
+  REFUND_PARTS(
+      byOrder(Table.REFUND_PARTS, RefundPartRow::orderId, RefundPartEncoding::read),
+      RefundPartEncoding::arePossible),
   TAXES(facts(Table.ORDER_TAXES)),
   ITEM_TAXES(
       PartSource.required(Table.ORDER_ITEM_TAXES),

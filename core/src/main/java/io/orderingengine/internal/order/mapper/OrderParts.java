@@ -15,7 +15,8 @@ public record OrderParts(int bits) {
   public static final OrderParts WRITE_OFFS =
       of(OrderPart.LIKELY_WRITE_OFFS, OrderPart.WRITE_OFF_ENDS);
   public static final OrderParts TAX = of(OrderPart.TAXES, OrderPart.ITEM_TAXES);
-  public static final OrderParts CREDIT_NOTES = of(OrderPart.REFUNDS, OrderPart.REFUND_ITEMS);
+  public static final OrderParts CREDIT_NOTES =
+      of(OrderPart.REFUNDS, OrderPart.REFUND_ITEMS, OrderPart.REFUND_PARTS);
 
   private static final List<OrderPart> ALL = List.of(OrderPart.values());
 

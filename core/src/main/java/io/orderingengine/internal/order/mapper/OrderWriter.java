@@ -164,6 +164,7 @@ public final class OrderWriter {
     var journal = new OrderJournal(order.change(), order.factsBefore(), order.facts(), shipment);
     saved = new OrderRows(writeOrder(journal, openPayments, isVisible), items, writePayment());
     writeHistory(journal);
+    RefundPartEncoding.insert(order.effects().refundParts(), orderId, refundId, context);
     Rejection rejection =
         firstRefusal(order.effects().onBalance(), effect -> writeBalance(effect, refundId));
     if (reason != null) {

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.internal.order.model.RefundParts;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.spi.CouponClaimRow;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param openPayments the payments that were open at the time of the read
  * @param claim the claim of the order's coupon; null if there is none, or it was not selected
  * @param tax null if the order has no tax rates, or they were not selected
+ * @param refundParts null if they were not selected
  */
 public record PrefetchedOrder(
     OrderRows rows,
@@ -39,7 +41,8 @@ public record PrefetchedOrder(
     List<Exchange> exchanges,
     StoreCredits credits,
     @Nullable CouponClaimRow claim,
-    @Nullable TaxRows tax) {
+    @Nullable TaxRows tax,
+    @Nullable RefundParts refundParts) {
   /** The parts that nearly every order with a provider payment has rows in. */
   public static final OrderParts OF_CARD_ORDER =
       OrderParts.of(
@@ -83,7 +86,8 @@ public record PrefetchedOrder(
         order.exchanges(),
         new StoreCredits(order.get(Table.STORE_CREDITS)),
         claims.isEmpty() ? null : claims.get(0),
-        TaxRows.of(order));
+        TaxRows.of(order),
+        order.parts.contains(OrderPart.REFUND_PARTS) ? RefundPartEncoding.decode(order) : null);
   }
 
   private static boolean hasProviderPayments(OrderRows rows) {
@@ -102,7 +106,8 @@ public record PrefetchedOrder(
         exchanges,
         credits,
         /* claim= */ null,
-        tax);
+        tax,
+        refundParts);
   }
 
   /** Adds the keys of the rows that every change to the order needs. */
@@ -133,13 +138,18 @@ public record PrefetchedOrder(
 
   /**
    * Returns whether the lookup still holds for a command's rows. An order that consists only of its
-   * own rows may have changed, so that one group can pay and cancel it. An order with a ledger or
-   * shipments must be unchanged: the lookup reads the order's row first, so an equal row proves
-   * that its other queries saw the same moment.
+   * own rows may have changed, so that one group can pay and cancel it. An order with a ledger,
+   * shipments or reductions must be unchanged: the lookup reads the order's row first, so an equal
+   * row proves that its other queries saw the same moment.
    */
   public boolean isCurrent(DecisionContext context) {
     OrderRows now = current(context);
-    boolean hasOtherRows = hasLedger || hasProviderPayments(now) || now.hasShipmentItems();
+    boolean hasOtherRows =
+        hasLedger
+            || hasProviderPayments(now)
+            || now.hasShipmentItems()
+            || (refundParts != null
+                && (now.order().otherRefunds() != null || !refundParts.all().isEmpty()));
     Long coupon = now.order().issuedCouponId();
     return (coupon == null || coupon.equals(rows.order().issuedCouponId()))
         && ClosedMarkEncoding.openPayments(now.order())

@@ -60,11 +60,17 @@ public final class Effects {
   private final List<OnBalance> onBalance = new ArrayList<>();
 
   private List<ReturnedLine> refundLines = List.of();
+  private List<RefundPart> refundParts = List.of();
 
   Effects() {}
 
-  void itemize(List<ReturnedLine> lines) {
+  void itemize(List<ReturnedLine> lines, List<RefundPart> parts) {
     refundLines = lines;
+    refundParts = parts;
+  }
+
+  public List<RefundPart> refundParts() {
+    return refundParts;
   }
 
   /** Returns the lines of the refund that the change has granted. */

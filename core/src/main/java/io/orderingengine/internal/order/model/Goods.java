@@ -119,6 +119,11 @@ public record Goods(List<Line> lines, List<Exchange> exchanges, @Nullable Instan
     return valueOf(line, earlier + units) - valueOf(line, earlier);
   }
 
+  /** Returns the value of the units of a line that were neither refunded nor exchanged. */
+  public long remainingValue(Line line) {
+    return valueOfNext(line, line.units().remaining());
+  }
+
   /** Returns {@code amount * part / whole}, rounded down, without an intermediate overflow. */
   static long share(long amount, long part, long whole) {
     return BigInteger.valueOf(amount)

@@ -27,16 +27,22 @@ public final class HeldTax {
   /** The refunded units, by the id of the ordered line. */
   private final Map<Long, Long> refundedUnits = new HashMap<>();
 
+  /** The reductions that no return has deducted yet, by the id of the ordered line. */
+  private final Map<Long, TaxedAmount> reductions = new HashMap<>();
+
   private AmountsByRate held;
+  private TaxedAmount feeLeft;
 
   private HeldTax(Goods goods, TaxBreakdown order) {
     this.goods = goods;
     this.order = order;
     held = AmountsByRate.of(order.rates());
+    feeLeft = order.fee();
   }
 
   /**
-   * Returns the tax of an order and of its credit notes.
+   * Returns the tax of an order and of its credit notes. A note's lines are its returns, and then
+   * its reductions.
    *
    * @param fee the cart's fee, without any added tax
    * @param notes all credit notes, oldest first
@@ -74,20 +80,62 @@ public final class HeldTax {
     long left = note.amount();
     List<TaxedAmount> lines = new ArrayList<>();
     for (ReturnedLine line : note.lines()) {
-      TaxedAmount taken = take(nextUnits(line), Math.min(left, line.amount()));
+      long deducted = note.earlierReduction(line.lineId());
+      TaxedAmount value = minus(nextUnits(line), deduct(line.lineId(), deducted));
+      TaxedAmount taken = take(value, Math.min(left, line.amount() - deducted));
       lines.add(taken);
       left -= taken.gross().amount();
     }
-    TaxedAmount fee = take(order.fee(), Math.min(left, note.fee()));
+    for (Map.Entry<Long, Long> reduction : note.reductions().entrySet()) {
+      TaxedAmount taken =
+          take(reduce(reduction.getKey(), reduction.getValue()), reduction.getValue());
+      lines.add(taken);
+      left -= taken.gross().amount();
+    }
+    TaxedAmount fee = take(feeLeft, Math.min(left, note.fee()));
+    feeLeft = minus(feeLeft, fee);
     AmountsByRate rest = held.part(left - fee.gross().amount());
     held = held.minus(rest);
     return TaxBreakdown.of(order.pricesIncludeTax(), lines, fee, rest.list());
   }
 
+  /**
+   * Returns a reduction with its tax. That is rounded on the line's running total, so that errors
+   * do not add up.
+   */
+  private TaxedAmount reduce(long lineId, long amount) {
+    Line ordered = goods.orderedLineOf(goods.line(lineId));
+    TaxedAmount before = reductionOf(ordered);
+    TaxedAmount after = AmountsByRate.part(taxOf(ordered), before.gross().amount() + amount);
+    reductions.put(ordered.id(), after);
+    return minus(after, before);
+  }
+
+  /** Returns a share of a line's reductions, with the tax that they have already given back. */
+  private TaxedAmount deduct(long lineId, long amount) {
+    Line ordered = goods.orderedLineOf(goods.line(lineId));
+    TaxedAmount share = AmountsByRate.part(reductionOf(ordered), amount);
+    reductions.put(ordered.id(), minus(reductionOf(ordered), share));
+    return share;
+  }
+
+  private TaxedAmount reductionOf(Line ordered) {
+    return reductions.getOrDefault(ordered.id(), AmountsByRate.NONE.at(taxOf(ordered).percent()));
+  }
+
+  private TaxedAmount taxOf(Line ordered) {
+    return order.lines().get(goods.lines().indexOf(ordered));
+  }
+
+  private static TaxedAmount minus(TaxedAmount whole, TaxedAmount part) {
+    return TaxedAmount.ofGross(
+        whole.percent(), whole.gross().minus(part.gross()), whole.tax().minus(part.tax()));
+  }
+
   /** Returns what the units have cost, with their own tax, and counts them as refunded. */
   private TaxedAmount nextUnits(ReturnedLine returned) {
     Line ordered = goods.orderedLineOf(goods.line(returned.lineId()));
-    TaxedAmount whole = order.lines().get(goods.lines().indexOf(ordered));
+    TaxedAmount whole = taxOf(ordered);
     long after = refundedUnits.merge(ordered.id(), returned.units(), Long::sum);
     LongUnaryOperator taxOf =
         units -> Goods.share(whole.tax().amount(), units, ordered.units().ordered());

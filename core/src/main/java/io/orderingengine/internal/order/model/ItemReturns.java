@@ -133,9 +133,10 @@ public final class ItemReturns {
    * Returns what the shop keeps, by line id: for each returned item, at most the value of its own
    * units.
    *
+   * @param deductions the reductions that lower the value
    * @param most the limit of the sum
    */
-  Map<Long, Long> withheld(Goods before, Goods after, long most) {
+  Map<Long, Long> withheld(Goods before, Goods after, List<RefundPart> deductions, long most) {
     Map<Long, Long> kept = new HashMap<>();
     Goods counted = before;
     long left = most;
@@ -145,7 +146,12 @@ public final class ItemReturns {
       long wanted = item.kept().amount();
       for (Line line : counted.linesOf(item.optionId().value())) {
         long value = next.refundedValue(next.line(line.id())) - counted.refundedValue(line);
-        long amount = Math.min(value, Math.min(wanted, left));
+        long ofLine =
+            after.refundedValue(after.line(line.id()))
+                - before.refundedValue(before.line(line.id()))
+                + RefundPart.sum(deductions, line.id())
+                - kept.getOrDefault(line.id(), 0L);
+        long amount = Math.min(Math.min(value, ofLine), Math.min(wanted, left));
         kept.merge(line.id(), amount, Long::sum);
         wanted -= amount;
         left -= amount;

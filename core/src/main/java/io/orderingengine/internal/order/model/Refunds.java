@@ -32,6 +32,10 @@ public record Refunds(long ofMoney, long withheld, long deducted, Deduction last
         ofMoney + amount - fromWithheld, withheld - fromWithheld, deducted, lastDeduction);
   }
 
+  Refunds plus(RefundPart part) {
+    return new Refunds(ofMoney + part.amount(), withheld, deducted, lastDeduction);
+  }
+
   Refunds withholding(long amount) {
     return new Refunds(ofMoney, withheld + amount, deducted, lastDeduction);
   }

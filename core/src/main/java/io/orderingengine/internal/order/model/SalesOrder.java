@@ -12,6 +12,7 @@ import io.orderingengine.internal.order.ledger.RefundScheduler;
 import io.orderingengine.internal.order.model.Refunds.Deduction;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotAwaitingPayment;
 import io.orderingengine.order.NotCancellable;
@@ -362,20 +363,15 @@ public final class SalesOrder {
     return shipments.equals(earlier) ? null : become(order, ChangeType.REFERENCE_CHANGED);
   }
 
-  /** Takes units back, and refunds their value less what the shop withholds. */
-  public @Nullable Rejection refundItems(ItemReturns returns) {
-    Rejection rejection = order.lifecycle().isConfirmed() ? returns.check(order) : notRefundable();
+  /** Refunds units, less what the shop withholds, and reductions and the fee. */
+  public @Nullable Rejection grantRefund(NewRefund refund, RefundParts earlier) {
+    var plan = new RefundPlan(order, earlier);
+    Rejection rejection = plan.tryRefund(refund, now);
     if (rejection != null) {
       return rejection;
     }
-    Goods goods = returns.takeBack(order.goods(), effects).completedIfAllShipped(now);
-    long value = order.with(goods).money().refunded() - order.money().refunded();
-    Map<Long, Long> kept = returns.withheld(order.goods(), goods, value);
-    long withheld = kept.values().stream().mapToLong(amount -> amount).sum();
-    effects.itemize(ValueSplit.between(order.goods(), goods, kept));
-    return grantRefund(
-        order.with(goods).with(order.refunds().withholding(withheld)),
-        Deduction.ofRefund(goods.shippedAt()));
+    OrderFacts refunded = plan.result(effects);
+    return applyRefund(refunded, Deduction.ofRefund(refunded.goods().shippedAt()));
   }
 
   /** Refunds an amount without taking units back. */
@@ -386,7 +382,7 @@ public final class SalesOrder {
     long left = order.pricing().price() - order.money().refunded();
     return amount.amount() > left
         ? new TooMuchRefunded(id, amount, Money.of(left))
-        : grantRefund(
+        : applyRefund(
             order.with(order.refunds().plus(amount.amount())),
             Deduction.ofRefund(order.goods().shippedAt()));
   }
@@ -397,7 +393,7 @@ public final class SalesOrder {
     long waived = amount == null ? waivable : amount.amount();
     return waivable == 0 || waived > waivable
         ? new NotWaivable(id, Money.of(waivable))
-        : grantRefund(order.with(order.refunds().plus(waived)), Deduction.WAIVER);
+        : applyRefund(order.with(order.refunds().plus(waived)), Deduction.WAIVER);
   }
 
   private Rejection notRefundable() {
@@ -408,7 +404,7 @@ public final class SalesOrder {
    * Lowers the amount due of an unpaid order first. An order that then has no units and no money
    * left was never a sale, so it is cancelled instead of becoming paid.
    */
-  private @Nullable Rejection grantRefund(OrderFacts refunded, Deduction kind) {
+  private @Nullable Rejection applyRefund(OrderFacts refunded, Deduction kind) {
     if (order.status() != PLACED) {
       return become(refunded, ChangeType.REFUNDED);
     }
@@ -423,12 +419,12 @@ public final class SalesOrder {
   }
 
   /**
-   * Replaces units with as many new units, which inherit their value.
+   * Replaces units with as many new units, which inherit their value and their reduction.
    *
    * @param ids supplies the ids of the new lines and exchanges
    */
   public @Nullable Rejection exchange(
-      ReturnedItem returned, ProductOptionId replacement, LongSupplier ids) {
+      ReturnedItem returned, ProductOptionId replacement, RefundParts earlier, LongSupplier ids) {
     var returns = new ItemReturns(List.of(returned));
     Rejection rejection =
         order.isExchangeable(returned.optionId())
@@ -442,6 +438,7 @@ public final class SalesOrder {
         new Effects.Replace(returned.optionId().value(), replacement.value(), returned.quantity()));
     goods =
         goods.replacing(order.goods(), returned.optionId().value(), replacement.value(), ids, now);
+    effects.itemize(List.of(), earlier.ofExchange(order.goods(), goods));
     return become(order.with(goods), ChangeType.EXCHANGED);
   }
 

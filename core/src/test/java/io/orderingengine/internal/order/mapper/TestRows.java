@@ -8,8 +8,8 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.internal.order.ledger.TestLedgers;
-import io.orderingengine.internal.order.model.ItemReturns;
 import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.order.model.RefundParts;
 import io.orderingengine.internal.order.model.RefundRoute;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.order.model.Shipments;
@@ -18,6 +18,7 @@ import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IdGenerator;
 import io.orderingengine.internal.rows.LaterReads;
 import io.orderingengine.order.Exchange;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
@@ -121,11 +122,12 @@ final class TestRows {
   }
 
   TestRows takeBack(ReturnedItem item) {
-    return change(o -> o.refundItems(new ItemReturns(List.of(item))));
+    return change(o -> o.grantRefund(NewRefund.empty().item(item), new RefundParts(0, List.of())));
   }
 
   TestRows exchangeMugsForCups(long units) {
-    return change(o -> o.exchange(toStock(MUG, units), CUP, ids::next));
+    return change(
+        o -> o.exchange(toStock(MUG, units), CUP, new RefundParts(0, List.of()), ids::next));
   }
 
   TestRows change(Function<SalesOrder, Rejection> verb) {

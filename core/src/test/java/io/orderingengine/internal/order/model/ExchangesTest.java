@@ -37,6 +37,7 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TooManyReturned;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +48,8 @@ class ExchangesTest {
   private final AtomicLong ids = new AtomicLong(NEW_LINE);
 
   private Verb exchange(ReturnedItem returned, ProductOptionId replacement) {
-    return o -> o.exchange(returned, replacement, ids::getAndIncrement);
+    return o ->
+        o.exchange(returned, replacement, new RefundParts(0, List.of()), ids::getAndIncrement);
   }
 
   @Test

@@ -38,7 +38,7 @@ class HeldTaxTest {
                   TestOrder.line(BOWL, 3, price.lines().get(1)))
               .paidByCard();
       List<NoteAmounts> notes = refundAtRandom(order, random, most);
-      notes.add(NoteAmounts.ofCancellation(order.facts(), price.fee()));
+      notes.add(NoteAmounts.ofCancellation(order.facts(), new RefundParts(price.fee(), List.of())));
 
       OrderTax tax = HeldTax.of(order.facts().goods(), fee, rates, notes);
 
@@ -72,7 +72,7 @@ class HeldTaxTest {
       if (order.attempt(verb) == null) {
         notes.add(
             new NoteAmounts(
-                id, order.facts().money().refunded() - before, 0, order.refundLines(), 0));
+                id, order.facts().money().refunded() - before, 0, order.refundLines(), List.of()));
       }
     }
     return notes;

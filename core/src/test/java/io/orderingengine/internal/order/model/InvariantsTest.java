@@ -166,7 +166,12 @@ class InvariantsTest {
             o -> o.waive(amount),
             refundOf(item),
             refundOf(item.keep(amount).fromCustomer()),
-            o -> o.exchange(item, option.equals(CUP) ? MUG : CUP, ids::getAndIncrement),
+            o ->
+                o.exchange(
+                    item,
+                    option.equals(CUP) ? MUG : CUP,
+                    new RefundParts(0, List.of()),
+                    ids::getAndIncrement),
             o -> o.returnUnpaid(RESTOCK, PaidBy.CUSTOMER),
             o -> o.cancel(RESTOCK));
     return verbs.get(random.nextInt(verbs.size()));

@@ -18,6 +18,7 @@ import io.orderingengine.internal.order.model.Effects.OnStock;
 import io.orderingengine.internal.order.model.Effects.Restock;
 import io.orderingengine.internal.order.model.Effects.ReverseSale;
 import io.orderingengine.internal.order.model.Refunds.Deduction;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
@@ -166,7 +167,8 @@ final class TestOrder {
   }
 
   static Verb refundOf(ReturnedItem... items) {
-    return o -> o.refundItems(new ItemReturns(List.of(items)));
+    return o ->
+        o.grantRefund(NewRefund.empty().items(List.of(items)), new RefundParts(0, List.of()));
   }
 
   TestOrder receives(String paymentId, long total) {

@@ -23,6 +23,7 @@ import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.payment.WriteOffRefused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -104,7 +105,10 @@ class WaiversAndWriteOffsTest {
     TestOrder order =
         invoiceWith20Due()
             .accepts(SalesOrder::writeOff)
-            .accepts(o -> o.exchange(toStock(MUG, 1), CUP, ids::getAndIncrement));
+            .accepts(
+                o ->
+                    o.exchange(
+                        toStock(MUG, 1), CUP, new RefundParts(0, List.of()), ids::getAndIncrement));
     assertThat(isWrittenOff(order)).isTrue();
   }
 

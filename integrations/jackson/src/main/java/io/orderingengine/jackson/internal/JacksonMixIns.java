@@ -287,6 +287,7 @@ public final class JacksonMixIns {
       "exchanges",
       "tax",
       "creditNotes",
+      "refundableFee",
       "successor",
       "reasons"
     })
@@ -298,6 +299,7 @@ public final class JacksonMixIns {
         List<Exchange> exchanges,
         @Nullable TaxBreakdown tax,
         List<CreditNote> creditNotes,
+        Money refundableFee,
         @Nullable OrderId successor,
         List<OrderReason> reasons) {}
 
@@ -321,6 +323,9 @@ public final class JacksonMixIns {
 
     @JsonProperty
     abstract List<CreditNote> creditNotes();
+
+    @JsonProperty
+    abstract Money refundableFee();
 
     @JsonProperty
     abstract @Nullable OrderId successor();
