@@ -5,6 +5,7 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
@@ -51,13 +52,13 @@ public final class DeliveryAndTaxMain {
       printBill(order, Objects.requireNonNull(tax).order());
       print("paid", order.paymentAmount(), card, order.balanceAmount());
 
-      // tag::back[]
       List<ReturnedItem> pair = List.of(ReturnedItem.toStock(socks, 1));
       OrderId id = order.id();
       Refund returned = engine.orders().refundItems(id, pair, id + "/return-1").orElseThrow();
-      Refund fee = engine.orders().refund(id, order.feeAmount(), id + "/fee").orElseThrow();
+      NewRefund delivery = NewRefund.empty().remainingFee();
+      Refund fee = engine.orders().grantRefund(id, delivery, id + "/fee").orElseThrow();
       Order cancelled = engine.orders().cancel(id, id + "/cancel").orElseThrow();
-      // end::back[]
+
       print("one pair of socks returned", returned);
       print("delivery fee refunded", fee);
       Money points = engine.balances().find(ada).orElseThrow().amount();

@@ -25,6 +25,7 @@ import io.orderingengine.jdbi.fixture.StoreWarningCollector;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
@@ -80,6 +81,14 @@ class NewTablesTest {
     assertThat(orders.refunds(paid))
         .extracting(ItemizedRefund::unallocated)
         .containsExactly(Money.of(1));
+
+    OrderId withGoodwill =
+        orders.checkout(Checkout.by(shop.user).item(shop.mug, 5)).orElseThrow().id();
+    orders.refund(withGoodwill, Money.of(1)).orElseThrow();
+    orders.refundItems(withGoodwill, List.of(ReturnedItem.toStock(shop.mug, 1))).orElseThrow();
+    orders
+        .exchange(withGoodwill, ReturnedItem.toStock(shop.mug, 1), shop.mug, "swap " + withGoodwill)
+        .orElseThrow();
 
     OrderId unpaid = orders.place(Checkout.by(shop.user).item(shop.mug, 20)).orElseThrow().id();
     Coupons coupons = shop.engine.coupons();
@@ -183,6 +192,39 @@ class NewTablesTest {
           }
         }
       }
+    }
+  }
+
+  @OnEachDatabase(H2)
+  void grantOfVersion13IsNeededFromTheFirstReduction(DatabaseKind kind) {
+    String url = migratedUrl(kind);
+    try (var clerk = user(url, WRITE, 12);
+        var shop = new MugShopFixture(JdbiStore.of(DatabaseKind.at(url)).build());
+        var older = shop.restartedWith(JdbiStore.of(clerk).build())) {
+      Orders orders = older.engine.orders();
+      OrderId id =
+          orders
+              .checkout(Checkout.by(shop.user).item(shop.mug, 99).tax(TaxRates.percentAdded(19)))
+              .orElseThrow()
+              .id();
+      orders.refund(id, Money.of(1)).orElseThrow();
+      assertThat(orders.taxes(List.of(id))).hasSize(1);
+      NewRefund scratch = NewRefund.empty().addReduction(shop.mug, Money.of(9));
+
+      shop.engine.orders().grantRefund(id, scratch, "first").orElseThrow();
+
+      List<ThrowingCallable> calls =
+          List.of(
+              () -> orders.grantRefund(id, scratch, "second"),
+              () -> orders.refundItems(id, List.of(ReturnedItem.toStock(shop.mug, 50))),
+              () -> orders.taxes(List.of(id)),
+              older.engine::audit);
+      calls.forEach(
+          call ->
+              assertThatThrownBy(call)
+                  .isInstanceOf(UnsupportedOperationException.class)
+                  .hasMessageContaining("refund_part"));
+      assertThat(orders.cancel(id).isAccepted()).isTrue();
     }
   }
 

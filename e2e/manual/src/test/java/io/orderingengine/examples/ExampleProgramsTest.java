@@ -85,9 +85,15 @@ final class ExampleProgramsTest {
   }
 
   @Test
-  void deliveryAndTaxExampleMatchesTableInDocs() throws Exception {
+  void deliveryAndTaxExampleRefundsWhatWasPaid() throws Exception {
     List<String> table = OutputCapture.linesOf(out -> DeliveryAndTaxMain.main(NO_ARGS));
-    assertThat(Files.readAllLines(Path.of("../../docs/guide/refunds.md"))).containsSequence(table);
+    assertThat(table)
+        .endsWith(
+            "| 8% tax                     |   1680 |       |         |",
+            "| paid                       |  22680 | 17680 |    5000 |",
+            "| one pair of socks returned |   1080 |  1080 |       0 |",
+            "| delivery fee refunded      |   3240 |  3240 |       0 |",
+            "| the rest cancelled         |  18360 | 13360 |    5000 |");
   }
 
   /** Takes one second, which is the backoff after the failed delivery. */

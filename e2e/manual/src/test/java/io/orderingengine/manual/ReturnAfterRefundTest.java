@@ -2,10 +2,11 @@ package io.orderingengine.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
@@ -14,7 +15,6 @@ import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,10 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows the advice of docs/guide/refunds.md for a return after a refund of an amount. */
+/** Follows the advice of docs/guide/refunds.md for a return after a reduction or a plain refund. */
 @ExtendWith(OrderingEngineExtension.class)
 final class ReturnAfterRefundTest {
-  private static final Money OWED = Money.of(8_000);
 
   private final TestShop shop;
   private final Orders orders;
@@ -40,17 +39,6 @@ final class ReturnAfterRefundTest {
     table = ReturnedItem.toStock(shop.product("Table", 10_000, 1).id(), 1);
     chair = ReturnedItem.toStock(shop.product("Chair", 1_000, 3).id(), 3);
   }
-
-  // tag::refundAtMost[]
-  /** Takes units back, and refunds no more than {@code owed}. */
-  Outcome<Refund> refundAtMost(Order order, ReturnedItem item, Money owed, String key) {
-    Money offered = orders.dryRun().refundItems(order.id(), List.of(item)).orElseThrow().amount();
-    Money excess = offered.compareTo(owed) > 0 ? offered.minus(owed) : Money.ZERO;
-    Orders unchanged = orders.ifVersion(order.version());
-    return unchanged.refundItems(order.id(), List.of(item.keep(excess)), key);
-  }
-
-  // end::refundAtMost[]
 
   /** Ships the table and some chairs, and refunds 2,000 for a scratch. */
   private Order scratchedTableWith(long chairs) {
@@ -80,40 +68,33 @@ final class ReturnAfterRefundTest {
   }
 
   @Test
-  void keepWithoutADryRunDeductsTwice() {
+  void keepAppliesAfterTheLimit() {
     OrderId order = scratchedTableWith(0).id();
     Refund refund = orders.refundItems(order, List.of(table.keep(Money.of(2_000)))).orElseThrow();
     assertThat(refund.amount()).isEqualTo(Money.of(6_000));
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {0, 1, 3})
+  @ValueSource(longs = {0, 3})
   void tableIsRefundedOnceWhateverTheCustomerKeeps(long chairs) {
-    Order order = scratchedTableWith(chairs);
-    assertThat(refundAtMost(order, table, OWED, "table").orElseThrow().amount()).isEqualTo(OWED);
-    assertThat(sentToCard(order)).isEqualTo(10_000);
-  }
+    ProductOptionId table = shop.product("Oak table", 11_900, 1).id();
+    Checkout cart =
+        Checkout.by(ada.id())
+            .item(table, 1)
+            .changeQuantity(chair.optionId(), chairs)
+            .addFee(Money.of(595));
+    Order paid = shop.payByCard(orders.place(cart).orElseThrow().id());
+    OrderId order = orders.ship(paid.id()).orElseThrow().id();
 
-  @Test
-  void laterReturnNeedsARefundOfTheDifference() {
-    Order order = scratchedTableWith(3);
-    refundAtMost(order, table, OWED, "table").orElseThrow();
+    // tag::reduction[]
+    NewRefund scratch = NewRefund.empty().addReduction(table, Money.of(2_000));
+    orders.grantRefund(order, scratch, order + "/scratch").orElseThrow();
 
-    Order current = orders.find(order.id()).orElseThrow();
-    Money owed = Money.of(3_000);
-    Money refunded = refundAtMost(current, chair, owed, "chairs").orElseThrow().amount();
-    assertThat(refunded).isEqualTo(Money.of(1_000));
-    orders.refund(order.id(), owed.minus(refunded), "chairs").orElseThrow();
-    assertThat(sentToCard(order)).isEqualTo(13_000);
-  }
+    NewRefund faulty = NewRefund.empty().item(ReturnedItem.discarded(table, 1)).remainingFee();
+    Refund refund = orders.grantRefund(order, faulty, order + "/return-1").orElseThrow();
+    // end::reduction[]
 
-  @Test
-  void returnIsRejectedAfterAnotherRefund() {
-    Order order = scratchedTableWith(3);
-    orders.refund(order.id(), Money.of(500)).orElseThrow();
-
-    assertThat(refundAtMost(order, table, OWED, "table").rejection())
-        .containsInstanceOf(OrderChanged.class);
-    assertThat(sentToCard(order)).isEqualTo(2_500);
+    assertThat(refund.amount()).isEqualTo(Money.of(9_900 + 595));
+    assertThat(sentToCard(paid)).isEqualTo(11_900 + 595);
   }
 }
