@@ -110,6 +110,13 @@ class RollingUpgradeTest {
     keepsSellingDuringAndAfterUpgrade(CompatibleRelease.VERSION_11, kind);
   }
 
+  @OnEachDatabase(
+      value = {POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {MARIADB, MYSQL})
+  void version12KeepsSellingDuringAndAfterUpgrade(DatabaseKind kind) throws Exception {
+    keepsSellingDuringAndAfterUpgrade(CompatibleRelease.VERSION_12, kind);
+  }
+
   private void keepsSellingDuringAndAfterUpgrade(CompatibleRelease release, DatabaseKind kind)
       throws Exception {
     startOlder(release, kind);

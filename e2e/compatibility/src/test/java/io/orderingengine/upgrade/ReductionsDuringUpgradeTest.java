@@ -1,0 +1,151 @@
+package io.orderingengine.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.audit.Drift;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.event.Delivery;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests what docs/operations/upgrades.md says about a rollback to version 12. */
+@Tag("everything")
+class ReductionsDuringUpgradeTest {
+  private final DataSource database = DatabaseKind.H2.newDatabase();
+
+  @Test
+  void version12CancelsExactlyButDoesNotDeductFromAReturn() throws Exception {
+    Map<String, Order> reduced = new HashMap<>();
+    try (OrderingEngine engine = open(database)) {
+      UserId ada =
+          engine
+              .users()
+              .register(NewUser.named("Ada").openingBalance(Money.of(99_000)))
+              .orElseThrow()
+              .id();
+      ProductOptionId mug =
+          engine
+              .catalog()
+              .add(NewProduct.named("Mug", Money.of(1_000), 99))
+              .orElseThrow()
+              .onlyOption()
+              .id();
+      Checkout cart =
+          Checkout.by(ada)
+              .item(mug, 2)
+              .addFee(Money.of(500))
+              .tax(TaxRates.percentIncluded(25).percentForFee(0));
+      for (String name : List.of("cancelled", "one", "both")) {
+        Order order = engine.orders().checkout(cart.externalId(name)).orElseThrow();
+        engine
+            .orders()
+            .grantRefund(order.id(), NewRefund.empty().addReduction(mug, Money.of(200)), name)
+            .orElseThrow();
+        reduced.put(name, order);
+      }
+      engine
+          .orders()
+          .grantRefund(
+              engine.orders().checkout(cart).orElseThrow().id(),
+              NewRefund.empty().item(ReturnedItem.toStock(mug, 1)).remainingFee(),
+              "fee")
+          .orElseThrow();
+    }
+    assertThat(ordersToPostpone())
+        .containsExactlyInAnyOrderElementsOf(
+            reduced.values().stream().map(order -> order.id().value()).toList());
+
+    assertThat(
+            ReleasedJarsClassLoader.run(
+                CompatibleRelease.VERSION_12.folder, FinishOrders.class, database, () -> {}))
+        .contains("ORDER_REFUNDED")
+        .filteredOn(line -> line.contains("amount of refund"))
+        .hasSize(1);
+
+    try (OrderingEngine engine = open(database)) {
+      Function<String, OrderDetails> details =
+          name -> engine.orders().details(reduced.get(name).id()).orElseThrow();
+      assertThat(details.apply("cancelled").creditNotes())
+          .map(note -> note.amount() + "/" + note.tax().tax())
+          .containsExactly("200/40", "2300/360");
+      assertThat(details.apply("one").lines().get(0).refundable()).isEqualTo(Money.of(800));
+      assertThat(details.apply("both").order().refundedAmount()).isEqualTo(Money.of(2_200));
+      assertThat(engine.audit().drifts())
+          .containsExactly(
+              new Drift(
+                  "undeducted reduction of order item",
+                  reduced.get("both").items().get(0).id(),
+                  200,
+                  0));
+    }
+  }
+
+  private List<Long> ordersToPostpone() throws IOException {
+    String sql =
+        Files.readAllLines(Path.of("../../docs/operations/upgrades.md")).stream()
+            .filter(line -> line.contains("FROM ordering_refund_part"))
+            .findAny()
+            .orElseThrow();
+    return Jdbi.create(database)
+        .withHandle(handle -> handle.createQuery(sql).mapTo(Long.class).list());
+  }
+
+  private static OrderingEngine open(DataSource database) {
+    Schema.in(database).migrate();
+    return OrderingEngine.builder().store(JdbiStore.of(database).build()).events(true).build();
+  }
+
+  /**
+   * Cancels an order and takes units of two others back. Returns the earlier events and the audit's
+   * drifts.
+   */
+  public static final class FinishOrders implements BiFunction<DataSource, Runnable, List<String>> {
+    @Override
+    public List<String> apply(DataSource database, Runnable upgrade) {
+      try (OrderingEngine engine = open(database)) {
+        List<String> seen = new CopyOnWriteArrayList<>();
+        engine.events().deliver(Delivery.to(event -> seen.add(event.type().name())));
+        Orders orders = engine.orders();
+        orders.cancel(orders.findByExternalId("cancelled").orElseThrow().id()).orElseThrow();
+        Map.of("one", 1, "both", 2)
+            .forEach(
+                (name, units) -> {
+                  Order order = orders.findByExternalId(name).orElseThrow();
+                  orders
+                      .refundItems(
+                          order.id(),
+                          List.of(ReturnedItem.toStock(order.items().get(0).optionId(), units)))
+                      .orElseThrow();
+                });
+        engine.audit().drifts().forEach(drift -> seen.add(drift.toString()));
+        return seen;
+      }
+    }
+  }
+}
