@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param unitPrice the price before discounts. A replacement has that of the units that it replaced
  * @param taxPercent the tax rate, or null if the order has no rates
  * @param refundable what is left to refund for the remaining units, by their return or as a
- *     reduction
+ *     reduction. After a refund of a plain amount, the lines and the fee together can exceed what
+ *     is left of the order
  */
 public record OrderLine(
     long itemId,

@@ -520,8 +520,8 @@ public interface Orders {
 
   /**
    * Returns the credit note, with its tax, that {@link #grantRefund} would issue now, or why the
-   * order rejects the refund. Changes nothing. The note's id is 0. A {@linkplain #dryRun dry run}
-   * tells where the money would go.
+   * order rejects the refund. Changes nothing, and ignores {@link #ifVersion}. The note's id is 0.
+   * A {@linkplain #dryRun dry run} tells where the money would go.
    */
   default Outcome<CreditNote> quoteRefund(OrderId orderId, NewRefund refund) {
     throw new UnsupportedOperationException("these orders cannot quote a refund");
@@ -920,10 +920,10 @@ public interface Orders {
   }
 
   /**
-   * Returns a view in which {@link #cancel}, {@link #returnUnpaid}, {@link #refund} and {@link
-   * #refundItems} credit the user's balance instead of refunding through the provider. Refunds that
-   * are already pending still go to the provider. The credit counts as refunded, so a later
-   * chargeback of that money becomes an amount due.
+   * Returns a view in which {@link #cancel}, {@link #returnUnpaid}, {@link #refund}, {@link
+   * #refundItems} and {@link #grantRefund} credit the user's balance instead of refunding through
+   * the provider. Refunds that are already pending still go to the provider. The credit counts as
+   * refunded, so a later chargeback of that money becomes an amount due.
    *
    * <p>The order's history and the balance's history each get a {@code STORE_CREDIT} entry. The
    * view's commands throw an {@link UnsupportedOperationException} if the store lacks the table of

@@ -6,7 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund for an order, made with {@link Orders#refundItems} or {@link Orders#refund}. Immutable.
+ * A refund for an order, made with {@link Orders#refundItems}, {@link Orders#grantRefund} or {@link
+ * Orders#refund}. Immutable.
  *
  * @param id the refund's id, unique among all refunds
  * @param orderId the order

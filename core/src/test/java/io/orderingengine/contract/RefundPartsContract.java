@@ -153,6 +153,20 @@ public abstract class RefundPartsContract extends AbstractLedgerContract {
   }
 
   @Test
+  void keepOfOneReducedUnitTakesNothingFromAnother() {
+    assertNotes(
+        () -> {
+          grant(off(book, 1_000));
+          grant(
+              NewRefund.empty()
+                  .item(ReturnedItem.discarded(book, 1).keep(Money.of(2_140)))
+                  .item(ReturnedItem.toStock(book, 1)));
+        },
+        "1000/65",
+        "1640/108");
+  }
+
+  @Test
   void forgottenCodeReducesEachLineAtItsRate() {
     assertNotes(
         () -> {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The units that a refund or an exchange takes back. Immutable. */
@@ -145,13 +146,16 @@ public final class ItemReturns {
       Goods next = counting(item, counted, after);
       long wanted = item.kept().amount();
       for (Line line : counted.linesOf(item.optionId().value())) {
-        long value = next.refundedValue(next.line(line.id())) - counted.refundedValue(line);
-        long ofLine =
-            after.refundedValue(after.line(line.id()))
-                - before.refundedValue(before.line(line.id()))
-                + RefundPart.sum(deductions, line.id())
-                - kept.getOrDefault(line.id(), 0L);
-        long amount = Math.min(Math.min(value, ofLine), Math.min(wanted, left));
+        ToLongFunction<Goods> returned =
+            goods ->
+                goods.refundedValue(goods.line(line.id()))
+                    - before.refundedValue(before.line(line.id()));
+        long deducted = -RefundPart.sum(deductions, line.id());
+        long all = returned.applyAsLong(after);
+        long value =
+            reduced(returned.applyAsLong(next), all, deducted)
+                - reduced(returned.applyAsLong(counted), all, deducted);
+        long amount = Math.min(value, Math.min(wanted, left));
         kept.merge(line.id(), amount, Long::sum);
         wanted -= amount;
         left -= amount;
@@ -159,6 +163,11 @@ public final class ItemReturns {
       counted = next;
     }
     return kept;
+  }
+
+  /** Returns a part of a line's returned value, less its share of the deducted reduction. */
+  private static long reduced(long part, long all, long deducted) {
+    return deducted == 0 ? part : part - Goods.share(deducted, part, all);
   }
 
   /** Returns the goods without one item's units, chosen among those that {@code after} lacks. */
