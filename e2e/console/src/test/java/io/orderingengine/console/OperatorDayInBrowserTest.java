@@ -111,7 +111,7 @@ final class OperatorDayInBrowserTest {
 
   @ParameterizedTest
   @CsvSource({
-    "paid, find?of=order&q=ORDER, Refund items, 1",
+    "paid, find?of=order&q=ORDER, Refund, 1",
     "paid, act?do=refund-items&id=ORDER, , 1",
     "paid, find?of=order&q=ORDER, Refund an amount, 8",
     "paid, find?of=order&q=ORDER, Ship, 1",

@@ -9,6 +9,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -137,7 +138,7 @@ final class SupportTasksInBrowserTest {
     Order order = order(10_000);
     settle(
         order.id(),
-        "Refund items",
+        "Refund",
         () -> {
           visit.fill("unshipped-" + order.items().get(0).id(), "1");
           choose("refundTo", 1);
@@ -149,6 +150,36 @@ final class SupportTasksInBrowserTest {
 
     settle(order.id(), "Cancel order", () -> choose("refundTo", 1), "$50.00 was credited");
     assertThat(balance(order)).isEqualTo(10_000);
+  }
+
+  @Test
+  void returnWithReductionAndDelivery() throws IOException {
+    Order earlier = order(10_000);
+    Checkout cart =
+        Checkout.by(earlier.userId())
+            .item(earlier.items().get(0).optionId(), 3)
+            .addFee(Money.of(595))
+            .tax(TaxRates.percentIncluded(19));
+    Order order = engine.orders().place(cart).orElseThrow();
+    engine
+        .payments()
+        .record(order.id(), PaymentEvent.received("card", order.toPay()))
+        .orElseThrow();
+    long item = order.items().get(0).id();
+
+    settle(
+        order.id(),
+        "Refund",
+        () -> {
+          visit.fill("unshipped-" + item, "1");
+          visit.fill("reduction-" + item, "10");
+          visit.fill("fee", "5,95");
+          visit.follow("Preview");
+          assertThat(visit.text()).contains("The refund is $65.95, including $10.53 tax.");
+        },
+        "Price reduction: Shirt, S");
+
+    assertThat(engine.orders().refunds(order.id())).hasSize(1);
   }
 
   @Test

@@ -15,20 +15,23 @@ final class FormCodes {
           "ship", "ship-v2", // tracking
           "already-left", "already-left-v2", // tracking
           "refund", "refund-v2", // refundTo and preview
-          "refund-items", "refund-items-v2"); // refundTo and preview
+          "refund-items", "refund-items-v3"); // reductions and fee
+
+  /** The codes that released forms posted, each with its action. */
+  private static final Map<String, String> SUPERSEDED = Map.of("refund-items-v2", "refund-items");
 
   private FormCodes() {}
 
   /** Returns the code that the form posts, given any code of its action. */
   static String posted(String code) {
-    return POSTED.getOrDefault(code, code);
+    return POSTED.getOrDefault(action(code), code);
   }
 
   /** Returns the action's own code, given any of its codes. */
   static String action(String code) {
     return POSTED.keySet().stream()
-        .filter(action -> posted(action).equals(code))
+        .filter(action -> code.equals(POSTED.get(action)))
         .findAny()
-        .orElse(code);
+        .orElse(SUPERSEDED.getOrDefault(code, code));
   }
 }

@@ -229,6 +229,16 @@ record LocalizedHtml(PageContext context) {
         defaultValue == 0 ? null : PrefilledFields.companions(context, name, "" + defaultValue));
   }
 
+  /** Renders an amount input for a table row. */
+  Html amount(String name, String label) {
+    return tag(
+        "span",
+        input(
+            "input",
+            name,
+            Map.of("value", context.parameter(name), "inputmode", "decimal", "aria-label", label)));
+  }
+
   /** Renders the input for the operator's note, which {@link PageContext#note} reads. */
   Html note() {
     return note(Message.NOTE, Map.of());

@@ -84,7 +84,7 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
         Message.RECORD_PAYMENT);
     add(all, new AmountDueActions(form).offersCollection(), "collect", Message.COLLECT);
     add(all, preview.acceptUnpaid().isOffered(), "accept", Message.ACCEPT_UNPAID);
-    add(all, isOffered(preview.refundAnItem()), "refund-items", Message.REFUND_ITEMS);
+    add(all, new RefundForm(form).isOffered(), "refund-items", Message.REFUND_ITEMS);
     add(all, isOffered(new ExchangeAction(form).preview()), "exchange", Message.EXCHANGE);
     // A released script submits the forms in this sequence, and a refund would outdate the
     // cancellation.

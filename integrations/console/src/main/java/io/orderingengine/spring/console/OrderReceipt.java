@@ -41,6 +41,7 @@ record OrderReceipt(
         tag("dl", payments(pending)),
         tag("dl", due()),
         pending.stream().map(this::failure).toList(),
+        new ReceiptCreditNotes(form).render(history),
         tax == null ? null : tax.table());
   }
 

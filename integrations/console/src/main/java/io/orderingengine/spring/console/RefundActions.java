@@ -9,7 +9,6 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
-import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.Collections;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares the actions that refund an amount, or refund specific items of an order. */
+/** Prepares the actions that refund an amount, or the units, reductions and fee of an order. */
 record RefundActions(OrderingEngine engine) {
 
   /**
@@ -46,8 +45,10 @@ record RefundActions(OrderingEngine engine) {
                     "amount", Message.AMOUNT, context.money().plain(order.refundableAmount())),
             warning(form),
             form.html().hint(Message.REFUND_HINT));
-    return confirmation(
-            form, inputs, orders -> orders.refund(order.id(), amount(form), context.keyOrNew()))
+    Function<Orders, Outcome<Refund>> command =
+        orders -> orders.refund(order.id(), amount(form), context.keyOrNew());
+    return confirmation(form, inputs, command)
+        .withReview(review(form, command, refund -> ""))
         .offeredIf(offersRefund(order), context.translate(Message.NOTHING_TO_REFUND));
   }
 
@@ -66,49 +67,16 @@ record RefundActions(OrderingEngine engine) {
 
   PreparedAction refundItems(PageContext context) {
     var form = OrderForm.read(engine, context);
-    LocalizedHtml html = form.html();
-    var items = DisplayedItems.of(engine, form.order());
-    Html inputs =
-        tag(
-            "div",
-            html.table(
-                List.of(
-                    Message.ITEM, Message.PRICE, Message.REFUNDABLE_UNITS, Message.UNITS_TO_REFUND),
-                OptionUnits.remaining(form.order())
-                    .map(
-                        units ->
-                            List.of(
-                                units.label(context),
-                                items.prices(units, context),
-                                units.count(),
-                                units.input(html)))
-                    .toList()),
-            html.hint(Message.REFUND_ITEMS_HINT),
-            form.order().status() == OrderStatus.PLACED
-                ? html.hint(Message.REFUND_MAY_CANCEL)
-                : null,
-            warning(form),
-            RestockField.render(html));
+    var refund = new RefundForm(form);
     PreparedAction action =
-        confirmation(
-            form,
-            inputs,
-            orders -> orders.refundItems(form.order().id(), entered(form), context.keyOrNew()));
-    return form.preview()
-        .refundAnItem()
-        .map(preview -> action.offeredIf(preview, context))
-        .orElseGet(() -> action.refused(context.translate(Message.NO_UNITS_LEFT)));
+        confirmation(form, tag("div", refund.render(), warning(form)), refund::runIfPermitted)
+            .withReview(review(form, refund::run, refund::describe));
+    return refund.isOffered() ? action : action.refused(refund.refusal());
   }
 
-  /**
-   * Completes a refund's form. Store credit takes effect only after the operator has seen its
-   * preview.
-   */
+  /** Completes a refund's form with the destination and the note. */
   private PreparedAction confirmation(
       OrderForm form, Html inputs, Function<Orders, Outcome<Refund>> command) {
-    PageContext context = form.context();
-    Function<Orders, Outcome<Refund>> chosen =
-        orders -> command.apply(form.refundingAsChosen(orders));
     Html fields =
         tag(
             "div",
@@ -121,25 +89,31 @@ record RefundActions(OrderingEngine engine) {
             fields,
             () ->
                 ActionResult.from(
-                    chosen.apply(form.keyedOrders()),
+                    command.apply(form.refundingAsChosen(form.keyedOrders())),
                     refund ->
                         form.withPending(
                             result(form.order(), refund, tracksRefunds), throughProvider(refund))))
-        .withReview(review(context, chosen))
         .withEngineReplay();
   }
 
-  /** Describes where the entered refund goes, or why it is not possible. */
-  private Review review(PageContext context, Function<Orders, Outcome<Refund>> command) {
+  /**
+   * Describes where the entered refund goes, or why it is not possible. Store credit takes effect
+   * only after the operator has seen its preview.
+   */
+  private Review review(
+      OrderForm form, Function<Orders, Outcome<Refund>> command, Function<Refund, String> total) {
+    PageContext context = form.context();
     try {
-      Preview<Refund> preview = Preview.of(engine.orders(), command);
+      Preview<Refund> preview =
+          Preview.of(engine.orders(), orders -> command.apply(form.refundingAsChosen(orders)));
       Refund refund =
           preview
               .result()
               .orElseThrow(() -> new InvalidInputException("amount", preview.refusal(context)));
-      String text =
+      String destination =
           RefundDestination.chosen(context)
               .describe(context, refund.toBalance(), throughProvider(refund));
+      String text = (total.apply(refund) + " " + destination).strip();
       return RefundDestination.isCredit(context) ? Review.required(text) : Review.optional(text);
     } catch (InvalidInputException invalid) {
       return Review.failed(invalid);
@@ -190,15 +164,5 @@ record RefundActions(OrderingEngine engine) {
         .map(refund -> context.format(refund.amount().minus(refund.alreadyReturned())))
         .map(held -> Html.note("review", context.translate(Message.REFUND_COVERS_RETURNED, held)))
         .orElse(null);
-  }
-
-  private static List<ReturnedItem> entered(OrderForm form) {
-    PageContext context = form.context();
-    List<ReturnedItem> items =
-        OptionUnits.all(form.order()).flatMap(units -> units.entered(context).stream()).toList();
-    if (items.isEmpty()) {
-      throw new InvalidInputException(context.translate(Message.NO_UNITS));
-    }
-    return items;
   }
 }

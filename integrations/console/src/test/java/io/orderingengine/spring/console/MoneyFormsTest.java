@@ -152,7 +152,7 @@ final class MoneyFormsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"waive", "ship", "refund", "refund-items"})
+  @ValueSource(strings = {"waive", "ship", "refund"})
   void formWithANewerFieldPostsACodeThatOlderVersionsRefuse(String action) throws Exception {
     Order order = engine.orders().place(cart).orElseThrow();
     engine.orders().acceptUnpaid(order.id()).orElseThrow();

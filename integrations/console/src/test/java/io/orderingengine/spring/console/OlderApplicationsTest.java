@@ -66,6 +66,9 @@ final class OlderApplicationsTest {
           "taxes",
           "hasTaxRates",
           "successors",
+          "details",
+          "grantRefund",
+          "quoteRefund",
           "refunds");
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -232,7 +235,10 @@ final class OlderApplicationsTest {
         .contains("Nothing was changed", "does not support");
     assertThat(act(shop, order, "Refund an amount", "amount", "5"))
         .contains("Granted a refund of 5.");
-    assertThat(act(shop, order, "Refund items", "unshipped-" + order.items().get(0).id(), "1"))
+    assertThat(act(shop, order, "Refund", "reduction-" + order.items().get(0).id(), "1"))
+        .contains("Nothing was changed", "does not support")
+        .doesNotContain("name=\"reduction-");
+    assertThat(act(shop, order, "Refund", "unshipped-" + order.items().get(0).id(), "1"))
         .contains("Granted a refund of 50.");
     assertThat(act(shop, order, "Cancel order")).contains("The order was cancelled.");
 
@@ -347,6 +353,8 @@ final class OlderApplicationsTest {
     assertThat(shop.submitForm(review)).contains("Recorded a payment of 98");
     assertThat(act(shop, paid, "Refund an amount", "amount", "5"))
         .contains("Granted a refund of 5.");
-    assertThat(accepted).containsExactly("record", "refund");
+    act(shop, paid, "Refund", "unshipped-" + paid.items().get(0).id(), "1");
+    act(shop, paid, "Refund", "reduction-" + paid.items().get(0).id(), "1");
+    assertThat(accepted).containsExactly("record", "refund", "refundItems", "grantRefund");
   }
 }

@@ -60,7 +60,7 @@ final class RecordedFactsActionsTest {
   }
 
   private String takeBack(Order order, int units) throws Exception {
-    return perform(order, "Refund items", "shipped-" + order.items().get(0).id(), "" + units);
+    return perform(order, "Refund", "shipped-" + order.items().get(0).id(), "" + units);
   }
 
   private void record(Order order, PaymentEvent event) {
@@ -116,7 +116,7 @@ final class RecordedFactsActionsTest {
     shipOne(order, "second");
     takeBack(order, 1);
     assertThat(textOf(page(order)))
-        .contains("use Refund items")
+        .contains("use Refund")
         .doesNotContain("|Cancel returned shipment|");
 
     assertThat(takeBack(order, 1)).doesNotContain("cancelled");

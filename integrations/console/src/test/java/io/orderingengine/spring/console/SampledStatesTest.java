@@ -145,6 +145,9 @@ final class SampledStatesTest {
     if (form.contains("name=\"reference\"")) {
       typed.addAll(List.of("amount", "30"));
     }
+    if (form.contains("name=\"fee\"") && !form.contains("type=\"number\"")) {
+      typed.addAll(List.of("fee", "1"));
+    }
     String replacement = matches("<option value=\"(\\d+)", form).findFirst().orElse("");
     matches("name=\"((?:un)?shipped-\\d+)", form)
         .findFirst()

@@ -114,7 +114,7 @@ final class ShippingAndItemRefundActionsTest {
         List.of(
             form("Ship<"),
             form("Void shipment"),
-            form("Refund items"),
+            form("Refund"),
             shop.page("act?do=ship-orders&page=" + order.id()))) {
       assertThat(textOf(shop.submitForm(form, "confirmed", ""))).contains("Nothing was changed");
     }
@@ -132,7 +132,7 @@ final class ShippingAndItemRefundActionsTest {
   @Test
   void itemRefundIsAppliedOnceWhenSubmittedTwice() throws Exception {
     shop.engine.orders().ship(order.id()).orElseThrow();
-    String form = form("Refund items");
+    String form = form("Refund");
 
     for (ConsoleFixture process : List.of(shop, ConsoleFixture.inDollars(store))) {
       assertThat(
@@ -148,7 +148,7 @@ final class ShippingAndItemRefundActionsTest {
   @Test
   void refundFormSeparatesShippedAndUnshippedUnits() throws Exception {
     shop.engine.orders().ship(order.id(), NewShipment.of(mug, 1), "parcel").orElseThrow();
-    String form = form("Refund items");
+    String form = form("Refund");
     assertThat(textOf(form)).contains("|Mug (shipped)|$10.00|1|", "|Mug (not shipped)|$10.00|2|");
 
     shop.submitForm(form, "unshipped-" + item, "1");
@@ -162,9 +162,9 @@ final class ShippingAndItemRefundActionsTest {
     shop.user = "o".repeat(300);
     String field = "unshipped-" + item;
 
-    assertThat(textOf(shop.submitForm(form("Refund items"), field, "1", "note", "n".repeat(201))))
+    assertThat(textOf(shop.submitForm(form("Refund"), field, "1", "note", "n".repeat(201))))
         .contains("Nothing was changed. The note may have at most 200");
-    assertThat(textOf(shop.submitForm(form("Refund items"), field, "1", "note", "n".repeat(200))))
+    assertThat(textOf(shop.submitForm(form("Refund"), field, "1", "note", "n".repeat(200))))
         .contains("o (console): " + "n".repeat(200));
   }
 

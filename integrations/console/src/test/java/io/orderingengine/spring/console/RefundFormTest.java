@@ -1,0 +1,202 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.ConsoleFixture.textOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.value.Money;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests price reductions and delivery in the Refund form, and their credit notes. */
+final class RefundFormTest {
+  private final InMemoryStore store = InMemoryStore.create();
+  private final ConsoleFixture shop = ConsoleFixture.inDollars(store);
+  private final Orders orders = shop.engine.orders();
+  private final List<ProductOptionId> sizes = shop.shirt(11_900);
+  private final ProductOptionId mug = shop.mug(2_140);
+  private final Checkout cart =
+      Checkout.by(shop.customer("Ada", 0))
+          .item(sizes.get(0), 1)
+          .item(mug, 2)
+          .addFee(Money.of(595))
+          .tax(TaxRates.percentIncluded(19).percentFor(mug, 7));
+  private final Order order = shop.payByCard(cart, "card");
+  private final String shirts = "unshipped-" + order.items().get(0).id();
+  private final String mugs = "unshipped-" + order.items().get(1).id();
+  private final String offMugs = "reduction-" + order.items().get(1).id();
+
+  private static String open(ConsoleFixture console, Order order) {
+    return console.loadedPage("act?do=refund-items&id=" + order.id());
+  }
+
+  private String submit(String... typed) throws Exception {
+    return shop.submitForm(open(shop, order), typed);
+  }
+
+  private long refunded() {
+    return shop.find(order).refundedAmount().amount();
+  }
+
+  @Test
+  void allPartsArePreviewedAndRefundedOnce() throws Exception {
+    String preview = submit(shirts, "1", offMugs, "10", "fee", "5.95", "preview", "true");
+    assertThat(preview).contains("The refund is $134.95, including $20.60 tax.");
+    assertThat(refunded()).isZero();
+
+    for (ConsoleFixture process : List.of(shop, shop, ConsoleFixture.inDollars(store))) {
+      assertThat(textOf(process.submitForm(preview)))
+          .contains(
+              "Granted a refund of $134.95.",
+              "|Return: 1 × Shirt, S|$119.00|Price reduction: Mug|$10.00|Delivery and other fees|$5.95|");
+    }
+    assertThat(refunded()).isEqualTo(13_495);
+    assertThat(textOf(open(shop, order)))
+        .contains("|Price reduction: Mug|$32.80|")
+        .doesNotContain("Price reduction: Shirt", "|Delivery");
+  }
+
+  @Test
+  void laterReturnNamesTheEarlierReductionAndTheKeptAmount() throws Exception {
+    submit(offMugs, "10");
+    assertThat(submit(mugs, "1", "preview", "true")).contains("The refund is $16.40, including");
+    orders
+        .refundItems(order.id(), List.of(ReturnedItem.toStock(mug, 1).keep(Money.of(100))))
+        .orElseThrow();
+
+    assertThat(textOf(shop.orderPage(order.id())))
+        .containsSubsequence(
+            "|Credit note 2|",
+            "|$15.40|Return: 1 × Mug|$21.40|Earlier price reduction|-$5.00|Kept by the shop|-$1.00|");
+  }
+
+  @Test
+  void deliveryCanBeRefundedAfterTheLastUnit() throws Exception {
+    submit(shirts, "1", mugs, "2", "fee", "0");
+    assertThat(shop.orderPage(order.id())).contains("do=refund-items");
+
+    assertThat(submit("fee", "5.95"))
+        .contains("Granted a refund of $5.95.")
+        .doesNotContain("do=refund");
+  }
+
+  @Test
+  void replacementSharesOneReductionWithItsOption() throws Exception {
+    orders.ship(order.id()).orElseThrow();
+    orders.exchange(order.id(), ReturnedItem.discarded(mug, 1), mug, "broken").orElseThrow();
+
+    assertThat(textOf(open(shop, order))).containsOnlyOnce("|Price reduction: Mug|$42.80|");
+    assertThat(submit(offMugs, "42.80")).contains("Granted a refund of $42.80.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"5", " $5.00 ", "5,00", "５"})
+  void amountsAreReadAsTyped(String typed) throws Exception {
+    submit(offMugs, typed, "fee", typed);
+
+    assertThat(refunded()).isEqualTo(1_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.000, is ambiguous",
+    "10%, not a valid",
+    "-5, not a valid",
+    "21.41, is left to refund",
+    "92233720368547758.07, ''"
+  })
+  void badAmountIsExplainedAtItsFieldAndKept(String typed, String reason) throws Exception {
+    for (String field : List.of(offMugs, "fee")) {
+      for (String preview : List.of("", "true")) {
+        assertThat(submit(mugs, "1", field, typed, "note", "scratch", "preview", preview))
+            .containsPattern(
+                "<input name=\"" + field + "\"[^>]*aria-invalid[^>]*><span [^>]*>[^<]*" + reason)
+            .contains("value=\"" + typed + "\"", "value=\"scratch\"");
+      }
+    }
+    assertThat(refunded()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"refund-items", "refund-items-v2"})
+  void releasedCodesRefundOnlyUnits(String code) throws Exception {
+    assertThat(submit("do", code, mugs, "1", "fee", "1"))
+        .contains("Nothing was changed", "value=\"refund-items-v3\"");
+    assertThat(submit("do", code, mugs, "1")).contains("Granted a refund of $21.40.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"refund, , true", "waive, , false", "exchange, 500, false"})
+  void restrictedShopRefundsOnlyUnits(String hidden, @Nullable Long waiveLimit, boolean isPaid)
+      throws Exception {
+    var rules =
+        new ActionRules(
+            Money.ZERO,
+            waiveLimit == null ? null : Money.of(waiveLimit),
+            Set.of(hidden),
+            List.of());
+    ConsoleFixture limited = ConsoleFixture.withRules(store, rules);
+    Order target =
+        isPaid ? order : orders.acceptUnpaid(orders.place(cart).orElseThrow().id()).orElseThrow();
+    long item = target.items().get(1).id();
+    String form = open(limited, target);
+
+    for (String field : List.of("fee", "reduction-" + item)) {
+      assertThat(open(shop, target)).contains("name=\"" + field);
+      assertThat(form).doesNotContain("name=\"" + field);
+      assertThat(limited.submitForm(form, "unshipped-" + item, "1", field, "501"))
+          .contains("does not allow");
+    }
+    assertThat(shop.find(target)).isEqualTo(target);
+    assertThat(limited.submitForm(form, "unshipped-" + item, "1"))
+        .contains("Granted a refund of 2,140.");
+  }
+
+  /** Forwards every method, also newer ones, but refuses a plain refund of more than 300. */
+  private static <T> T limiting(Class<T> type, Object target) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("refund") && ((Money) arguments[1]).amount() > 300) {
+            throw new UnsupportedOperationException("ask a manager");
+          }
+          try {
+            Object result = method.invoke(target, arguments);
+            return result instanceof Orders ? limiting(Orders.class, result) : result;
+          } catch (InvocationTargetException failure) {
+            throw failure.getCause();
+          }
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  @Test
+  void proxyThatRefusesAnAmountAlsoRefusesReductionsAndDelivery() throws Exception {
+    var limited =
+        new ConsoleFixture(
+            store,
+            builder -> builder.repayments(true),
+            new MoneyFormat(null),
+            engine -> limiting(OrderingEngine.class, engine));
+
+    assertThat(limited.submitForm(open(limited, order), offMugs, "200", "fee", "101"))
+        .contains("ask a manager");
+    limited.submitForm(open(limited, order), offMugs, "200", "fee", "100");
+
+    assertThat(refunded()).isEqualTo(300);
+  }
+}
