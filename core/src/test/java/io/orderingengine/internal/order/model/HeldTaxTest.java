@@ -4,6 +4,7 @@ import static io.orderingengine.internal.order.model.TestOrder.BOWL;
 import static io.orderingengine.internal.order.model.TestOrder.MUG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxBreakdown;
@@ -38,7 +39,7 @@ class HeldTaxTest {
                   TestOrder.line(BOWL, 3, price.lines().get(1)))
               .paidByCard();
       List<NoteAmounts> notes = refundAtRandom(order, random, most);
-      notes.add(NoteAmounts.ofCancellation(order.facts(), new RefundParts(price.fee(), List.of())));
+      notes.add(NoteAmounts.ofCancellation(order.facts(), order.parts()));
 
       OrderTax tax = HeldTax.of(order.facts().goods(), fee, rates, notes);
 
@@ -57,22 +58,72 @@ class HeldTaxTest {
     }
   }
 
+  @Test
+  void eachPartHasItsOwnRate() {
+    NewRefund refund =
+        NewRefund.empty()
+            .item(ReturnedItem.toStock(MUG, 1))
+            .addReduction(BOWL, Money.of(110))
+            .fee(Money.of(60));
+
+    TaxBreakdown tax = taxOf(refund).get(0);
+
+    assertThat(tax.lines()).extracting(line -> line.tax().amount()).containsExactly(200L, 10L);
+    assertThat(tax.fee().tax()).isEqualTo(Money.of(10));
+    assertThat(tax.gross()).isEqualTo(Money.of(1_170));
+  }
+
+  @Test
+  void roundingErrorsOfReductionsDoNotAddUp() {
+    NewRefund two = NewRefund.empty().addReduction(MUG, Money.of(2));
+
+    assertThat(taxOf(two, two, two, two, two))
+        .extracting(note -> note.tax().amount())
+        .containsExactly(0L, 1L, 0L, 1L, 0L);
+  }
+
+  @Test
+  void returnDeductsTheTaxThatAReductionHasGivenBack() {
+    NewRefund mug = NewRefund.empty().item(ReturnedItem.toStock(MUG, 1));
+
+    List<TaxBreakdown> notes =
+        taxOf(NewRefund.empty().addReduction(MUG, Money.of(20)), mug, mug, mug);
+
+    assertThat(notes)
+        .extracting(note -> note.lines().get(0).gross().amount())
+        .containsExactly(20L, 994L, 993L, 993L);
+    assertThat(notes).extracting(note -> note.tax().amount()).containsExactly(4L, 199L, 198L, 199L);
+  }
+
+  /** Refunds an order of three mugs with 25% tax, a bowl with 10%, and a fee of 300 with 20%. */
+  private static List<TaxBreakdown> taxOf(NewRefund... refunds) {
+    TestOrder order =
+        TestOrder.placedWithFee(300, TestOrder.mugs(3), TestOrder.bowls(1)).paidByCard();
+    List<NoteAmounts> notes = new ArrayList<>();
+    for (NewRefund refund : refunds) {
+      notes.add(order.grants(refund).note(notes.size()));
+    }
+    TaxRates rates = TaxRates.percentIncluded(25).percentFor(BOWL, 10).percentForFee(20);
+    return List.copyOf(HeldTax.of(order.facts().goods(), 300, rates, notes).refunds().values());
+  }
+
   private static List<NoteAmounts> refundAtRandom(TestOrder order, Random random, int most) {
     List<NoteAmounts> notes = new ArrayList<>();
     for (long id = 100; id < 106; id++) {
       Money amount = Money.of(1 + random.nextLong(most));
       ReturnedItem item = ReturnedItem.toStock(random.nextBoolean() ? MUG : BOWL, 1);
+      NewRefund refund = NewRefund.empty();
       TestOrder.Verb verb =
-          switch (random.nextInt(4)) {
+          switch (random.nextInt(7)) {
             case 0 -> o -> o.refund(amount);
-            case 1 -> TestOrder.refundOf(item.keep(amount));
-            default -> TestOrder.refundOf(item);
+            case 1 -> order.grantOf(refund.item(item.keep(amount)));
+            case 2 -> order.grantOf(refund.addReduction(item.optionId(), amount));
+            case 3 -> order.grantOf(refund.fee(amount));
+            case 4 -> order.grantOf(refund.item(item).addReduction(MUG, amount).remainingFee());
+            default -> order.grantOf(refund.item(item));
           };
-      long before = order.facts().money().refunded();
       if (order.attempt(verb) == null) {
-        notes.add(
-            new NoteAmounts(
-                id, order.facts().money().refunded() - before, 0, order.refundLines(), List.of()));
+        notes.add(order.note(id));
       }
     }
     return notes;

@@ -57,6 +57,7 @@ final class TestOrder {
   record Pending(String paymentId, long amount, RepaymentReason reason) {}
 
   private OrderFacts facts;
+  private RefundParts parts;
   private Shipments shipments = new Shipments(List.of());
   private WriteOffs writeOffs = WriteOffs.NONE;
   private List<OpenPayment> openPayments = List.of();
@@ -67,7 +68,8 @@ final class TestOrder {
   private long heldBeforeLast;
   private int events;
 
-  private TestOrder(OrderFacts facts) {
+  private TestOrder(OrderFacts facts, long fee) {
+    parts = new RefundParts(fee, List.of());
     this.facts = facts;
   }
 
@@ -107,7 +109,8 @@ final class TestOrder {
             new Pricing(total - discount, discount, 0L, null),
             new Refunds(0, 0, 0, Deduction.WAIVER),
             new Funding(0, 0, 0, 0, false),
-            Chargebacks.UNREAD));
+            Chargebacks.UNREAD),
+        fee);
   }
 
   /** Replaces facts without a verb. */
@@ -163,7 +166,15 @@ final class TestOrder {
   }
 
   TestOrder takesBack(ReturnedItem... items) {
-    return accepts(refundOf(items));
+    return grants(NewRefund.empty().items(List.of(items)));
+  }
+
+  TestOrder grants(NewRefund refund) {
+    return accepts(grantOf(refund));
+  }
+
+  Verb grantOf(NewRefund refund) {
+    return o -> o.grantRefund(refund, parts);
   }
 
   static Verb refundOf(ReturnedItem... items) {
@@ -246,6 +257,7 @@ final class TestOrder {
     order.settle(route);
     last = order;
     facts = order.facts();
+    parts = parts.plus(order.effects().refundParts());
     shipments = numbered(order.shipments());
     writeOffs = order.writeOffs();
     openPayments = order.openPayments().all();
@@ -288,6 +300,10 @@ final class TestOrder {
 
   OrderFacts facts() {
     return facts;
+  }
+
+  RefundParts parts() {
+    return parts;
   }
 
   OrderState state() {
@@ -349,6 +365,16 @@ final class TestOrder {
 
   List<ReturnedLine> refundLines() {
     return last.effects().refundLines();
+  }
+
+  NoteAmounts note(long id) {
+    OrderFacts before = last.factsBefore();
+    return new NoteAmounts(
+        id,
+        facts.money().refunded() - before.money().refunded(),
+        facts.refunds().deducted() - before.refunds().deducted(),
+        refundLines(),
+        last.effects().refundParts());
   }
 
   List<OnCoupon> onCoupon() {
