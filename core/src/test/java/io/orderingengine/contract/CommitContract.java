@@ -13,6 +13,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.EventType;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -248,6 +249,7 @@ public abstract class CommitContract extends StoreContract {
     claimExchangeAndCredit(ada, "first");
     replaceOrder(ada);
     placeWithTwoRates(ada);
+    refundFeeAndReduce(ada);
     insertPendingRefund(order);
     delayEvents();
     return ada;
@@ -259,6 +261,15 @@ public abstract class CommitContract extends StoreContract {
         .orders()
         .place(cart(user, option(100, 1), 1).addFee(Money.of(50)).tax(rates))
         .orElseThrow();
+  }
+
+  private void refundFeeAndReduce(UserId user) {
+    ProductOptionId vase = option(100, 1);
+    OrderId order =
+        engine.orders().place(cart(user, vase, 1).addFee(Money.of(50))).orElseThrow().id();
+    engine.orders().acceptUnpaid(order).orElseThrow();
+    NewRefund refund = NewRefund.empty().addReduction(vase, Money.of(10)).remainingFee();
+    engine.orders().grantRefund(order, refund, "parts of " + order).orElseThrow();
   }
 
   private void replaceOrder(UserId user) {

@@ -46,6 +46,12 @@ public abstract class BrokenRulesContract {
         bug -> assertDetected(bug.name(), bug.factory(), bug.expectedText(), Topic.UNPAID));
   }
 
+  @Test
+  void refundPartMutantsAreDetected() {
+    ModelMutant.REFUND_PART_MUTANTS.forEach(
+        bug -> assertDetected(bug.name(), bug.factory(), bug.expectedText(), Topic.TRADE));
+  }
+
   private void assertDetected(
       String name, BasicRuleMutants.MutantFactory factory, String expectedText) {
     assertDetected(name, factory, expectedText, Topic.ANYTHING);

@@ -251,6 +251,14 @@ sealed interface Call {
 
   record Refund(long order, List<Returned> items, String key) implements OnOrder {}
 
+  /** Refunds units, reductions by option, and the fee. A null fee means all that is left of it. */
+  record GrantRefund(
+      long order, List<Returned> items, Map<Long, Long> reductions, Long fee, String key)
+      implements OnOrder {}
+
+  /** Queries what is left to refund of an order's lines and of its fee. */
+  record FindRefundable(long order) implements Call {}
+
   record RefundMoney(long order, long amount, String key) implements OnOrder {}
 
   record Cancel(Long user, long order, String key) implements OnOrder {}

@@ -56,6 +56,8 @@ final class CallDependencies {
         || call instanceof Call.OnUnpaid
         || call instanceof Call.OnCheckout
         || call instanceof Call.Exchange
+        || call instanceof Call.GrantRefund
+        || call instanceof Call.FindRefundable
         || call instanceof Call.AsCredit
         || call instanceof Call.Claim
         || (call instanceof Issue && numbers.isKnown(Kind.ORDER, 1))

@@ -154,6 +154,10 @@ final class EngineDriver {
       return format(orders.confirm(c), this::order);
     } else if (call instanceof Call.Refund c) {
       return format(orders.refund(c), this::refund);
+    } else if (call instanceof Call.GrantRefund c) {
+      return format(orders.refund(c), this::refund);
+    } else if (call instanceof Call.FindRefundable c) {
+      return format(orders.refundable(c));
     } else if (call instanceof Call.RefundMoney c) {
       return format(orders.refund(c), this::refund);
     } else if (call instanceof Call.Cancel c) {

@@ -4,7 +4,6 @@ import io.orderingengine.contract.model.ModelState.Item;
 import io.orderingengine.contract.model.ModelState.Option;
 import io.orderingengine.contract.model.ModelState.Order;
 import io.orderingengine.contract.model.ModelState.ReturnedCount;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,8 +17,8 @@ final class ExchangeRules {
     this.states = states;
   }
 
-  /** Units that were taken from one item. */
-  record Part(Item item, long units, long value) {}
+  /** Units that were taken from one item, and their share of its reduction. */
+  record Part(Item item, long units, long value, long reduction) {}
 
   String exchange(Call.Exchange c) {
     return c.item().kept() != 0
@@ -40,7 +39,8 @@ final class ExchangeRules {
     }
     Option option = model.rows.options.get(c.replacement());
     List<Item> items = new ArrayList<>(order.items);
-    for (Part part : take(order, c.item())) {
+    for (Part part : take(model, order, c.item())) {
+      order.reductions.put((long) -items.size(), part.reduction());
       items.add(
           new Item(
               option,
@@ -107,19 +107,22 @@ final class ExchangeRules {
   }
 
   /** Counts units as returned, the latest replacement first. */
-  static List<Part> take(Order order, Call.Returned line) {
+  static List<Part> take(ReferenceModel model, Order order, Call.Returned line) {
     List<Part> parts = new ArrayList<>();
     long wanted = line.quantity();
     for (int i = order.items.size() - 1; wanted > 0; i--) {
       Item item = order.items.get(i);
       long units = Math.min(wanted, left(order, item));
       if (units > 0 && item.option().id == line.option()) {
-        BigInteger before = order.worthOfReturned();
+        long before = order.remainingValue(item);
         order.returned.merge(
             item.key(),
             new ReturnedCount(units, line.restocked() ? units : 0),
             ReturnedCount::plus);
-        parts.add(new Part(item, units, order.worthOfReturned().subtract(before).longValueExact()));
+        long value = before - order.remainingValue(item);
+        long share = model.reductionShare(order.reduction(item), value, before);
+        order.reductions.merge(item.key(), -share, Long::sum);
+        parts.add(new Part(item, units, value, share));
         wanted -= units;
       }
     }
@@ -135,9 +138,11 @@ final class ExchangeRules {
                 item ->
                     item.value() - item.returned(order.returned(item).refunded()).longValueExact())
             .sum();
-    long goodwill = order.goodwill == null ? 0 : order.goodwill;
     return Math.max(
-        0, Math.min(value, order.amount() - order.worthOfReturned().longValueExact() - goodwill));
+        0,
+        Math.min(
+            value,
+            order.amount() - order.worthOfReturned().longValueExact() - order.otherRefunds()));
   }
 
   /** Returns whether any unit came back without a replacement. */

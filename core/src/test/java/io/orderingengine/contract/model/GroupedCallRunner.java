@@ -67,6 +67,7 @@ record GroupedCallRunner(
     boolean isRefund =
         call instanceof Call.Refund
             || call instanceof Call.RefundMoney
+            || call instanceof Call.GrantRefund
             || call instanceof Call.Waive
             || call instanceof Call.Exchange;
     return isRefund ? ((Call.OnOrder) call).order() : null;
@@ -74,6 +75,8 @@ record GroupedCallRunner(
 
   private void trackLedger(Call call) {
     if (call instanceof Call.OnLedger c) {
+      withLedger.add(c.order());
+    } else if (call instanceof Call.GrantRefund c) {
       withLedger.add(c.order());
     } else if (call instanceof Call.Exchange c) {
       withLedger.add(c.order());

@@ -41,6 +41,34 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
           new ModelMutant(
               "ignores that an order was accepted", "NOT_REFUNDABLE", NeverAccepted::new));
 
+  static final List<ModelMutant> REFUND_PART_MUTANTS =
+      List.of(
+          new ModelMutant(
+              "pays a reduction again with the units", "refund", PaysReductionTwice::new),
+          new ModelMutant("refunds the fee twice", "refund", RefundsFeeTwice::new));
+
+  private static final class PaysReductionTwice extends ReferenceModel {
+    PaysReductionTwice(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long reductionShare(long reduction, long value, long remainingValue) {
+      return 0;
+    }
+  }
+
+  private static final class RefundsFeeTwice extends ReferenceModel {
+    RefundsFeeTwice(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long remainingFee(Order order) {
+      return order.fee;
+    }
+  }
+
   private static final class ReturnsTheFee extends ReferenceModel {
     ReturnsTheFee(Instant start, Duration unpaidFor) {
       super(start, unpaidFor);

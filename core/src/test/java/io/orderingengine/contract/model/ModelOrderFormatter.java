@@ -22,7 +22,7 @@ final class ModelOrderFormatter {
             o.amount(),
             o.fee == 0 ? null : o.fee,
             o.prepaid,
-            o.goodwill,
+            o.otherRefunds() == 0 ? null : o.otherRefunds(),
             kept == 0 ? null : kept,
             o.settled,
             o.deducted,

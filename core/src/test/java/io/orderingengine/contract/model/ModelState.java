@@ -239,8 +239,13 @@ final class ModelState {
     /** The amount paid from the balance while the rest of the price was still due, or null. */
     Long prepaid;
 
-    /** The amount refunded without returned items, or null. */
-    Long goodwill;
+    /** The plain amounts that were refunded. */
+    long goodwill;
+
+    long refundedFee;
+
+    /** The price reduction of each item's remaining units, by item key. */
+    final Map<Long, Long> reductions = new HashMap<>();
 
     /** The amount that the shop withheld from item refunds. */
     long withheld;
@@ -313,6 +318,21 @@ final class ModelState {
 
     ReturnedCount returned(Item item) {
       return returned.getOrDefault(item.key(), ReturnedCount.NONE);
+    }
+
+    long reduction(Item item) {
+      return reductions.getOrDefault(item.key(), 0L);
+    }
+
+    /** Returns the value of an item's remaining units, before any reduction. */
+    long remainingValue(Item item) {
+      return item.returned(item.quantity())
+          .subtract(item.returned(returned(item).refunded()))
+          .longValueExact();
+    }
+
+    long otherRefunds() {
+      return goodwill + refundedFee + reductions.values().stream().mapToLong(Long::longValue).sum();
     }
 
     boolean awaitsPayment() {

@@ -28,6 +28,11 @@ final class ModelTax {
   private final List<Integer> origins = new ArrayList<>();
 
   private final Map<Integer, Long> refundedUnits = new HashMap<>();
+
+  /** The reductions of each ordered item that no return has deducted yet. */
+  private final Map<Integer, Taxed> reduced = new HashMap<>();
+
+  private Taxed remainingFee;
   private final Map<BigDecimal, Taxed> held;
   private final List<List<Taxed>> notes = new ArrayList<>();
 
@@ -39,6 +44,19 @@ final class ModelTax {
 
     Taxed plus(Taxed other) {
       return new Taxed(percent, gross + other.gross, tax + other.tax);
+    }
+
+    Taxed minus(Taxed other) {
+      return new Taxed(percent, gross - other.gross, tax - other.tax);
+    }
+
+    /** Returns a part of this amount, with its share of the tax rounded half up. */
+    Taxed part(long amount) {
+      BigDecimal share =
+          BigDecimal.valueOf(tax)
+              .multiply(BigDecimal.valueOf(amount))
+              .divide(BigDecimal.valueOf(Math.max(1, gross)), 0, RoundingMode.HALF_UP);
+      return new Taxed(percent, amount, share.longValueExact());
     }
   }
 
@@ -55,6 +73,7 @@ final class ModelTax {
     lines.add(new Taxed(rates.ofFee(), order.fee, 0));
     byRate(lines).values().forEach(this::roundAndSplit);
     held = byRate(lines);
+    remainingFee = fee();
     if (!rates.isIncluded()) {
       order.items =
           origins.stream().map(i -> order.items.get(i).withCharge(lines.get(i).tax)).toList();
@@ -91,25 +110,41 @@ final class ModelTax {
   }
 
   void cancel(long amount) {
-    refund(amount, order.items.stream().map(this::remaining).toList(), Map.of(), fee().gross);
+    refund(
+        amount,
+        order.items.stream().map(this::remaining).toList(),
+        Map.of(),
+        Map.of(),
+        fee().gross - order.refundedFee);
   }
 
   private Part remaining(Item item) {
-    var value =
-        item.returned(item.quantity()).subtract(item.returned(order.returned(item).refunded()));
-    return new Part(item, ExchangeRules.left(order, item), value.longValueExact());
+    return new Part(
+        item, ExchangeRules.left(order, item), order.remainingValue(item), order.reduction(item));
   }
 
-  /** Adds a credit note. Its amount pays for the units, then for the fee, and the rest is split. */
-  void refund(long amount, List<Part> parts, Map<Item, Long> kept, long fee) {
+  /**
+   * Adds a credit note. Its amount pays for the units, the reductions and the fee, and the rest is
+   * split.
+   */
+  void refund(
+      long amount, List<Part> parts, Map<Item, Long> kept, Map<Item, Long> reductions, long fee) {
     List<Taxed> note = new ArrayList<>();
     long left = amount;
     for (Item item : order.items) {
-      Taxed units =
-          nextUnits(item, parts.stream().filter(part -> part.item().equals(item)).toList());
-      left -= take(units, Math.min(left, units.gross - kept.getOrDefault(item, 0L)), note);
+      List<Part> own = parts.stream().filter(part -> part.item().equals(item)).toList();
+      Taxed units = nextUnits(item, own).minus(deduct(item, own));
+      left -= take(units, Math.min(left, units.gross - kept.getOrDefault(item, 0L)), note).gross;
     }
-    left -= take(fee(), Math.min(left, fee), note);
+    for (Item item : order.items) {
+      long reduction = reductions.getOrDefault(item, 0L);
+      if (reduction > 0) {
+        left -= take(reduce(item, reduction), reduction, note).gross;
+      }
+    }
+    Taxed ofFee = take(remainingFee, Math.min(left, fee), note);
+    remainingFee = remainingFee.minus(ofFee);
+    left -= ofFee.gross;
     List<Taxed> rest = List.copyOf(held.values());
     long[] weights = rest.stream().mapToLong(Taxed::gross).toArray();
     long[] shares = CartRules.shares(weights, left, Arrays.stream(weights).sum());
@@ -117,6 +152,24 @@ final class ModelTax {
       take(rest.get(i), shares[i], note);
     }
     notes.add(sums(note));
+  }
+
+  /** Returns a new reduction, whose tax is rounded on the sum of the item's reductions. */
+  private Taxed reduce(Item item, long amount) {
+    Taxed before = reduction(item);
+    reduced.put(origin(item), lines.get(origin(item)).part(before.gross + amount));
+    return reduction(item).minus(before);
+  }
+
+  /** Removes the share of returned units from an item's reductions, and returns that share. */
+  private Taxed deduct(Item item, List<Part> parts) {
+    Taxed share = reduction(item).part(parts.stream().mapToLong(Part::reduction).sum());
+    reduced.put(origin(item), reduction(item).minus(share));
+    return share;
+  }
+
+  private Taxed reduction(Item item) {
+    return reduced.getOrDefault(origin(item), lines.get(origin(item)).part(0));
   }
 
   /**
@@ -139,19 +192,16 @@ final class ModelTax {
   }
 
   /** Moves a part of an amount to a note, as far as its rate holds money, and returns that part. */
-  private long take(Taxed whole, long wanted, List<Taxed> note) {
+  private Taxed take(Taxed whole, long wanted, List<Taxed> note) {
     Taxed left = held.get(whole.percent);
     long gross = Math.min(wanted, left.gross);
-    long own =
-        BigDecimal.valueOf(whole.tax)
-            .multiply(BigDecimal.valueOf(gross))
-            .divide(BigDecimal.valueOf(Math.max(1, whole.gross)), 0, RoundingMode.HALF_UP)
-            .longValueExact();
+    long own = whole.part(gross).tax;
     long least = Math.max(0, left.tax - (left.gross - gross));
     long tax = Math.max(least, Math.min(own, Math.min(gross, left.tax)));
-    held.put(whole.percent, left.plus(new Taxed(whole.percent, -gross, -tax)));
-    note.add(new Taxed(whole.percent, gross, tax));
-    return gross;
+    var taken = new Taxed(whole.percent, gross, tax);
+    held.put(whole.percent, left.minus(taken));
+    note.add(taken);
+    return taken;
   }
 
   /** Formats the order's breakdown, followed by the sums of each credit note. */

@@ -5,8 +5,11 @@ import io.orderingengine.contract.model.EntityNumbers.Kind;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderLine;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
@@ -161,6 +164,25 @@ final class OrderDriver {
     Money amount = Money.of(c.amount());
     return EngineDriver.keyed(
         c.key(), () -> orders.refund(order, amount), key -> orders.refund(order, amount, key));
+  }
+
+  Outcome<Refund> refund(Call.GrantRefund c) {
+    NewRefund refund = NewRefund.empty().items(c.items().stream().map(this::returned).toList());
+    for (Map.Entry<Long, Long> each : c.reductions().entrySet()) {
+      refund = refund.addReduction(option(each.getKey()), Money.of(each.getValue()));
+    }
+    refund = c.fee() == null ? refund.remainingFee() : refund.fee(Money.of(c.fee()));
+    return orders.grantRefund(id(c.order()), refund, c.key());
+  }
+
+  String refundable(Call.FindRefundable c) {
+    return orders.details(id(c.order())).map(OrderDriver::refundable).orElse(ResultFormat.NOTHING);
+  }
+
+  private static String refundable(OrderDetails details) {
+    List<Money> lines =
+        details.lines().stream().map(OrderLine::refundable).filter(Money::isPositive).toList();
+    return ResultFormat.line("refundable", lines, details.refundableFee());
   }
 
   Outcome<Order> cancel(Call.Cancel c) {

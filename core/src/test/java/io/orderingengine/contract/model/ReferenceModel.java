@@ -152,6 +152,10 @@ class ReferenceModel {
       return paymentRules.record(c);
     } else if (call instanceof Call.Refund c) {
       return refundRules.refund(c);
+    } else if (call instanceof Call.GrantRefund c) {
+      return refundRules.refund(c);
+    } else if (call instanceof Call.FindRefundable c) {
+      return refundRules.refundable(c);
     } else if (call instanceof Call.RefundMoney c) {
       return refundRules.refund(c);
     } else if (call instanceof Call.Cancel c) {
@@ -312,7 +316,7 @@ class ReferenceModel {
     if (order.isWaived && !ExchangeRules.hasReturns(order)) {
       return "PAID";
     }
-    boolean isWhole = order.isReturned() || (order.goodwill != null && !order.isWaived);
+    boolean isWhole = order.isReturned() || (order.otherRefunds() > 0 && !order.isWaived);
     return isWhole && totalRefunds(order) == order.amount() ? "REFUNDED" : "PARTLY_REFUNDED";
   }
 
@@ -445,10 +449,7 @@ class ReferenceModel {
    * price.
    */
   long totalRefunds(Order order) {
-    BigInteger all =
-        order
-            .worthOfReturned()
-            .add(BigInteger.valueOf(order.goodwill == null ? 0 : order.goodwill));
+    BigInteger all = order.worthOfReturned().add(BigInteger.valueOf(order.otherRefunds()));
     return all.min(BigInteger.valueOf(order.amount())).longValueExact() - order.withheld;
   }
 
@@ -522,6 +523,15 @@ class ReferenceModel {
   /** Returns the amount that the shop withholds from the refund of one returned line. */
   long withheld(long wanted, long worth) {
     return Math.min(wanted, worth);
+  }
+
+  /** Returns the share of an item's reduction that belongs to some of its remaining units. */
+  long reductionShare(long reduction, long value, long remainingValue) {
+    return reduction == 0 ? 0 : Math.multiplyExact(reduction, value) / remainingValue;
+  }
+
+  long remainingFee(Order order) {
+    return order.fee - order.refundedFee;
   }
 
   boolean isAccepted(Order order) {

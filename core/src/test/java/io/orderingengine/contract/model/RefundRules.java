@@ -23,6 +23,10 @@ final class RefundRules {
   }
 
   String refund(Call.Refund c) {
+    return refund(new Call.GrantRefund(c.order(), c.items(), Map.of(), 0L, c.key()));
+  }
+
+  String refund(Call.GrantRefund c) {
     Map<Long, ReturnedCount> units = new LinkedHashMap<>();
     for (Call.Returned item : c.items()) {
       if (item.quantity() < 1 || item.quantity() > CartRules.MAX_UNITS || item.kept() < 0) {
@@ -35,18 +39,19 @@ final class RefundRules {
             .map(item -> BigInteger.valueOf(item.kept()))
             .reduce(BigInteger.ZERO, BigInteger::add)
             .min(BigInteger.valueOf(Long.MAX_VALUE));
-    return units.isEmpty()
+    long fee = c.fee() == null ? -1 : c.fee();
+    return units.isEmpty() && c.reductions().isEmpty() && fee == 0
         ? ResultFormat.INVALID_ARGUMENT
         : model.onOrder(
             "refund",
             null,
             c.order(),
             c.key(),
-            List.of(c.order(), Map.copyOf(units), kept),
-            order -> refund(order, units, c.items()));
+            List.of(c.order(), Map.copyOf(units), kept, c.reductions(), fee),
+            order -> refund(order, units, c));
   }
 
-  private String refund(Order order, Map<Long, ReturnedCount> units, List<Call.Returned> lines) {
+  private String refund(Order order, Map<Long, ReturnedCount> units, Call.GrantRefund c) {
     if (!isRefundable(order)) {
       return ResultFormat.rejection("NOT_REFUNDABLE", order.id, order.status);
     }
@@ -60,20 +65,21 @@ final class RefundRules {
     long owed = payments.surplus(order);
     long deductible = deductible(order);
     Map<Long, ReturnedCount> known = Map.copyOf(order.returned);
+    Runnable undo = undoRefund(order);
     List<List<Part>> parts = new ArrayList<>();
-    lines.forEach(line -> parts.add(ExchangeRules.take(order, line)));
-    Map<Item, Long> kept = withheld(lines, parts, model.totalRefunds(order) - before);
-    long keeps = kept.values().stream().mapToLong(Long::longValue).sum();
-    order.withheld += keeps;
+    c.items().forEach(line -> parts.add(ExchangeRules.take(model, order, line)));
+    Map<Item, Long> kept = withheld(c.items(), parts, model.totalRefunds(order) - before);
+    order.withheld += kept.values().stream().mapToLong(Long::longValue).sum();
+    var money = new RefundPartRules(model, order);
+    String tooLarge = money.grant(c);
     long deducted = Math.min(deductible, model.totalRefunds(order) - before);
     order.deducted += deducted;
     long toBalance = toBalance(order, before);
-    if (overflowsBalance(order, toBalance)) {
-      order.deducted -= deducted;
-      order.withheld -= keeps;
-      order.returned.clear();
-      order.returned.putAll(known);
-      return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
+    if (tooLarge != null || overflowsBalance(order, toBalance)) {
+      undo.run();
+      return tooLarge != null
+          ? tooLarge
+          : ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
     for (Item item : order.items) {
       long earlier = known.getOrDefault(item.key(), ReturnedCount.NONE).restocked();
@@ -81,12 +87,43 @@ final class RefundRules {
     }
     if (order.tax != null) {
       List<Part> all = parts.stream().flatMap(List::stream).toList();
-      order.tax.refund(model.totalRefunds(order) - before, all, kept, 0);
+      order.tax.refund(model.totalRefunds(order) - before, all, kept, money.reductions, money.fee);
+    }
+    if (units.isEmpty()) {
+      countAsWaived(order, deducted);
     }
     boolean wasUnpaid = order.is("PLACED");
     String refund = grant(order, before, owed, deducted, false);
-    order.isPaidByReturn |= wasUnpaid && order.is("PAID");
+    order.isPaidByReturn |= wasUnpaid && order.is("PAID") && !units.isEmpty();
     return refund;
+  }
+
+  /** Returns an action that restores the order's current refunds. */
+  private static Runnable undoRefund(Order order) {
+    Map<Long, ReturnedCount> returned = Map.copyOf(order.returned);
+    Map<Long, Long> reductions = Map.copyOf(order.reductions);
+    long fee = order.refundedFee;
+    long withheld = order.withheld;
+    long deducted = order.deducted;
+    return () -> {
+      order.returned.clear();
+      order.returned.putAll(returned);
+      order.reductions.clear();
+      order.reductions.putAll(reductions);
+      order.refundedFee = fee;
+      order.withheld = withheld;
+      order.deducted = deducted;
+    };
+  }
+
+  String refundable(Call.FindRefundable c) {
+    Order order = model.rows.orders.get(c.order());
+    if (order == null) {
+      return ResultFormat.NOTHING;
+    }
+    return isRefundable(order)
+        ? new RefundPartRules(model, order).formatRefundable()
+        : ResultFormat.line("refundable", List.of(), 0);
   }
 
   /** Returns what the shop keeps of each item, and at most {@code most} of all items together. */
@@ -96,7 +133,7 @@ final class RefundRules {
     for (int i = 0; i < lines.size(); i++) {
       long wanted = lines.get(i).kept();
       for (Part part : parts.get(i)) {
-        long amount = Math.min(left, model.withheld(wanted, part.value()));
+        long amount = Math.min(left, model.withheld(wanted, part.value() - part.reduction()));
         kept.merge(part.item(), amount, Long::sum);
         wanted -= amount;
         left -= amount;
@@ -155,12 +192,10 @@ final class RefundRules {
     long before = model.totalRefunds(order);
     long owed = payments.surplus(order);
     long deductible = deductible(order);
-    Long goodwill = order.goodwill;
+    long goodwill = order.goodwill;
     long ofKept = Math.min(order.withheld, amount);
     order.withheld -= ofKept;
-    if (amount > ofKept) {
-      order.goodwill = amount - ofKept + (goodwill == null ? 0 : goodwill);
-    }
+    order.goodwill += amount - ofKept;
     long deducted = Math.min(deductible, model.totalRefunds(order) - before);
     order.deducted += deducted;
     long toBalance = toBalance(order, before);
@@ -170,13 +205,17 @@ final class RefundRules {
       order.goodwill = goodwill;
       return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
+    countAsWaived(order, deducted);
+    if (order.tax != null) {
+      order.tax.refund(amount, List.of(), Map.of(), Map.of(), 0);
+    }
+    return grant(order, before, owed, deducted, isWaiver);
+  }
+
+  private void countAsWaived(Order order, long deducted) {
     if (deducted > 0) {
       order.waivers.merge(LocalDate.ofInstant(model.now, ZoneOffset.UTC), deducted, Long::sum);
     }
-    if (order.tax != null) {
-      order.tax.refund(amount, List.of(), Map.of(), 0);
-    }
-    return grant(order, before, owed, deducted, isWaiver);
   }
 
   /**
@@ -239,7 +278,7 @@ final class RefundRules {
     } else if (payments.isCovered(order)) {
       order.isWaived =
           order.deducted == order.amount()
-              && order.goodwill != null
+              && order.otherRefunds() > 0
               && (isWaiver || order.shippedAt == null);
       payments.paid(order, null);
     }

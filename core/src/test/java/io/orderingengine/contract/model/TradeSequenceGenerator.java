@@ -5,9 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Generates a random sequence with exchanges, store credit, debts, tax and claimed coupons. */
+/**
+ * Generates a random sequence with exchanges, reductions, store credit, debts, tax and claimed
+ * coupons.
+ */
 record TradeSequenceGenerator(Random random) {
   private static final List<PaymentEvent.Type> EVENTS =
       Stream.of(PaymentEvent.Type.values())
@@ -53,7 +57,7 @@ record TradeSequenceGenerator(Random random) {
   }
 
   private Call step(long order) {
-    return switch (random.nextInt(32)) {
+    return switch (random.nextInt(39)) {
       case 0, 1 -> claim();
       case 2, 3, 4, 5, 6 -> exchange(order);
       case 7, 8 -> new Call.Ship(order);
@@ -77,6 +81,8 @@ record TradeSequenceGenerator(Random random) {
       case 26, 27, 28 -> loss(order);
       case 29 -> new Call.Waive(order, oneOf(1, 4), key());
       case 30 -> new Call.SetOnSale(oneOf(1, 2), random.nextBoolean(), null);
+      case 31, 32, 33, 34, 35, 36 -> maybeCredit(grantRefund(order));
+      case 37 -> new Call.FindRefundable(order);
       default -> new Call.FindAmounts(order);
     };
   }
@@ -101,6 +107,17 @@ record TradeSequenceGenerator(Random random) {
     return rates == null
         ? new Call.Claim(order, coupon)
         : new Call.Cart(order, coupon, Map.of()).taxed(rates);
+  }
+
+  private Call.GrantRefund grantRefund(long order) {
+    List<Call.Returned> items =
+        random.nextInt(3) == 0 ? List.of(units(oneOf(0, 0, 2, 9))) : List.of();
+    Map<Long, Long> reductions = new TreeMap<>();
+    for (long count = oneOf(0, 1, 1, 1, 2); count > 0; count--) {
+      reductions.put(oneOf(1, 1, 2), oneOf(1, 2, 3, 5, 7, 14));
+    }
+    Long fee = random.nextInt(3) == 0 ? null : (Long) oneOf(0, 0, 0, 1, 2);
+    return new Call.GrantRefund(order, items, reductions, fee, key());
   }
 
   private Call exchange(long order) {

@@ -14,8 +14,10 @@ import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spi.WriteOffRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,13 +35,24 @@ public final class StoreInvariants {
 
   /**
    * Asserts that the audit finds no inconsistency, that no open work is marked as closed, and that
-   * no order event is missing.
+   * no order event or setting is missing.
    */
   public static void assertHolds(OrderingStore store) {
     OrderingEngine engine = OrderingEngine.builder().store(store).build();
     assertThat(engine.audit().drifts()).as("inconsistent rows").isEmpty();
     ClosedMarkInvariant.assertHolds(engine, store);
     assertEvents(store.queries());
+    assertRefundPartsAreMarked(store.queries());
+  }
+
+  /** Without the setting, a process that lacks the table would refund a reduction again. */
+  private static void assertRefundPartsAreMarked(StoreQueries queries) {
+    if (queries.presenceOf(Table.REFUND_PARTS) == TablePresence.PRESENT
+        && !queries.chunk(Table.REFUND_PARTS, 0, 1).isEmpty()) {
+      assertThat(queries.find(Table.SETTINGS, SettingRow.REFUND_PARTS))
+          .as("the setting of a shop with refund parts")
+          .isNotNull();
+    }
   }
 
   /** Returns all rows of a table. */

@@ -362,6 +362,33 @@ class AuditCorruptionTest {
   }
 
   @Test
+  void brokenLinksOfRefundPartsAreReported() {
+    assertThat(rows(Table.REFUND_PARTS))
+        .hasSize(6)
+        .allSatisfy(
+            row ->
+                assertLinksAreChecked(
+                    Table.REFUND_PARTS, row, "order_id", "refund_id", "order_item_id"));
+  }
+
+  @Test
+  void eachRuleOfRefundPartsReportsAnExcessiveAmount() {
+    Stream<Drift> drifts =
+        corruptions()
+            .filter(each -> each.column().equals("refund_part.amount"))
+            .map(each -> each.with(9_000L))
+            .flatMap(each -> drifts(row -> row.equals(each.row()) ? each.result() : row).stream());
+
+    assertThat(drifts)
+        .extracting(Drift::subject)
+        .contains(
+            "parts of refund",
+            "reductions added by exchanges of order",
+            "refunded fee of order",
+            "undeducted reduction of order item");
+  }
+
+  @Test
   void brokenLinksOfTaxRowsAreReported() {
     assertLinksAreChecked(Table.ORDER_TAXES, "order_id");
     assertLinksAreChecked(Table.ORDER_ITEM_TAXES, "order_id", "order_item_id");
@@ -448,7 +475,10 @@ class AuditCorruptionTest {
   }
 
   private <R extends Row> void assertLinksAreChecked(Table<R> table, String... names) {
-    R row = rows(table).get(0);
+    assertLinksAreChecked(table, rows(table).get(0), names);
+  }
+
+  private <R extends Row> void assertLinksAreChecked(Table<R> table, R row, String... names) {
     assertThat(table.columns())
         .filteredOn(column -> Set.of(names).contains(column.name()))
         .hasSize(names.length)

@@ -16,6 +16,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -68,6 +69,7 @@ final class AuditFixture {
     shop.creditExchangeAndClaim();
     shop.replaceOrder();
     shop.sellWithTax();
+    shop.refundParts();
     shop.discountOneProduct();
     return store;
   }
@@ -228,6 +230,17 @@ final class AuditFixture {
     Checkout delivered = cart().addFee(Money.of(200));
     place(delivered.tax(TaxRates.percentAdded(7).percentForFee(19)));
     orders.checkout(delivered.tax(TaxRates.percentIncluded(19))).orElseThrow();
+  }
+
+  /** Refunds a fee and a reduction, of which a return deducts a share and an exchange moves one. */
+  private void refundParts() {
+    Checkout cart = Checkout.by(ada).item(mug, 4).addFee(Money.of(200));
+    OrderId order = record(place(cart), received("reduced", Money.of(2_200)));
+    NewRefund fee = NewRefund.empty().fee(Money.of(50));
+    ReturnedItem one = ReturnedItem.toStock(mug, 1);
+    orders.grantRefund(order, fee.addReduction(mug, Money.of(120)), "scratch").orElseThrow();
+    orders.grantRefund(order, fee.item(one), "return").orElseThrow();
+    orders.exchange(order, one, option(10), "colour").orElseThrow();
   }
 
   /** Sells two products with a coupon that is only for the second. */

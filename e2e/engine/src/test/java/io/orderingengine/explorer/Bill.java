@@ -15,6 +15,11 @@ final class Bill {
   /** The money that the shop has chosen to give away. */
   long goodwill;
 
+  /** The price reduction of the remaining units. */
+  long reduction;
+
+  long refundedFee;
+
   /** The card money that went to the balance. */
   long credit;
 
@@ -37,7 +42,21 @@ final class Bill {
 
   /** Returns what the shop may keep. */
   long total() {
-    return isCancelled ? 0 : Math.max(0, units * unitPrice() + cart.fee - goodwill);
+    return isCancelled ? 0 : Math.max(0, goods() + fee() - goodwill);
+  }
+
+  long goods() {
+    return units * unitPrice() - reduction;
+  }
+
+  long fee() {
+    return cart.fee - refundedFee;
+  }
+
+  /** Removes units, with their share of the reduction. */
+  void remove(long count) {
+    reduction -= reduction * count / units;
+    units -= count;
   }
 
   boolean hasUnits() {
@@ -50,6 +69,8 @@ final class Bill {
         units,
         hasCouponDiscount,
         goodwill,
+        reduction,
+        refundedFee,
         credit,
         writtenOffInvoice,
         isCancelled,

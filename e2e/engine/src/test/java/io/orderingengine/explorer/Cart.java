@@ -3,12 +3,12 @@ package io.orderingengine.explorer;
 /** How the customer has ordered two units. */
 enum Cart {
   CARD_ONLY(0, 0, 0),
-  /** The only cart that pays for delivery. */
+  /** The only untaxed cart that pays for delivery. */
   DELIVERY_FEE(300, 0, 0),
   POINTS_AND_COUPON(0, 10, Cart.DISCOUNT),
   /**
-   * A coupon for mugs, which the checkout claims. The only cart that gets exchanges and store
-   * credit.
+   * A coupon for mugs, which the checkout claims. The only untaxed cart that gets exchanges and
+   * store credit.
    */
   CLAIMED_COUPON(0, 0, Cart.DISCOUNT),
   /** A coupon whose discount the application calculates. */
@@ -16,7 +16,11 @@ enum Cart {
   /** A coupon for which the application leaves out the fee. The engine sees no benefit. */
   FREE_DELIVERY(0, 0, 0),
   /** A cart with its own price, which has replaced its order as often as the engine allows. */
-  OFTEN_CHANGED(0, 0, 0);
+  OFTEN_CHANGED(0, 0, 0),
+  /** Prices that include 25% tax, and delivery that includes 20%. */
+  TAX_INCLUDED(300, 10, 0),
+  /** Net prices, which reach the same amounts after tax. */
+  TAX_ADDED(300, 0, 0);
 
   static final long UNITS = 2;
   static final long UNIT_PRICE = 500;
@@ -38,7 +42,18 @@ enum Cart {
 
   /** Returns whether only the current schema can store the order. */
   boolean needsAllTables() {
-    return this == CLAIMED_COUPON || this == OFTEN_CHANGED;
+    return this == CLAIMED_COUPON || this == OFTEN_CHANGED || isTaxed();
+  }
+
+  /**
+   * Returns whether the cart has tax rates. Only such carts get reductions and refunds of the fee.
+   */
+  boolean isTaxed() {
+    return this == TAX_INCLUDED || this == TAX_ADDED;
+  }
+
+  boolean getsExchangesAndCredit() {
+    return this == CLAIMED_COUPON || isTaxed();
   }
 
   /** Returns whether the application, not the engine, gives the coupon's benefit. */

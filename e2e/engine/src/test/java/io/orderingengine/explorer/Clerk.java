@@ -144,7 +144,7 @@ final class Clerk {
     if (ordered > 0) {
       refund(shop.id, ordered);
       delivered -= ordered;
-      shop.bill.units -= ordered;
+      shop.bill.remove(ordered);
     }
     long rest = units - ordered;
     for (Invoice invoice : invoices) {

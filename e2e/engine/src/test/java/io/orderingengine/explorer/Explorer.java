@@ -39,6 +39,9 @@ final class Explorer {
       List.of(
           Path.of(Cart.FREE_DELIVERY),
           Path.of(Cart.OFTEN_CHANGED),
+          Path.of(Cart.TAX_INCLUDED, PAY_BY_CARD),
+          Path.of(Cart.TAX_INCLUDED, PAY_BY_CARD, ShopAction.REDUCE_PRICE, SHIP_ONE),
+          Path.of(Cart.TAX_ADDED, SHIP_REST, ShopAction.REDUCE_PRICE, ShopAction.NEXT_DAY),
           Path.of(Cart.CLAIMED_COUPON, ShopAction.PAY_WITH_POINTS),
           Path.of(Cart.CLAIMED_COUPON),
           Path.of(Cart.CLAIMED_COUPON, ShopAction.REMOVE_COUPON),

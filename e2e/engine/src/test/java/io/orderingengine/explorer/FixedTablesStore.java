@@ -62,7 +62,8 @@ final class FixedTablesStore extends ForwardingStore {
           case 8 -> Table.WRITE_OFFS;
           case 9 -> Table.COUPON_CLAIMS;
           case 10 -> Table.ORDER_METADATA;
-          default -> Table.REFUND_ITEMS;
+          case 11 -> Table.REFUND_ITEMS;
+          default -> Table.ORDER_ITEM_TAXES;
         };
     if (named instanceof Table<?> table
         && table != Table.COMMAND_KEYS

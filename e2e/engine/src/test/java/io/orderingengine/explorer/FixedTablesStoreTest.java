@@ -19,11 +19,16 @@ import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.NewRefund;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.Charges;
+import io.orderingengine.report.Reports;
 import io.orderingengine.report.TaxTotals;
+import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TablePresence;
 import io.orderingengine.value.Money;
@@ -42,6 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -251,6 +257,81 @@ class FixedTablesStoreTest {
     assertThat(history(shop)).contains(OrderHistoryType.COUPON_CHANGED);
     assertThat(shop.engine.audit().drifts()).isEmpty();
     assertThat(shop.brokenRules).isEmpty();
+  }
+
+  /** What a store of version 12 declares about the newer tables. */
+  enum Declaration {
+    NOTHING,
+    FORWARDED,
+    ANY_TABLE,
+    ALL_LISTED_TABLES;
+
+    FixedTablesStore store() {
+      var store = new FixedTablesStore(12);
+      store.forwardsPresence = this == FORWARDED;
+      store.presence =
+          switch (this) {
+            case NOTHING, FORWARDED -> null;
+            case ANY_TABLE -> table -> TablePresence.PRESENT;
+            case ALL_LISTED_TABLES ->
+                table -> Table.ALL.contains(table) ? TablePresence.PRESENT : TablePresence.ABSENT;
+          };
+      return store;
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void callsAfterPlainRefundNeedNoRefundParts(Declaration declaration) {
+    assertThat(answersAfterPlainRefund(declaration.store()))
+        .isEqualTo(answersAfterPlainRefund(InMemoryStore.create()));
+  }
+
+  private static List<Object> answersAfterPlainRefund(OrderingStore store) {
+    var shop = new SmallShop(Cart.TAX_INCLUDED, store);
+    Stream.of(
+            PAY_BY_CARD,
+            SHIP_REST,
+            ShopAction.REFUND_SOME,
+            RETURN_ONE,
+            ShopAction.EXCHANGE_DELIVERED)
+        .forEach(shop::perform);
+    Explorer.inspect(shop);
+    OrderDetails details = shop.orders.details(shop.id).orElseThrow();
+    assertThat(details.creditNotes()).hasSize(2);
+    assertThat(details.exchanges()).isNotEmpty();
+    assertThat(shop.engine.audit().drifts()).isEmpty();
+    assertThat(shop.brokenRules).isEmpty();
+    LocalDate day = SmallShop.FIRST_DAY;
+    Reports reports = shop.engine.reports();
+    return List.of(
+        details,
+        shop.orders.refunds(shop.id),
+        shop.orders.taxes(List.of(shop.id)),
+        reports.totals(day, day, ZoneOffset.UTC).total(),
+        reports.taxes(day, day, ZoneOffset.UTC).total(),
+        reports.charges(day, day, ZoneOffset.UTC),
+        reports.charges(List.of(shop.id)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NOTHING", "FORWARDED", "ANY_TABLE"})
+  void olderStoreRefusesOnlyReductionsAndFees(Declaration declaration) {
+    var shop = new SmallShop(Cart.TAX_ADDED, declaration.store());
+    shop.perform(PAY_BY_CARD);
+    String before = shop.state();
+    NewRefund unit = NewRefund.empty().item(ReturnedItem.toStock(shop.mug, 1));
+
+    for (NewRefund refund :
+        List.of(unit.remainingFee(), unit.addReduction(shop.mug, Money.of(1)))) {
+      assertThatThrownBy(() -> shop.orders.grantRefund(shop.id, refund, "key"))
+          .isInstanceOf(UnsupportedOperationException.class)
+          .hasMessageContaining("refund_part");
+    }
+
+    assertThat(shop.state()).isEqualTo(before);
+    assertThat(shop.orders.grantRefund(shop.id, unit, "key").orElseThrow().amount())
+        .isEqualTo(Money.of(Cart.UNIT_PRICE));
   }
 
   @Test

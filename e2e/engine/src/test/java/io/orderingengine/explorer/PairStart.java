@@ -36,6 +36,7 @@ final class PairStart {
           Explorer::inspect,
           SmallShop::state,
           shop -> attempt(shop.orders.refunds(shop.id)),
+          shop -> attempt(shop.orders.details(shop.id)),
           shop -> attempt(shop.engine.reports().charges(List.of(shop.id))),
           shop -> attempt(shop.orders.cancel(shop.id, shop.newId())),
           shop -> attempt(shop.orders.ship(shop.id, NewShipment.of(shop.mug, 2), shop.newId())),

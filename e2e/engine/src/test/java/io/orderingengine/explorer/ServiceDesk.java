@@ -21,7 +21,7 @@ record ServiceDesk(SmallShop shop) {
 
   boolean canExchange(boolean isDelivered) {
     Warehouse warehouse = shop.warehouse;
-    return shop.cart == Cart.CLAIMED_COUPON
+    return shop.cart.getsExchangesAndCredit()
         && !warehouse.hasLosses
         && warehouse.unrecorded.isEmpty()
         && (isDelivered ? shop.clerk.hasRecordedAllParcels() : warehouse.toPack > 0);

@@ -61,6 +61,10 @@ enum ShopAction {
   RETURN_COUPON,
   REFUND_SOME,
   REFUND_ALL,
+  REDUCE_PRICE,
+  REFUND_SOME_FEE,
+  DROP_ONE_WITH_FEE,
+  CREDIT_GOODS_AND_FEE,
   CREDIT_SOME,
   CREDIT_ONE,
   CANCEL_AS_CREDIT,
@@ -139,7 +143,9 @@ enum ShopAction {
       case VOID_LAST_SHIPMENT -> shop.hasSchema(7) && mayNotHaveLeft(shop);
       case CORRECT_TRACKING_NUMBER -> shop.hasSchema(8) && !shop.shipments().isEmpty();
       case WRITE_OFF -> shop.hasSchema(8);
-      case CREDIT_SOME, CREDIT_ONE, CANCEL_AS_CREDIT -> shop.cart == Cart.CLAIMED_COUPON;
+      case CREDIT_SOME, CREDIT_ONE, CANCEL_AS_CREDIT -> shop.cart.getsExchangesAndCredit();
+      case REDUCE_PRICE, REFUND_SOME_FEE, DROP_ONE_WITH_FEE, CREDIT_GOODS_AND_FEE ->
+          shop.cart.isTaxed();
       case EXCHANGE_UNSHIPPED, EXCHANGE_DELIVERED ->
           new ServiceDesk(shop).canExchange(this == EXCHANGE_DELIVERED);
       case REPLACE_UNSHIPPED, REPLACE_BROKEN ->
@@ -212,6 +218,10 @@ enum ShopAction {
       case RETURN_COUPON -> attempt(orders.returnCoupon(shop.id));
       case REFUND_SOME -> grant(shop, orders, SOME);
       case REFUND_ALL -> refundAll(shop);
+      case REDUCE_PRICE -> new RefundDesk(shop).grant(orders, SOME, 0);
+      case REFUND_SOME_FEE -> new RefundDesk(shop).grant(orders, 0, shop.cart.fee * 3 / 5);
+      case DROP_ONE_WITH_FEE -> new RefundDesk(shop).dropOneWithFee();
+      case CREDIT_GOODS_AND_FEE -> new ServiceDesk(shop).credit(new RefundDesk(shop)::grantAll);
       case WAIVE_SOME, WAIVE_REST -> waive(shop, this == WAIVE_REST);
       case WRITE_OFF -> new Cashier(shop).writeOff();
       case COLLECT_SOME -> new Cashier(shop).collect(SOME);
@@ -292,8 +302,7 @@ enum ShopAction {
   private static boolean drop(SmallShop shop, Orders orders, ReturnedItem unit) {
     boolean isAccepted = orders.refundItems(shop.id, List.of(unit.neverShipped())).isAccepted();
     if (isAccepted) {
-      shop.bill.units--;
-      shop.warehouse.toPack = Math.max(0, shop.warehouse.toPack - 1);
+      shop.droppedOne();
     }
     return isAccepted;
   }

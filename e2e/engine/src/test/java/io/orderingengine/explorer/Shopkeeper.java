@@ -25,6 +25,9 @@ record Shopkeeper(SmallShop shop) {
     checkCoupons();
     checkOutstanding();
     checkCancelButton();
+    if (shop.cart.isTaxed()) {
+      new RefundDesk(shop).check();
+    }
     if (shop.warehouse.unrecorded.isEmpty()) {
       checkStock();
     }

@@ -16,6 +16,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Shipment;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.Totals;
@@ -154,6 +155,15 @@ final class SmallShop {
       case CLAIMED_COUPON -> mugs.claimCoupon(campaign);
       case OWN_DISCOUNT -> mugs.coupon(ownCoupon).addDiscount(mug, Money.of(cart.discount));
       case FREE_DELIVERY -> mugs.coupon(ownCoupon);
+      case TAX_INCLUDED ->
+          mugs.addFee(Money.of(cart.fee))
+              .fromBalance(Money.of(cart.points))
+              .tax(TaxRates.percentIncluded(25).percentForFee(20));
+      case TAX_ADDED ->
+          Checkout.by(user)
+              .itemAtPrice(mug, Cart.UNITS, Money.of(Cart.UNIT_PRICE * 100 / 125))
+              .addFee(Money.of(cart.fee * 100 / 120))
+              .tax(TaxRates.percentAdded(25).percentForFee(20));
       case OFTEN_CHANGED ->
           Checkout.by(user).itemAtPrice(mug, Cart.UNITS, Money.of(cart.unitPrice()));
     };
@@ -208,6 +218,12 @@ final class SmallShop {
   void cancelled() {
     bill.isCancelled = true;
     warehouse.toPack = 0;
+  }
+
+  /** Tells the customer and the warehouse that one unit will never ship. */
+  void droppedOne() {
+    bill.remove(1);
+    warehouse.toPack = Math.max(0, warehouse.toPack - 1);
   }
 
   void require(boolean holds, String rule) {

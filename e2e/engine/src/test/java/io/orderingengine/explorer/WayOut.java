@@ -351,7 +351,7 @@ final class WayOut {
   private void checkGoodsAndMoney() {
     List<Clerk.Invoice> invoices = shop.clerk.invoices;
     long transfers = invoices.stream().mapToLong(invoice -> invoice.paid).sum();
-    long chosen = shop.bill.goodwill + shop.provider.refundedInDashboard;
+    long chosen = shop.bill.goodwill + shop.bill.reduction + shop.provider.refundedInDashboard;
     long goods = shop.warehouse.withCustomer() * shop.bill.unitPrice();
     shop.require(
         shop.provider.holds() + shop.pointsSpent() + transfers >= Math.max(0, goods - chosen),
