@@ -12,6 +12,7 @@ import io.orderingengine.contract.model.Call.SetOnSale;
 import io.orderingengine.contract.model.Call.SetStock;
 import io.orderingengine.contract.model.ModelState.Option;
 import io.orderingengine.contract.model.ModelState.Product;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -69,13 +70,21 @@ final class CatalogRules {
     option.perCustomer = added.perCustomer();
     option.counter = added.perCustomer() == null ? null : option;
     option.externalId = added.externalId();
-    option.created = model.now;
-    option.modified = model.now;
+    option.created = creationTimeOfNextOption(product);
+    option.modified = option.created;
     model.rows.options.put(option.id, option);
     model.claimExternalId("option", added.externalId(), option.id);
     model.write("adjustment", option.id, added.stock(), null, model.now);
     model.write("event", "OPTION_ADDED", option.id, 0, added.stock(), 0, model.now);
     return option;
+  }
+
+  /** A new option is listed last, even if the clock has gone back. */
+  private Instant creationTimeOfNextOption(Product product) {
+    return model.rows.options.values().stream()
+        .filter(option -> option.product.id == product.id)
+        .map(option -> option.created)
+        .reduce(model.now, (one, other) -> other.isAfter(one) ? other : one);
   }
 
   String addOption(AddOption c) {
