@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderingEngineBuilder {
   private @Nullable OrderingStore store;
+  private boolean hasClock;
   @Nullable Grouping grouping;
   Clock clock = Clock.systemUTC();
   @Nullable Executor executor;
@@ -45,7 +46,18 @@ public final class OrderingEngineBuilder {
   /** Sets the clock. The default is the system clock. Times are truncated to microseconds. */
   public OrderingEngineBuilder clock(Clock clock) {
     this.clock = Require.present("clock", clock);
+    hasClock = true;
     return this;
+  }
+
+  /** Returns whether a store has been set. */
+  public boolean hasStore() {
+    return store != null;
+  }
+
+  /** Returns whether a clock has been set. */
+  public boolean hasClock() {
+    return hasClock;
   }
 
   /**

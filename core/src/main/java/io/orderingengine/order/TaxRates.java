@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The tax rates of a {@linkplain Checkout#tax cart}. A rate is a percentage from 0 to 100 with at
- * most six decimals, so 19 means 19%. Immutable and serializable.
+ * most six decimals, so 19 means 19%. The first default rate between 0 and 1 logs a warning.
+ * Immutable and serializable.
  *
  * <p>Tax is due on what is left after all discounts. It is rounded once per rate, and then split
  * among the items and the fee that have this rate, by largest remainder. A tie goes to the lowest
@@ -32,6 +34,7 @@ public final class TaxRates implements Serializable {
   private static final long serialVersionUID = 1;
   private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
   private static final int MAX_DECIMALS = 6;
+  private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
   /** The values. */
   private final Fields fields;
@@ -80,7 +83,22 @@ public final class TaxRates implements Serializable {
     fields.isIncluded = isIncluded;
     fields.standard = normalized(percent);
     fields.fee = fields.standard;
+    warnOnceIfFraction(fields.standard);
     return new TaxRates(fields);
+  }
+
+  /** Rates below 1% exist, so they are accepted. */
+  private static void warnOnceIfFraction(BigDecimal percent) {
+    if (percent.signum() > 0
+        && percent.compareTo(BigDecimal.ONE) < 0
+        && !HAS_WARNED.getAndSet(true)) {
+      System.getLogger("io.orderingengine")
+          .log(
+              System.Logger.Level.WARNING,
+              "the default tax rate is {0}%; TaxRates takes a percentage, so pass {1} if you mean {1}%",
+              percent.toPlainString(),
+              percent.movePointRight(2).toPlainString());
+    }
   }
 
   /**

@@ -7,10 +7,13 @@ import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.RejectedException;
+import io.orderingengine.value.Rejection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +69,8 @@ public final class Race {
    *
    * <p>A call may return an {@link Outcome}, any other value, or null. It counts as rejected if it
    * returns a rejected outcome, throws one of {@linkplain #rejecting your exceptions}, or throws a
-   * {@link RejectedException}, even as the cause of another exception.
+   * {@link RejectedException}, even as the cause of another exception. A result such as {@code
+   * false} or a future counts as accepted, and logs a warning.
    *
    * <p>Afterwards, {@link OrderingEngine#audit} must be clean. If all accepted calls have returned
    * orders, these must be stored, and the users must have no others. The same holds for issued
@@ -83,8 +87,32 @@ public final class Race {
             user -> accepted(call.call(user)),
             thrown -> ownCode.apply(thrown).or(() -> ServiceRace.rejectionCode(thrown)));
     var report = new RaceReport(race.run(buyers), race.rejected());
+    warnOfDoubtfulResults(report);
     verify(buyers, report);
     return report;
+  }
+
+  private static void warnOfDoubtfulResults(RaceReport report) {
+    List<Object> doubtful =
+        report.values(Object.class).stream().filter(Race::mayHideRejection).toList();
+    if (!doubtful.isEmpty()) {
+      System.getLogger("io.orderingengine.testing")
+          .log(
+              System.Logger.Level.WARNING,
+              "the race counts {0} calls as accepted that returned a value such as {1}; wait for"
+                  + " the Outcome in your call, and return it or call orElseThrow()",
+              doubtful.size(),
+              doubtful.get(0));
+    }
+  }
+
+  private static boolean mayHideRejection(Object value) {
+    return value.equals(false)
+        || value.equals(Optional.empty())
+        || value instanceof Future
+        || value instanceof CompletionStage
+        || value instanceof Rejection
+        || value instanceof Throwable;
   }
 
   /** Throws if the result is a rejected outcome. The optional is empty for a result of null. */

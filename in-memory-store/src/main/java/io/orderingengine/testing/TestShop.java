@@ -4,6 +4,8 @@ import io.orderingengine.MaintenanceReport;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.memory.InMemoryStore;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 
@@ -34,18 +36,31 @@ public final class TestShop extends ShopFixtures implements AutoCloseable {
    * Opens an empty shop with custom engine settings.
    *
    * @param settings configures the engine's builder, such as {@code engine ->
-   *     engine.repayments(true)}; the shop always uses its own store and clock
+   *     engine.repayments(true)}; the shop always uses its own store and clock, and logs a warning
+   *     if you set one
    */
   public static TestShop open(UnaryOperator<OrderingEngineBuilder> settings) {
     var clock = SettableClock.at(START);
     var store = new TestStore();
+    OrderingEngineBuilder builder =
+        settings.apply(OrderingEngine.builder().events(true).bestSellers(true));
+    warnOfIgnoredSettings(builder);
     OrderingEngine engine =
-        settings
-            .apply(OrderingEngine.builder().events(true).bestSellers(true))
-            .store(new ScheduledFaultsStore(InMemoryStore.create(), store))
-            .clock(clock)
-            .build();
+        builder.store(new ScheduledFaultsStore(InMemoryStore.create(), store)).clock(clock).build();
     return new TestShop(engine, clock, store);
+  }
+
+  private static void warnOfIgnoredSettings(OrderingEngineBuilder builder) {
+    Logger logger = System.getLogger("io.orderingengine.testing");
+    if (builder.hasStore()) {
+      logger.log(
+          Level.WARNING,
+          "TestShop ignores your store, and runs in memory; for a database, build an engine,"
+              + " and call ShopFixtures.over(engine)");
+    }
+    if (builder.hasClock()) {
+      logger.log(Level.WARNING, "TestShop ignores your clock; call shop.clock().set(time)");
+    }
   }
 
   /** Returns the engine's clock, whose time changes only when the test sets or advances it. */

@@ -26,6 +26,7 @@ import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.Reports;
+import io.orderingengine.report.Totals;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -213,6 +214,16 @@ final class EngineJacksonModulesTest {
             .writeValueAsString(line);
     assertThatThrownBy(() -> jackson2.readValue(derived, RefundLine.class))
         .hasMessageContaining("Unrecognized field \"amount\"");
+  }
+
+  @Test
+  void totalsHaveDerivedNet() throws Exception {
+    ObjectMapper mapper =
+        new ObjectMapper().registerModule(EngineJackson2Module.withDerivedFields());
+    var totals = (Totals) JsonSamples.of(Totals.class);
+    String json = mapper.writeValueAsString(totals);
+    assertThat(json).contains("\"net\":" + mapper.writeValueAsString(totals.net()));
+    assertThat(mapper.readValue(json, Totals.class)).isEqualTo(totals);
   }
 
   @Test

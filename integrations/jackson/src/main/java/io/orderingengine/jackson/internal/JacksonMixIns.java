@@ -39,6 +39,7 @@ import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.TaxTotals;
+import io.orderingengine.report.Totals;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
@@ -93,13 +94,22 @@ public final class JacksonMixIns {
   /** The opt-in fields. A strict reader without these mix-ins fails on them. */
   public static final Map<Class<?>, Class<?>> DERIVED_FIELDS =
       Map.of(
-          Rejection.class, RejectionMixIn.class,
-          RefundLine.class, RefundLineMixIn.class,
-          ItemizedRefund.class, ItemizedRefundMixIn.class,
-          Order.class, OrderMixIn.class,
-          OrderAccount.class, OrderAccountMixIn.class,
-          Charges.class, ChargesMixIn.class,
-          Amounts.class, AmountsMixIn.class);
+          Rejection.class,
+          RejectionMixIn.class,
+          RefundLine.class,
+          RefundLineMixIn.class,
+          ItemizedRefund.class,
+          ItemizedRefundMixIn.class,
+          Order.class,
+          OrderMixIn.class,
+          OrderAccount.class,
+          OrderAccountMixIn.class,
+          Charges.class,
+          ChargesMixIn.class,
+          Totals.class,
+          TotalsMixIn.class,
+          Amounts.class,
+          AmountsMixIn.class);
 
   private JacksonMixIns() {}
 
@@ -357,6 +367,11 @@ public final class JacksonMixIns {
   private interface ChargesMixIn {
     @JsonProperty(access = READ_ONLY)
     Money net();
+  }
+
+  private interface TotalsMixIn {
+    @JsonProperty(access = READ_ONLY)
+    Amounts net();
   }
 
   private interface AmountsMixIn {

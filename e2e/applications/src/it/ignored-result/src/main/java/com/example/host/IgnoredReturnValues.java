@@ -4,6 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 
@@ -16,6 +17,7 @@ final class IgnoredReturnValues {
     engine.balances().topUp(ada, Money.of(5));
     Checkout cart = Checkout.by(ada);
     cart.item(mug, 1);
+    cart.tax(TaxRates.percentAdded(19));
     engine.coupons().issueAsync(CouponId.of(1), ada);
     engine.orders().checkout(cart).orElseThrow();
   }

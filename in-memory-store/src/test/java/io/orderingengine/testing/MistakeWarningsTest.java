@@ -1,0 +1,98 @@
+package io.orderingengine.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.TaxRates;
+import java.math.BigDecimal;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Mistakes that released calls accept, and therefore only log. */
+@Isolated
+final class MistakeWarningsTest {
+  private final Logger logger = Logger.getLogger("io.orderingengine");
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final Handler handler =
+      new Handler() {
+        @Override
+        public void publish(LogRecord entry) {
+          warnings.add(new SimpleFormatter().formatMessage(entry));
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
+      };
+
+  @BeforeEach
+  void listen() {
+    logger.addHandler(handler);
+  }
+
+  @AfterEach
+  void stopListening() {
+    logger.removeHandler(handler);
+  }
+
+  @Test
+  void ignoredStoreAndClockAreNamed() {
+    TestShop.open().close();
+    TestShop.open(builder -> builder.store(InMemoryStore.create())).close();
+    TestShop.open(builder -> builder.clock(Clock.systemUTC())).close();
+    assertThat(warnings)
+        .satisfiesExactly(
+            store -> assertThat(store).contains("ShopFixtures.over"),
+            clock -> assertThat(clock).contains("shop.clock()"));
+  }
+
+  @Test
+  void raceWarnsOnceOfResultsThatHideRejections() {
+    try (var shop = TestShop.open()) {
+      for (Object result :
+          List.of(true, "ok", false, new CompletableFuture<>(), Optional.empty())) {
+        assertThat(shop.race(2).run(user -> result).accepted()).isEqualTo(2);
+      }
+    }
+    assertThat(warnings).hasSize(3).allMatch(text -> text.contains("2 calls as accepted"));
+  }
+
+  /** Loads the class again, because another test may have caused its one warning. */
+  @Test
+  void fractionAsTaxRateWarnsOnce() throws Exception {
+    URL[] core = {TaxRates.class.getProtectionDomain().getCodeSource().getLocation()};
+    try (var loader = new URLClassLoader(core, ClassLoader.getPlatformClassLoader())) {
+      var percentAdded =
+          loader.loadClass(TaxRates.class.getName()).getMethod("percentAdded", BigDecimal.class);
+      for (String rate : List.of("0", "1", "0.19", "0.07")) {
+        percentAdded.invoke(null, new BigDecimal(rate));
+      }
+    }
+    assertThat(warnings).singleElement().asString().contains("0.19%", "pass 19 ");
+  }
+
+  @Test
+  void checkoutWithoutBalanceNamesPlace() {
+    try (var shop = TestShop.open()) {
+      Checkout cart = Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 5, 1).id(), 1);
+      assertThat(shop.engine().orders().checkout(cart).rejection().orElseThrow().message())
+          .contains("call place");
+    }
+  }
+}
