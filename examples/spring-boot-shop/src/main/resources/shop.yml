@@ -3,11 +3,16 @@ shop:
   # Never change the currency of a database that has products: stored amounts are not converted.
   currency: USD
   delivery: 4.00
-  # Added to the prices and to delivery. If your prices include tax, use TaxRates.percentIncluded in Pricing.
+  # Applies to the prices and to delivery. Write 19 for 19%.
   tax-percent: 8
+  # true if your prices include the tax, false if it is added in the cart.
+  tax-included: false
+  # Where you deliver. Without a list, customers can enter any country.
+#  countries: [United States, Canada]
 
-# At startup, the shop adds the products and options that its catalog lacks, and never changes existing ones. Change
-# prices and stock in the console. Keep each id and value as it is. Quote a text that looks like a number, yes or no.
+# At startup, the shop adds what its catalog lacks. It recognises a product by its id or a sku, and takes the names and
+# values from this file, also if staff have changed them. Use the console to change a price, a stock or a sku, or to
+# stop selling an item. Write numbers without thousands separators. To use these lines, delete only the "#".
 #  products:
 #    - id: mug
 #      name: Mug
@@ -20,3 +25,7 @@ shop:
 #          sku: MUG-BLUE
 #          price: 12.00
 #          stock: 25
+#    - id: teapot
+#      name: Teapot
+#      price: 28.00
+#      stock: 10

@@ -5,57 +5,105 @@ import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
-import io.orderingengine.examples.shop.ShopSettings.OptionSettings;
-import io.orderingengine.examples.shop.ShopSettings.ProductSettings;
-import io.orderingengine.value.Money;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.value.RejectedException;
 import jakarta.annotation.PostConstruct;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Adds the products and options of {@code shop.yml} that the catalog lacks. The idempotency keys
- * let several servers start at once.
+ * Adds the products and options of {@code shop.yml} that the catalog lacks, and corrects their
+ * names. The idempotency keys let several servers start at once.
  */
 @Component
 final class ProductLoader {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ProductLoader.class);
+
   private final Catalog catalog;
-  private final ShopSettings settings;
+  private final Map<String, NewProduct> products;
 
   ProductLoader(OrderingEngine engine, ShopSettings settings) {
-    this.catalog = engine.catalog();
-    this.settings = settings;
+    catalog = engine.catalog();
+    products = ProductList.of(settings);
   }
 
   @PostConstruct
   void load() {
-    for (ProductSettings listed : settings.products()) {
-      try {
-        load(listed);
-      } catch (RuntimeException e) {
-        throw new IllegalStateException(
-            "cannot add the product " + listed.id() + " of shop.yml", e);
+    products.forEach(
+        (id, listed) -> {
+          try {
+            load(id, listed);
+          } catch (RejectedException e) {
+            throw ProductList.mistake(id, listed.name(), e);
+          }
+        });
+  }
+
+  private void load(String id, NewProduct listed) {
+    Product product =
+        catalog
+            .findByExternalId(id)
+            .or(() -> correctId(id, listed))
+            .orElseGet(() -> catalog.add(listed, "product-" + id).orElseThrow());
+    if (!product.name().equals(listed.name())) {
+      catalog.rename(product.id(), listed.name()).orElseThrow();
+    }
+    for (NewProductOption option : listed.options()) {
+      Optional<ProductOption> known = match(option, listed, product);
+      if (known.isPresent()) {
+        correct(known.get(), option, listed);
+      } else {
+        catalog
+            .addOption(product.id(), option, "option-" + id + "/" + option.externalId())
+            .orElseThrow();
       }
     }
   }
 
-  private void load(ProductSettings listed) {
-    Product product = catalog.findByExternalId(listed.id()).orElseGet(() -> add(listed));
-    for (OptionSettings option : listed.options()) {
-      if (product.options().stream().noneMatch(known -> known.value().equals(option.value()))) {
-        catalog.addOption(product.id(), option(option), "option-" + option.sku()).orElseThrow();
-      }
-    }
+  /** Finds a product by its SKUs, if the file no longer has that product's id. */
+  private Optional<Product> correctId(String id, NewProduct listed) {
+    return skus(listed)
+        .flatMap(sku -> catalog.findOptionByExternalId(sku).stream())
+        .findFirst()
+        .flatMap(option -> catalog.find(option.productId()))
+        .filter(product -> !products.containsKey(product.externalId()))
+        .map(product -> catalog.changeExternalId(product.id(), id).orElseThrow());
   }
 
-  private Product add(ProductSettings listed) {
-    NewProduct product = NewProduct.named(listed.name()).externalId(listed.id());
-    for (OptionSettings option : listed.options()) {
-      product = product.option(option(option));
-    }
-    return catalog.add(product, "product-" + listed.id()).orElseThrow();
+  /** Matches by SKU, or else by value, because staff may have changed the SKU. */
+  private static Optional<ProductOption> match(
+      NewProductOption option, NewProduct listed, Product product) {
+    Stream<ProductOption> bySku =
+        product.options().stream()
+            .filter(known -> Objects.equals(known.externalId(), option.externalId()));
+    Stream<ProductOption> byValue =
+        product.options().stream()
+            .filter(
+                known -> option.value().isEmpty() || known.value().equalsIgnoreCase(option.value()))
+            .filter(known -> skus(listed).noneMatch(sku -> sku.equals(known.externalId())));
+    return Stream.concat(bySku, byValue).findFirst();
   }
 
-  private NewProductOption option(OptionSettings listed) {
-    Money price = Money.of(listed.price(), settings.currency());
-    return NewProductOption.of(listed.value(), price, listed.stock()).externalId(listed.sku());
+  private static Stream<String> skus(NewProduct listed) {
+    return listed.options().stream().flatMap(option -> Stream.ofNullable(option.externalId()));
+  }
+
+  private void correct(ProductOption known, NewProductOption option, NewProduct listed) {
+    if (!option.value().isEmpty() && !known.value().equals(option.value())) {
+      catalog.renameOption(known.id(), option.value()).orElseThrow();
+    }
+    String ignored = "shop.yml has another {} for {}, which is ignored: change it in the console";
+    String name = (listed.name() + " " + option.value()).strip();
+    if (!known.price().equals(option.price())) {
+      LOGGER.warn(ignored, "price", name);
+    }
+    if (option.externalId() != null && !option.externalId().equals(known.externalId())) {
+      LOGGER.warn(ignored, "sku", name);
+    }
   }
 }

@@ -1,54 +1,67 @@
 package io.orderingengine.examples.shop;
 
+import io.orderingengine.value.Money;
 import java.math.BigDecimal;
 import java.util.Currency;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/** The settings that {@code application.properties} and {@code shop.yml} explain. */
+/**
+ * The settings that {@code application.properties} and {@code shop.yml} explain. A text that is not
+ * set is empty.
+ */
 @ConfigurationProperties(prefix = "shop", ignoreUnknownFields = false)
 public record ShopSettings(
     String name,
     Currency currency,
-    BigDecimal delivery,
+    @DefaultValue("") String delivery,
     BigDecimal taxPercent,
+    boolean taxIncluded,
+    @DefaultValue List<String> countries,
     @DefaultValue("") String staffPassword,
     @DefaultValue List<ProductSettings> products) {
 
   public ShopSettings {
-    requireDistinct("product id", products.stream().map(ProductSettings::id).toList());
+    Objects.requireNonNull(name, "shop.yml needs a name");
+    Objects.requireNonNull(currency, "shop.yml needs a currency");
+    Objects.requireNonNull(taxPercent, "shop.yml needs a tax-percent");
   }
 
-  private static void requireDistinct(String what, List<String> values) {
-    Set<String> seen = new HashSet<>();
-    for (String value : values) {
-      if (!seen.add(value)) {
-        throw new IllegalArgumentException("the %s '%s' is listed twice".formatted(what, value));
-      }
-    }
+  public Money deliveryFee() {
+    return money("delivery fee", delivery);
   }
 
-  /** A product to sell. */
-  public record ProductSettings(String id, String name, List<OptionSettings> options) {
-    public ProductSettings {
-      Objects.requireNonNull(id, "a product needs an id");
-      Objects.requireNonNull(name, "a product needs a name");
-      Objects.requireNonNull(options, "a product needs options");
-      requireDistinct("option of " + id, options.stream().map(OptionSettings::value).toList());
+  /**
+   * Parses an amount. Refuses 1.200, which can mean 1200, unless the currency has three decimals.
+   */
+  Money money(String what, String typed) {
+    boolean isAmbiguous =
+        typed.matches("[1-9]\\d{0,2}\\.\\d{3}") && currency.getDefaultFractionDigits() != 3;
+    if (isAmbiguous || !typed.matches("\\d+(\\.\\d+)?")) {
+      throw new IllegalArgumentException(
+          "write the %s '%s' like 1200 or 12.50, without a thousands separator"
+              .formatted(what, typed));
     }
+    return Money.of(new BigDecimal(typed), currency);
   }
+
+  /**
+   * A product to sell. It has either options, or a price, a stock and an optional SKU of its own.
+   */
+  public record ProductSettings(
+      @DefaultValue("") String id,
+      @DefaultValue("") String name,
+      @DefaultValue("") String sku,
+      @DefaultValue("") String price,
+      @DefaultValue("") String stock,
+      @DefaultValue List<OptionSettings> options) {}
 
   /** A size or style of a product. */
-  public record OptionSettings(String value, String sku, BigDecimal price, Long stock) {
-    public OptionSettings {
-      Objects.requireNonNull(value, "an option needs a value");
-      Objects.requireNonNull(sku, "an option needs a sku");
-      Objects.requireNonNull(price, "an option needs a price");
-      Objects.requireNonNull(stock, "an option needs a stock");
-    }
-  }
+  public record OptionSettings(
+      @DefaultValue("") String value,
+      @DefaultValue("") String sku,
+      @DefaultValue("") String price,
+      @DefaultValue("") String stock) {}
 }

@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,6 +42,15 @@ public final class HttpBrowser {
     public long order() {
       assertThat(path).as(text()).matches("/store/orders/\\d+");
       return Long.parseLong(path.substring(path.lastIndexOf('/') + 1));
+    }
+
+    /** Returns the names of the fields that are marked as wrong. */
+    public List<String> markedFields() {
+      return Pattern.compile("<(?=[^>]*aria-invalid=\"true\")[^>]* name=\"(\\w+)\"")
+          .matcher(html)
+          .results()
+          .map(found -> found.group(1))
+          .toList();
     }
 
     public Map<String, String> hiddenFields() {

@@ -1,63 +1,185 @@
 package io.orderingengine.examples.shop;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.tuple;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.examples.shop.ShopSettings.OptionSettings;
-import io.orderingengine.examples.shop.ShopSettings.ProductSettings;
+import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
-import io.orderingengine.value.Money;
-import java.math.BigDecimal;
-import java.util.Currency;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 
+@ExtendWith(OrderingEngineExtension.class)
 final class ProductLoaderTest {
-  private static final OptionSettings RED =
-      new OptionSettings("red", "MUG-RED", new BigDecimal("12.00"), 40L);
-  private static final OptionSettings BLUE =
-      new OptionSettings("blue", "MUG-BLUE", new BigDecimal("12.5"), 25L);
+  private static final String MUG =
+      """
+      shop:
+        name: Acme
+        currency: EUR
+        delivery: 4.00
+        tax-percent: 19
+        products:
+          - id: mug
+            name: Mug
+            options:
+              - value: sand
+                sku: MUG-1
+                price: 12.5
+                stock: 40
+      """;
 
-  @Test
-  void restartAddsNewOptionsAndKeepsChangesOfStaff() {
-    try (var shop = TestShop.open()) {
-      Catalog catalog = shop.engine().catalog();
-      start(shop, RED);
-      ProductOption red = catalog.findOptionByExternalId("MUG-RED").orElseThrow();
-      catalog.adjustStock(red.id(), -30).orElseThrow();
-      catalog.changeOptionExternalId(red.id(), "CUP-RED").orElseThrow();
+  private final OrderingEngine engine;
+  private final Catalog catalog;
+  private final Path file;
 
-      start(shop, RED, BLUE);
-
-      assertThat(catalog.findByExternalId("mug").orElseThrow().options())
-          .extracting(ProductOption::externalId, ProductOption::price, ProductOption::stock)
-          .containsExactly(
-              tuple("CUP-RED", Money.of(12_00), 10L), tuple("MUG-BLUE", Money.of(12_50), 25L));
-    }
+  ProductLoaderTest(TestShop shop, @TempDir Path folder) {
+    engine = shop.engine();
+    catalog = engine.catalog();
+    file = folder.resolve("shop.yml");
   }
 
   @Test
-  void mistakesNameTheirProduct() {
-    var tooPrecise = new OptionSettings("red", "MUG-RED", new BigDecimal("12.505"), 1L);
-    var mug = new ProductSettings("mug", "Mug", List.of(RED));
-    try (var shop = TestShop.open()) {
-      assertThatThrownBy(() -> start(shop, tooPrecise)).hasMessageContaining("product mug");
-      assertThatThrownBy(() -> start(shop, RED, RED))
-          .hasMessageContaining("mug 'red' is listed twice");
-      assertThatThrownBy(() -> settings(mug, mug)).hasMessageContaining("'mug' is listed twice");
+  void yourShopFileLoads() {
+    ShopSettings settings = startWith("classpath:shop.yml");
+    assertThat(settings.products())
+        .allMatch(listed -> catalog.findByExternalId(listed.id()).isPresent());
+  }
+
+  @Test
+  void restartAddsNewOptionsAndKeepsStockAndSkuOfStaff() throws IOException {
+    start(MUG);
+    ProductOption sand = catalog.findOptionByExternalId("MUG-1").orElseThrow();
+    catalog.adjustStock(sand.id(), -30).orElseThrow();
+    catalog.changeOptionExternalId(sand.id(), "CUP-1").orElseThrow();
+
+    start(MUG + "        - {value: blue, sku: MUG-2, price: 1200, stock: 010}");
+
+    assertThat(options("mug"))
+        .containsExactly("Mug/sand/CUP-1/1250/10", "Mug/blue/MUG-2/120000/10");
+  }
+
+  @Test
+  void priceAndStockAreEnough() throws IOException {
+    String yaml = MUG + "    - {id: pot, name: Teapot, price: 28, stock: 3}";
+    start(yaml);
+    start(yaml);
+    assertThat(options("pot")).containsExactly("Teapot//null/2800/3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"00123", "1:43", "1.10", "no", "1e3", "null", "1_000", "찻잔"})
+  void textStaysText(String text) throws IOException {
+    start(MUG.replaceAll("mug|Mug|sand|MUG-1", text));
+    assertThat(options(text)).containsExactly((text + "/").repeat(3) + "1250/40");
+  }
+
+  @Test
+  void correctionsRenameAndIgnoredPriceIsLogged() throws IOException {
+    start(MUG);
+    PrintStream console = System.out;
+    var log = new ByteArrayOutputStream();
+    try {
+      System.setOut(new PrintStream(log, true, UTF_8));
+      start(MUG.replace("Mug", "Cup").replace("sand", "Sand").replace("12.5", "14"));
+    } finally {
+      System.setOut(console);
     }
+    assertThat(options("mug")).containsExactly("Cup/Sand/MUG-1/1250/40");
+    assertThat(log.toString(UTF_8)).contains("another price for Cup Sand");
+
+    start(MUG.replace("id: mug", "id: cup"));
+    assertThat(options("cup")).containsExactly("Mug/sand/MUG-1/1250/40");
   }
 
-  private static ShopSettings settings(ProductSettings... products) {
-    Currency dollars = Currency.getInstance("USD");
-    return new ShopSettings("Acme", dollars, BigDecimal.ONE, BigDecimal.ONE, "", List.of(products));
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          12.5          | 1.200             | (Mug): write the price '1.200'
+          12.5          | 1,200             | (Mug): write the price '1,200'
+          12.5          | 12.5055           | (Mug): amount
+          stock: 40     | stock: 1.000      | (Mug): write the stock '1.000'
+          stock: 40     | stock:            | (Mug): a price or a stock is missing
+          stock: 40     | stok: 40          | stok
+          stock: 40     | price: 40         | duplicate key price
+          Mug           | Mug #2            | put quotes around
+          '  products:' | products:         | indent 'products'
+          '  products:' | ' products:'      | check the indentation
+          '  products:' | '   products:'    | check the indentation
+          """)
+  void mistakeIsNamedAndAddsNothing(String right, String wrong, String message) {
+    assertThatThrownBy(() -> start(MUG.replace(right, wrong))).hasStackTraceContaining(message);
+    assertThat(catalog.findByExternalId("mug")).isEmpty();
   }
 
-  private static void start(TestShop shop, OptionSettings... options) {
-    var mug = new ProductSettings("mug", "Mug", List.of(options));
-    new ProductLoader(shop.engine(), settings(mug)).load();
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "    - {id: mug, name: Cup",
+        "    - {id: cup, name: Cup, sku: MUG-1",
+        "        - {value: sand, sku: MUG-2"
+      })
+  void duplicateIsRefused(String line) {
+    assertThatThrownBy(() -> start(MUG + line + ", price: 1, stock: 1}"))
+        .hasStackTraceContaining("is listed twice");
+  }
+
+  @Test
+  void otherEncodingIsRefused() throws IOException {
+    Files.writeString(file, MUG.replace("sand", "grün"), ISO_8859_1);
+    assertThatThrownBy(() -> startWith(file.toUri().toString()))
+        .hasStackTraceContaining("as UTF-8");
+  }
+
+  private List<String> options(String id) {
+    Product product = catalog.findByExternalId(id).orElseThrow();
+    return product.options().stream()
+        .map(
+            each ->
+                "%s/%s/%s/%s/%s"
+                    .formatted(
+                        product.name(),
+                        each.value(),
+                        each.externalId(),
+                        each.price(),
+                        each.stock()))
+        .toList();
+  }
+
+  private void start(String yaml) throws IOException {
+    startWith(Files.writeString(file, yaml).toUri().toString());
+  }
+
+  private ShopSettings startWith(String location) {
+    try (var context = new AnnotationConfigApplicationContext()) {
+      context
+          .getEnvironment()
+          .getPropertySources()
+          .addFirst(new MapPropertySource("test", Map.of("shop-file", location)));
+      context.register(ShopFile.class);
+      context.refresh();
+      ShopSettings settings = context.getBean(ShopSettings.class);
+      new ProductLoader(engine, settings).load();
+      return settings;
+    }
   }
 }

@@ -5,13 +5,16 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.examples.shop.payment.PaymentProvider;
 import io.orderingengine.examples.shop.payment.PaymentUnavailableException;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.value.Money;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.TypeExcludeFilter;
@@ -23,9 +26,10 @@ import org.springframework.core.type.classreading.MetadataReaderFactory;
 
 /**
  * The shop on a free port and a new database in memory. It runs without the demo, Stripe and {@code
- * config/application.properties}, so that a test never touches real orders.
+ * config/application.properties}, so that a test never touches real orders. It has its own settings
+ * and prices, so that you can change {@code shop.yml} and {@code Pricing}. It stops with the JVM.
  */
-final class RunningShop implements AutoCloseable {
+final class RunningShop {
   static final String STAFF_PASSWORD = "staff password";
 
   /** The orders whose payment page the customer has finished. */
@@ -35,14 +39,15 @@ final class RunningShop implements AutoCloseable {
   final OrderingEngine engine;
   private final ConfigurableApplicationContext context;
 
-  RunningShop(String... settings) {
+  RunningShop() {
     ApplicationContextInitializer<GenericApplicationContext> fakes =
         beans -> {
           beans.registerBean(WithoutDemo.class, WithoutDemo::new);
+          beans.registerBean(FixedPricing.class, FixedPricing::new, bean -> bean.setPrimary(true));
           beans.registerBean(
               PaymentProvider.class, () -> this::paymentPage, bean -> bean.setPrimary(true));
         };
-    Stream<String> defaults =
+    Stream<String> settings =
         Stream.of(
             "--spring.config.location=classpath:/",
             "--spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID(),
@@ -51,14 +56,12 @@ final class RunningShop implements AutoCloseable {
             "--spring.main.banner-mode=off",
             "--ordering-engine.stripe.enabled=false",
             "--ordering-engine.jobs=false",
-            "--shop.currency=USD",
-            "--shop.delivery=4.00",
-            "--shop.tax-percent=8",
+            "--shop-file=classpath:test-shop.yml",
             "--shop.staff-password=" + STAFF_PASSWORD);
     context =
         new SpringApplicationBuilder(ShopApplication.class)
             .initializers(fakes)
-            .run(Stream.concat(defaults, Stream.of(settings)).toArray(String[]::new));
+            .run(settings.toArray(String[]::new));
     engine = context.getBean(OrderingEngine.class);
   }
 
@@ -82,9 +85,15 @@ final class RunningShop implements AutoCloseable {
     return engine.catalog().add(product).orElseThrow().onlyOption().id();
   }
 
-  @Override
-  public void close() {
-    context.close();
+  <T> T bean(Class<T> type) {
+    return context.getBean(type);
+  }
+
+  private static final class FixedPricing implements UnaryOperator<Checkout> {
+    @Override
+    public Checkout apply(Checkout cart) {
+      return cart.addFee(Money.of(4_00)).tax(TaxRates.percentAdded(8));
+    }
   }
 
   private static final class WithoutDemo extends TypeExcludeFilter {

@@ -3,67 +3,19 @@ package io.orderingengine.examples.shop;
 import static io.orderingengine.order.OrderState.AWAITING_PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.OrderingEngine;
-import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.examples.shop.HttpBrowser.Tab;
-import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
-import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.UserId;
-import io.orderingengine.value.Money;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Tests the storefront over HTTP, with its login and its sessions in the database. */
-final class StorefrontTest {
-  private static final String PASSWORD = "correct horse";
-  private static RunningShop shop;
-  private static OrderingEngine engine;
-
-  private final HttpBrowser browser = shop.newBrowser();
-  private final ProductOptionId lastMug = shop.product("Last mug", 9_00, 1);
-  private final ProductOptionId plate = shop.product("Plate", 9_00, 50);
-  private final String email = "ada" + plate + "@example.org";
-  private final Map<String, String> contact =
-      Map.of(
-          "email",
-          email,
-          "name",
-          "Ada Byron",
-          "street",
-          "12 Mill Road",
-          "postcode",
-          "97201",
-          "city",
-          "Portland",
-          "country",
-          "US");
-
-  @BeforeAll
-  static void open() {
-    shop = new RunningShop();
-    engine = shop.engine;
-  }
-
-  @AfterAll
-  static void close() {
-    try {
-      assertThat(engine.audit().drifts()).isEmpty();
-    } finally {
-      shop.close();
-    }
-  }
-
+final class StorefrontTest extends StorefrontFixture {
   @Test
   void cartWithCodeSurvivesLoginAndIsPaidAtProvider() {
     engine.coupons().create(NewCoupon.percent(10, 5).externalId("TEST-SPRING")).orElseThrow();
@@ -72,8 +24,7 @@ final class StorefrontTest {
         .contains("Code −$0.90", "Delivery $4.00", "Tax $0.97", "Total $13.07");
     Tab checkout = signUp(browser, email);
     assertThat(checkout.html()).contains("$13.07", "value=\"" + email);
-    assertThat(browser.checkOut(checkout, with("city", " ")).text())
-        .contains("Fill in every field");
+    assertThat(browser.checkOut(checkout, with("city", " ")).text()).contains("Fill in this field");
 
     long order = browser.checkOut(checkout, contact).order();
     assertThat(act(order, "pay").path()).isEqualTo("https://provider.example/pay/" + order);
@@ -189,21 +140,6 @@ final class StorefrontTest {
   }
 
   @Test
-  void pointsDoNotPayBesideDebitAndChangeDoesNotTakeGoodwillBack() {
-    signUp(browser, email);
-    long debited = buy(plate);
-    engine.balances().topUp(find(debited).userId(), Money.of(50_00)).orElseThrow();
-    act(debited, "pay");
-    shop.paymentsUnderWay.add(OrderId.of(debited));
-    assertThat(act(debited, "points").text()).contains("Your payment is under way");
-
-    long paid = buy(plate);
-    act(paid, "points");
-    engine.orders().refund(OrderId.of(paid), Money.of(5_00)).orElseThrow();
-    assertThat(act(paid, "change").text()).contains("can no longer be changed");
-  }
-
-  @Test
   void nextCustomerGetsNeitherCartNorAddressNorOrders() {
     long order = buy(plate);
     browser.checkOut(signUp(browser, email), with("city", ""));
@@ -287,29 +223,6 @@ final class StorefrontTest {
   }
 
   @Test
-  void changeItemsLeavesOutRefundedUnitsAndNeedsEnoughPoints() {
-    signUp(browser, email);
-    add(lastMug, 1);
-    long paid = buy(plate);
-    UserId user = find(paid).userId();
-    engine.balances().topUp(user, Money.of(30_00)).orElseThrow();
-    assertThat(act(paid, "points").text()).contains("Change items").doesNotContain("Keep the");
-    var refunded = List.of(ReturnedItem.toStock(lastMug, 1).neverShipped());
-    engine.orders().refundItems(OrderId.of(paid), refunded).orElseThrow();
-
-    assertThat(act(paid, "change").text()).contains("Changing order").doesNotContain("Last mug");
-    add(plate, 2);
-    assertThat(browser.checkOut(browser.get("/store/checkout"), contact).text())
-        .contains("Nothing was changed. You do not have enough points.");
-    add(plate, -1);
-
-    assertThat(browser.checkOut(browser.get("/store/checkout"), contact).text())
-        .contains("This order is confirmed.", "2 × Plate");
-    assertThat(engine.balances().find(user).orElseThrow().amount()).isEqualTo(Money.of(6_24));
-    assertThat(browser.get("/store/cart").text()).contains("Nothing yet.");
-  }
-
-  @Test
   void strangersStayOutOfOrdersAndConsole() {
     long order = buy(plate);
     HttpBrowser visitor = shop.newBrowser();
@@ -318,7 +231,7 @@ final class StorefrontTest {
 
     for (HttpBrowser stranger : List.of(visitor, customer)) {
       assertThat(stranger.get("/store/orders/" + order).status()).isEqualTo(404);
-      for (String action : List.of("pay", "address", "change", "points", "cancel")) {
+      for (String action : List.of("pay", "address", "points", "cancel")) {
         String path = "/store/orders/" + order + "/" + action;
         assertThat(stranger.post(path, contact).status()).as(action).isEqualTo(404);
       }
@@ -348,46 +261,74 @@ final class StorefrontTest {
     assertThat(logIn(other, email, PASSWORD).text()).contains("is wrong");
   }
 
-  private static Tab signUp(HttpBrowser browser, String email) {
-    browser.post("/store/sign-up", Map.of("name", "Ada", "email", email, "password", PASSWORD));
-    return logIn(browser, email, PASSWORD);
+  @Test
+  void listMarksSoldOutProductsAndFindsPlurals() {
+    shop.product("Linen dress", 30_00, 0);
+    shop.product("Spare battery", 3_00, 1);
+    shop.product("Running shoe", 50_00, 1);
+    shop.product("Running short", 20_00, 1);
+    assertThat(browser.get("/store?q=DRESSES").text()).contains("Linen dress $30.00 Sold out");
+    assertThat(browser.get("/store?q=batteries").text())
+        .contains("Spare battery")
+        .doesNotContain("Sold out");
+    assertThat(browser.get("/store?q=shoes+running").text())
+        .contains("Running shoe")
+        .doesNotContain("short");
   }
 
-  private static Tab logIn(HttpBrowser browser, String name, String password) {
-    return browser.post("/store/login", Map.of("name", name, "password", password));
+  @Test
+  void cancelButtonIsBehindQuestion() {
+    long order = buy(plate);
+    webhook(order);
+    assertThat(browser.get("/store/orders/" + order).html())
+        .containsPattern("(?s)Cancel order</summary>.*Yes, cancel.*</details>");
   }
 
-  private static List<Tab> twice(Supplier<Tab> click) {
-    var first = CompletableFuture.supplyAsync(click);
-    return List.of(click.get(), first.join());
+  @Test
+  void rejectedFormsKeepTheirTextAndMarkTheField() {
+    Tab signUp =
+        browser.post(
+            "/store/sign-up", Map.of("name", "Ada \"<b>", "email", email, "password", "2short"));
+    assertThat(signUp.html()).contains("Ada &quot;&lt;b&gt;", email).doesNotContain("2short");
+    assertThat(signUp.markedFields()).containsExactly("password");
+    assertThat(logIn(browser, email, PASSWORD).html()).contains(email).doesNotContain(PASSWORD);
+
+    add(plate, 1);
+    Tab cart = browser.post("/store/cart/code", Map.of("code", "SPRNIG"));
+    assertThat(cart.html()).contains("value=\"SPRNIG\"");
+    assertThat(cart.markedFields()).containsExactly("code");
+
+    Map<String, String> wrong = with("city", " ");
+    wrong.putAll(Map.of("email", "ada", "street", "21 Dock Lane"));
+    assertThat(browser.checkOut(browser.get("/store/checkout"), wrong).markedFields())
+        .containsExactly("email", "city");
+    Tab order = browser.post("/store/orders/" + buy(plate) + "/address", wrong);
+    assertThat(order.html()).contains("<details open", "value=\"21 Dock Lane\"");
+    assertThat(order.markedFields()).containsExactly("city");
   }
 
-  private Map<String, String> with(String field, String value) {
-    Map<String, String> form = new HashMap<>(contact);
-    form.put(field, value);
-    return form;
+  @Test
+  void deliveryIsOnlyToListedCountries() {
+    add(plate, 1);
+    Map<String, String> abroad = with("country", "New Zealand");
+    assertThat(browser.checkOut(browser.get("/store/checkout"), abroad).text())
+        .contains("We deliver only to US, NO.");
+    long order = buy(plate);
+    assertThat(browser.post("/store/orders/" + order + "/address", abroad).markedFields())
+        .containsExactly("country");
+    assertThat(engine.orders().metadata(OrderId.of(order))).isEqualTo(contact);
   }
 
-  private Tab add(ProductOptionId option, int units) {
-    return browser.post("/store/cart/items", Map.of("option", option, "units", units));
-  }
-
-  private long buy(ProductOptionId option) {
-    add(option, 1);
-    return browser.checkOut(browser.get("/store/checkout"), contact).order();
-  }
-
-  private Tab act(long order, String action) {
-    return browser.post("/store/orders/" + order + "/" + action, Map.of());
-  }
-
-  private static Order find(long order) {
-    return engine.orders().find(OrderId.of(order)).orElseThrow();
-  }
-
-  private static void webhook(long id) {
-    Order order = find(id);
-    PaymentEvent paid = PaymentEvent.received("card-" + id, order.toPay());
-    engine.payments().record(order.id(), paid).orElseThrow();
+  @Test
+  void sessionWithRenamedClassesStartsAgain() {
+    signUp(browser, email);
+    add(plate, 1);
+    shop.bean(JdbcClient.class)
+        .sql(
+            "UPDATE spring_session_attributes SET attribute_bytes = X'ACED0005737200034F6C6400000000000000010200007870'")
+        .update(); // an object of the class Old
+    assertThat(browser.get("/store/cart").text()).contains("Nothing yet.", "Log in");
+    assertThat(logIn(browser, email, PASSWORD).text()).contains("Logged in as Ada");
+    assertThat(find(buy(plate)).items()).hasSize(1);
   }
 }

@@ -87,8 +87,7 @@ final class DemoStorefrontTest {
         .contains("Code −$5.00", "Delivery $4.00", "Tax $2.32", "Total $31.32");
     Tab checkout = logIn();
     assertThat(checkout.text()).contains("Total $31.32").doesNotContain("Log in");
-    assertThat(browser.checkOut(checkout, with("city", " ")).text())
-        .contains("Fill in every field");
+    assertThat(browser.checkOut(checkout, with("city", " ")).text()).contains("Fill in this field");
 
     OrderId order = order(browser.checkOut(checkout, CONTACT));
     assertThat(payByCard(order).text()).contains("Thank you!");
@@ -198,7 +197,7 @@ final class DemoStorefrontTest {
         engine.orders().checkout(cart.addCharge(plate, Money.of(72))).orElseThrow().id();
 
     assertThat(act(included, "cancel").text())
-        .contains("Delivery 10% $2.00 Included tax $1.00 Total $11.00", "Includes $1.00 tax.");
+        .contains("Delivery 10% $2.00 Total $11.00 Included tax $1.00", "Includes $1.00 tax.");
     assertThat(act(charged, "cancel").text())
         .contains("Delivery $2.00 Tax $0.72 Total $11.72", "Includes $0.72 tax.")
         .doesNotContain("Tax rate");

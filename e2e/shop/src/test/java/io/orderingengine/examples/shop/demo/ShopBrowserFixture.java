@@ -41,7 +41,7 @@ final class ShopBrowserFixture implements AutoCloseable {
   private final ConfigurableApplicationContext shop;
   final ChromeDriver browser;
 
-  ShopBrowserFixture(String path) {
+  ShopBrowserFixture(String path, String... settings) {
     Optional<File> chromium = program("chromium");
     Optional<File> driver = program("chromedriver");
     boolean isInstalled = chromium.isPresent() && driver.isPresent();
@@ -49,7 +49,11 @@ final class ShopBrowserFixture implements AutoCloseable {
       throw new IllegalStateException("CI=true, but chromium and chromedriver are not on the PATH");
     }
     assumeTrue(isInstalled, "no chromium and chromedriver on PATH");
-    shop = SpringApplication.run(ShopApplication.class, "--server.port=0", "--demo.orders=false");
+    shop =
+        SpringApplication.run(
+            ShopApplication.class,
+            Stream.concat(Stream.of("--server.port=0", "--demo.orders=false"), Stream.of(settings))
+                .toArray(String[]::new));
     browser = browser(chromium.get(), driver.get());
     emulateScreen(1280, "light");
     String port = shop.getEnvironment().getRequiredProperty("local.server.port");

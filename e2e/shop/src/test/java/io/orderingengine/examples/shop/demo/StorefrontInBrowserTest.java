@@ -2,11 +2,15 @@ package io.orderingengine.examples.shop.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.value.Money;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.support.ui.Select;
@@ -17,11 +21,26 @@ import org.openqa.selenium.support.ui.Select;
  */
 @Tag("everything")
 final class StorefrontInBrowserTest {
-  private final ShopBrowserFixture visit = new ShopBrowserFixture("/");
+  private ShopBrowserFixture visit;
+
+  @BeforeEach
+  void open(TestInfo test) {
+    visit =
+        test.getTags().contains("won")
+            ? new ShopBrowserFixture(
+                "/store?q=celadon",
+                "--shop.name=Green Leaf Tea and Fine Porcelain Company",
+                "--shop.currency=KRW",
+                "--shop.delivery=3000",
+                "--shop.tax-percent=10")
+            : new ShopBrowserFixture("/");
+  }
 
   @AfterEach
   void close() {
-    visit.close();
+    if (visit != null) {
+      visit.close();
+    }
     ShopBrowserFixture.quitBrowser();
   }
 
@@ -94,7 +113,10 @@ final class StorefrontInBrowserTest {
     visit.find("[name=street]").sendKeys(", Flat 2");
     look("order");
     click("#save", "12 Mill Road West, Flat 2, 97201");
-    doubleClick("#cancel", "Credit note");
+    assertThat(visit.find("#confirm-cancel").isDisplayed()).isFalse();
+    click("#cancel", "You cannot undo this.");
+    look("cancel");
+    doubleClick("#confirm-cancel", "Credit note");
     assertThat(visit.browser.findElements(By.id("message"))).isEmpty();
     assertThat(visit.browser.findElements(By.className("credit-note")))
         .singleElement()
@@ -122,6 +144,29 @@ final class StorefrontInBrowserTest {
     await("We cannot find this page");
     look("not-found");
     assertThat(visit.engine().audit().drifts()).isEmpty();
+  }
+
+  @Test
+  @Tag("won")
+  void longNamesAndLargeAmountsFit() throws IOException {
+    String name = "Celadon Teezeremoniegeschirraufbewahrungsschrank with twelve cups";
+    visit.engine().catalog().add(NewProduct.named(name, Money.of(128_500_000), 3)).orElseThrow();
+    visit.browser.navigate().refresh();
+    look("won-products");
+    click("#products a", "Add to cart");
+    look("won-product");
+    click("#add", "Your cart");
+    look("won-cart");
+    click("#to-checkout", "Delivery address");
+    visit
+        .browser
+        .findElements(By.cssSelector("label input"))
+        .forEach(field -> field.sendKeys("ada@example.org"));
+    look("won-checkout");
+    click("#place", "Pay ₩141,353,300");
+    look("won-order");
+    click("header a[href='/store/orders']", "Payment and details");
+    look("won-orders");
   }
 
   private void click(String selector, String expected) {

@@ -29,6 +29,7 @@ final class SecurityConfiguration {
                 login
                     .loginPage("/store/login")
                     .usernameParameter("name")
+                    .failureForwardUrl("/store/login/failed")
                     .defaultSuccessUrl("/store/welcome", true))
         .logout(logout -> logout.logoutUrl("/store/logout").logoutSuccessUrl("/store"))
         .requestCache(cache -> cache.requestCache(new NullRequestCache()))

@@ -69,7 +69,7 @@ final class DemoOrders {
     for (String sku : skus) {
       cart = cart.item(option(sku), 1);
     }
-    Order order = engine.orders().place(pricing.price(cart)).orElseThrow();
+    Order order = engine.orders().place(pricing.apply(cart)).orElseThrow();
     cards.pay(order, FakeProvider.GOOD_CARD);
     return order.id();
   }

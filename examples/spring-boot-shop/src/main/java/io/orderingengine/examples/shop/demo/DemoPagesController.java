@@ -9,6 +9,7 @@ import io.orderingengine.examples.shop.storefront.Visit;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
+import java.util.Map;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,7 +42,8 @@ final class DemoPagesController {
   @PostMapping("/store/cart/engraving")
   String engrave(@RequestParam String text) {
     if (text.length() > MAX_ENGRAVING || text.chars().anyMatch(Character::isISOControl)) {
-      throw new CustomerException("An engraving is one line of at most 30 characters.");
+      throw new CustomerException(
+          Map.of("text", "An engraving is one line of at most 30 characters."));
     }
     visit.changeCart(cart -> DemoPricing.engrave(cart, text.strip()));
     return "redirect:/store/cart";

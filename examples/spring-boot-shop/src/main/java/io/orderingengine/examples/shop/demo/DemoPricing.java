@@ -29,8 +29,8 @@ final class DemoPricing extends Pricing {
   }
 
   @Override
-  public Checkout price(Checkout cart) {
-    Checkout priced = super.price(withLetters(cart));
+  public Checkout apply(Checkout cart) {
+    Checkout priced = super.apply(withLetters(cart));
     TaxRates rates = Objects.requireNonNull(priced.taxRates());
     for (ProductOptionId option : catalog.schoolSupplies()) {
       rates = rates.percentFor(option, 5);

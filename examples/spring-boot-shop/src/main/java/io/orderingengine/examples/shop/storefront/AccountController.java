@@ -1,35 +1,42 @@
 package io.orderingengine.examples.shop.storefront;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.orderingengine.examples.shop.account.Accounts;
 import io.orderingengine.examples.shop.account.Customer;
 import io.orderingengine.user.UserId;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** The pages around the login. Spring Security handles the login and the logout themselves. */
 @PageController
 @RequestMapping("/store")
 final class AccountController {
-  private static final int MIN_PASSWORD_LENGTH = 8;
-
-  /** The limit of bcrypt. */
-  private static final int MAX_PASSWORD_BYTES = 72;
 
   private final Accounts accounts;
   private final Visit visit;
+  private final FormRules rules;
+  private final StoreCredit credit;
 
-  AccountController(Accounts accounts, Visit visit) {
+  AccountController(Accounts accounts, Visit visit, FormRules rules, StoreCredit credit) {
     this.accounts = accounts;
     this.visit = visit;
+    this.rules = rules;
+    this.credit = credit;
   }
 
   @GetMapping("/login")
   String loginPage() {
     return "login";
+  }
+
+  @PostMapping("/login/failed")
+  String loginFailed(HttpServletRequest request, RedirectAttributes next) {
+    PageErrors.keepText(request, next);
+    return "redirect:/store/login?error";
   }
 
   /** Follows each login. */
@@ -44,6 +51,7 @@ final class AccountController {
         accounts.linkGuest(user, customer.id());
       }
     }
+    credit.moveToAccount(customer.id());
     boolean isEmpty = visit.cart().checkout().items().isEmpty();
     return isEmpty ? "redirect:/store/orders" : "redirect:/store/checkout";
   }
@@ -56,15 +64,10 @@ final class AccountController {
   @PostMapping("/sign-up")
   String signUp(
       @RequestParam String name, @RequestParam String email, @RequestParam String password) {
-    if (password.length() < MIN_PASSWORD_LENGTH
-        || password.getBytes(UTF_8).length > MAX_PASSWORD_BYTES) {
+    rules.check(Map.of("name", name.strip(), "email", email.strip(), "password", password));
+    if (!accounts.signUp(name.strip(), email.strip(), password)) {
       throw new CustomerException(
-          password.length() < MIN_PASSWORD_LENGTH
-              ? "Choose a password of at least 8 characters."
-              : "Choose a shorter password.");
-    }
-    if (!accounts.signUp(name.strip(), Contact.checkEmail(email.strip()), password)) {
-      throw new CustomerException("This email address has an account already. Log in instead.");
+          Map.of("email", "This email address has an account already. Log in instead."));
     }
     return "redirect:/store/login?created";
   }

@@ -7,6 +7,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.value.SearchText;
 import java.util.Locale;
+import java.util.Map;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -52,7 +53,7 @@ final class CartController {
     return engine
         .coupons()
         .findByExternalId(code.toUpperCase(Locale.ROOT))
-        .orElseThrow(() -> new CustomerException("There is no code " + code + "."))
+        .orElseThrow(() -> new CustomerException(Map.of("code", "There is no code " + code + ".")))
         .id();
   }
 

@@ -12,12 +12,12 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 
 /**
- * "Change items", for an order that points have paid. If your shop has no points, delete this
- * class, {@code change-items.html}, and the lines that include that template.
+ * "Change items", for an order that store credit has paid. To do without it, delete this class,
+ * {@code ChangeItemsTest}, {@code change-items.html}, and the lines that include that template.
  */
 @PageController
 public final class ChangeItemsController {
-  /** The new order is paid with points at once or rejected, so that it is never unpaid. */
+  /** The new order is paid with credit at once or rejected, so that it is never unpaid. */
   private static final Money WHOLE_PRICE = Money.of(Long.MAX_VALUE);
 
   private final OrderingEngine engine;
@@ -30,7 +30,7 @@ public final class ChangeItemsController {
     this.visit = visit;
   }
 
-  /** Requires that points have paid, nothing has shipped, and no goodwill refund would be lost. */
+  /** Requires that credit has paid, nothing has shipped, and no goodwill refund would be lost. */
   public boolean canChange(Order order) {
     return order.canCancel()
         && order.state() == OrderState.AWAITING_SHIPMENT

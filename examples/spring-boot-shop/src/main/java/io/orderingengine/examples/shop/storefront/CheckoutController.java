@@ -28,12 +28,15 @@ final class CheckoutController {
   private final CheckoutFlow flow;
   private final Visit visit;
   private final Problems problems;
+  private final FormRules rules;
 
-  CheckoutController(OrderingEngine engine, CheckoutFlow flow, Visit visit, Problems problems) {
+  CheckoutController(
+      OrderingEngine engine, CheckoutFlow flow, Visit visit, Problems problems, FormRules rules) {
     this.engine = engine;
     this.flow = flow;
     this.visit = visit;
     this.problems = problems;
+    this.rules = rules;
   }
 
   @GetMapping("/cart")
@@ -85,6 +88,7 @@ final class CheckoutController {
     Cart cart = visit.cart();
     Contact contact = Contact.of(fields);
     visit.keepDraft(contact);
+    rules.check(contact.metadata());
     String[] parts = (key + "/").split("/", 3);
     Order order =
         flow.submit(cart, new OrderForm(parts[0], parts[1], amount, contact.metadata()))

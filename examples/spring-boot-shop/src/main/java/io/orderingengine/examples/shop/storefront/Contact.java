@@ -26,29 +26,17 @@ public record Contact(
     return of(Map.of("name", user.name(), "email", Objects.requireNonNullElse(user.email(), "")));
   }
 
-  /** Returns all keys, or throws a {@link CustomerException} if one is missing. */
+  /** Returns all keys. */
   public Map<String, String> metadata() {
     Map<String, String> keys = new HashMap<>(address());
-    keys.put("email", checkEmail(email));
+    keys.put("email", email);
     return keys;
   }
 
-  /** Returns the keys of the address, or throws a {@link CustomerException} if one is missing. */
+  /** Returns the keys of the address. */
   Map<String, String> address() {
-    var keys =
-        Map.of(
-            "name", name, "street", street, "postcode", postcode, "city", city, "country", country);
-    if (keys.containsValue("")) {
-      throw new CustomerException("Fill in every field of the address.");
-    }
-    return keys;
-  }
-
-  static String checkEmail(String email) {
-    if (!email.matches("[^@\\s]+@[^@\\s]+")) {
-      throw new CustomerException("Enter your email address.");
-    }
-    return email;
+    return Map.of(
+        "name", name, "street", street, "postcode", postcode, "city", city, "country", country);
   }
 
   /** Returns the delivery address on one line. */

@@ -20,7 +20,6 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.user.UserId;
-import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
@@ -112,16 +111,6 @@ public final class MyOrders {
         .find(id)
         .filter(order -> users.contains(order.userId()))
         .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
-  }
-
-  Money points(UserId user) {
-    return engine.balances().find(user).orElseThrow().amount();
-  }
-
-  void payWithPoints(Order order) {
-    if (order.state() == AWAITING_PAYMENT) {
-      own(order).pay(order.id(), "points-" + order.id()).orElseThrow();
-    }
   }
 
   /** Cancels the order. The key makes the second request of a double click a replay. */

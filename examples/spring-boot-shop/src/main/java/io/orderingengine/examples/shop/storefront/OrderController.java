@@ -26,12 +26,22 @@ final class OrderController {
   private final CardPayments cards;
   private final Visit visit;
   private final Problems problems;
+  private final FormRules rules;
+  private final StoreCredit credit;
 
-  OrderController(MyOrders orders, CardPayments cards, Visit visit, Problems problems) {
+  OrderController(
+      MyOrders orders,
+      CardPayments cards,
+      Visit visit,
+      Problems problems,
+      FormRules rules,
+      StoreCredit credit) {
     this.orders = orders;
     this.cards = cards;
     this.visit = visit;
     this.problems = problems;
+    this.rules = rules;
+    this.credit = credit;
   }
 
   @GetMapping
@@ -58,7 +68,7 @@ final class OrderController {
     }
     OrderDetails details = orders.details(order); // includes a payment that was reported just now
     model.addAttribute("details", details).addAttribute("contact", Contact.of(details.metadata()));
-    model.addAttribute("points", orders.points(order.userId()));
+
     return "order";
   }
 
@@ -70,9 +80,9 @@ final class OrderController {
   }
 
   @PostMapping("/{id}/points")
-  String payWithPoints(@PathVariable OrderId id) {
+  String payWithCredit(@PathVariable OrderId id) {
     if (!cards.isUnderWay(find(id))) {
-      orders.payWithPoints(find(id));
+      credit.pay(find(id));
     }
     return ORDER;
   }
@@ -85,7 +95,10 @@ final class OrderController {
 
   @PostMapping("/{id}/address")
   String changeAddress(@PathVariable OrderId id, @RequestParam Map<String, String> fields) {
-    orders.changeAddress(find(id), Contact.of(fields));
+    Order order = find(id);
+    Contact contact = Contact.of(fields);
+    rules.check(contact.address());
+    orders.changeAddress(order, contact);
     visit.dropDraft();
     return ORDER;
   }

@@ -8,6 +8,8 @@ import io.orderingengine.value.RejectedException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.core.Ordered;
@@ -20,6 +22,9 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @ControllerAdvice(annotations = PageController.class)
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class PageErrors {
+  private static final int MAX_KEPT_FIELDS = 20;
+  private static final int MAX_KEPT_LENGTH = 500;
+
   private final Problems problems;
 
   PageErrors(Problems problems) {
@@ -38,8 +43,26 @@ final class PageErrors {
     if (!request.getMethod().equals("POST")) {
       return "redirect:/store";
     }
+    keepText(request, next);
+    if (failure instanceof CustomerException form) {
+      next.addFlashAttribute("errors", form.errors());
+    }
     // A form posts to its own page, or to an action below the cart or an order.
     return "redirect:" + request.getServletPath().replaceFirst("(/cart|/orders/\\d+)/\\w+$", "$1");
+  }
+
+  /** Passes what the customer has typed to the next page, except her password. */
+  static void keepText(HttpServletRequest request, RedirectAttributes next) {
+    Map<String, String> typed = new HashMap<>();
+    request.getParameterMap().keySet().stream()
+        .filter(name -> name.matches("\\w{1,40}") && !name.equals("password"))
+        .limit(MAX_KEPT_FIELDS)
+        .forEach(
+            name -> {
+              String text = request.getParameter(name);
+              typed.put(name, text.substring(0, Math.min(text.length(), MAX_KEPT_LENGTH)));
+            });
+    next.addFlashAttribute("typed", typed);
   }
 
   @ExceptionHandler

@@ -4,6 +4,7 @@ import io.orderingengine.examples.shop.ShopSettings;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.value.Money;
+import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Component;
 
 /**
@@ -11,17 +12,21 @@ import org.springframework.stereotype.Component;
  * prices belong here too, and never into the session's cart or a request.
  */
 @Component
-public class Pricing {
+public class Pricing implements UnaryOperator<Checkout> {
   private final Money delivery;
   private final TaxRates rates;
 
   public Pricing(ShopSettings settings) {
-    delivery = Money.of(settings.delivery(), settings.currency());
-    rates = TaxRates.percentAdded(settings.taxPercent());
+    delivery = settings.deliveryFee();
+    rates =
+        settings.taxIncluded()
+            ? TaxRates.percentIncluded(settings.taxPercent())
+            : TaxRates.percentAdded(settings.taxPercent());
   }
 
   /** Returns the checkout to quote or place. */
-  public Checkout price(Checkout cart) {
+  @Override
+  public Checkout apply(Checkout cart) {
     return cart.addFee(delivery).tax(rates);
   }
 }

@@ -60,7 +60,7 @@ final class Problems {
       case "COUPON_NOT_APPLICABLE" ->
           "Your code is for other products. Add one of them, or remove the code.";
       case "CUSTOMER_LIMIT_REACHED" -> "An item has a limit per customer. Order fewer.";
-      case "INSUFFICIENT_BALANCE" -> "You do not have enough points.";
+      case "INSUFFICIENT_BALANCE" -> "You do not have enough store credit.";
       case "PAYMENT_AMOUNT_CHANGED" -> "Your cart has changed. Check its total.";
       case "NOT_REPLACEABLE", "ALREADY_REPLACED" -> "This order can no longer be changed.";
       case "TOO_MANY_REPLACEMENTS" -> "Pay or cancel your unpaid order in My orders first.";

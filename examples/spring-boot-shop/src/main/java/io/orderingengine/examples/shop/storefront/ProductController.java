@@ -4,9 +4,12 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductMatch;
+import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
+import io.orderingengine.examples.shop.ShopSettings;
 import java.util.Arrays;
+import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -21,9 +24,11 @@ final class ProductController {
   private static final int MAX_PAGE = 1_000_000;
 
   private final Catalog catalog;
+  private final ShopSettings settings;
 
-  ProductController(OrderingEngine engine) {
+  ProductController(OrderingEngine engine, ShopSettings settings) {
     catalog = engine.catalog();
+    this.settings = settings;
   }
 
   @GetMapping("/store")
@@ -37,11 +42,27 @@ final class ProductController {
             .filter(known -> known.name().equals(sort))
             .findAny()
             .orElse(ProductSort.NAME);
-    ProductQuery query = ProductQuery.all().forSale().containing(q).sortedBy(order);
+    ProductQuery query = ProductQuery.all().forSale().sortedBy(order);
     model.addAttribute(
-        "found", catalog.search(query.page(Math.max(1, Math.min(page, MAX_PAGE)), PAGE_SIZE)));
+        "found", search(q, query.page(Math.max(1, Math.min(page, MAX_PAGE)), PAGE_SIZE)));
     model.addAttribute("q", q).addAttribute("sort", order.name());
     return "products";
+  }
+
+  /**
+   * Searches again without English plural endings if nothing matches: shoes, dresses, batteries.
+   */
+  private ProductPage search(String typed, ProductQuery query) {
+    String searched = typed;
+    ProductPage found = catalog.search(query.containing(searched));
+    for (String ending : List.of("s", "e?s", "(ie|e)?s")) {
+      String shorter = typed.replaceAll("(?i)(?<=\\p{L}{3})" + ending + "\\b", "");
+      if (found.total() == 0 && !shorter.equals(searched)) {
+        searched = shorter;
+        found = catalog.search(query.containing(searched));
+      }
+    }
+    return found;
   }
 
   @GetMapping("/store/products/{id}")
@@ -51,7 +72,7 @@ final class ProductController {
             .find(id)
             .flatMap(ProductQuery.all().forSale()::match)
             .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
-    model.addAttribute("match", match);
+    model.addAttribute("match", match).addAttribute("isTaxIncluded", settings.taxIncluded());
     return "product";
   }
 }

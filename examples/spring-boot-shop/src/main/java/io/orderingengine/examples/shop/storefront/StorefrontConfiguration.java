@@ -2,6 +2,8 @@ package io.orderingengine.examples.shop.storefront;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.examples.shop.checkout.CheckoutFlow;
+import io.orderingengine.order.Checkout;
+import java.util.function.UnaryOperator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.servlet.config.annotation.ViewControllerRegistry;
@@ -11,8 +13,9 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Configuration(proxyBeanMethods = false)
 final class StorefrontConfiguration implements WebMvcConfigurer {
   @Bean
-  CheckoutFlow checkoutFlow(OrderingEngine engine, Pricing pricing, CardPayments cards) {
-    return new CheckoutFlow(engine, pricing::price, cards::isUnderWay);
+  CheckoutFlow checkoutFlow(
+      OrderingEngine engine, UnaryOperator<Checkout> pricing, CardPayments cards) {
+    return new CheckoutFlow(engine, pricing, cards::isUnderWay);
   }
 
   @Override

@@ -66,6 +66,16 @@ public final class Visit {
     return Stream.concat(flow.users(saved()), linked.stream()).distinct().toList();
   }
 
+  /**
+   * Returns the customer and the guests with her email address, or else the session's latest guest.
+   */
+  List<UserId> ownUsers() {
+    return customerId()
+        .map(id -> Stream.concat(Stream.of(id), accounts.guestsOf(id).stream()))
+        .orElseGet(() -> flow.users(saved()).limit(1))
+        .toList();
+  }
+
   /** Returns the current cart, after checking what has become of its order. */
   public Cart cart() {
     Cart cart = flow.refresh(saved(), customerId().orElse(null));

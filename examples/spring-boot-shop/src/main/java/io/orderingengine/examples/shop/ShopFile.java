@@ -1,0 +1,99 @@
+package io.orderingengine.examples.shop;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.YamlPropertiesFactoryBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.PropertySource;
+import org.springframework.core.env.PropertiesPropertySource;
+import org.springframework.core.io.support.EncodedResource;
+import org.springframework.core.io.support.PropertySourceFactory;
+import org.springframework.util.FileCopyUtils;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.reader.UnicodeReader;
+import org.yaml.snakeyaml.representer.Representer;
+import org.yaml.snakeyaml.resolver.Resolver;
+
+/**
+ * Reads each value of {@code shop.yml} as text. Spring Boot would turn {@code 00123} into 83, and
+ * {@code NO} into false.
+ */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ShopSettings.class)
+@PropertySource(value = "${shop-file:classpath:shop.yml}", factory = ShopFile.TextYaml.class)
+final class ShopFile {
+  /** Matches a line such as {@code name: Pencil #2}, whose end YAML would drop as a comment. */
+  private static final Pattern UNQUOTED_HASH =
+      Pattern.compile("(?m)^[ -]*(id|name|value|sku):(?! *[\"'])[^#\\r\\n]* #\\S.*");
+
+  /** Spring Boot would ignore any other key inside a product. */
+  private static final String PRODUCT_KEY =
+      "shop\\.products\\[\\d+]\\.(id|name|options|sku|price|stock|options\\[\\d+]\\.(value|sku|price|stock))";
+
+  static final class TextYaml extends YamlPropertiesFactoryBean implements PropertySourceFactory {
+    @Override
+    public PropertiesPropertySource createPropertySource(
+        @Nullable String name, EncodedResource file) throws IOException {
+      Properties values = read(file);
+      for (String key : values.stringPropertyNames()) {
+        if (!key.startsWith("shop.")) {
+          throw new IllegalArgumentException(
+              "shop.yml: indent '%s' by two spaces, below 'shop:'"
+                  .formatted(key.split("[.\\[]", 2)[0]));
+        }
+        if (key.matches("shop\\.products[.\\[].*") && !key.matches(PRODUCT_KEY)) {
+          String product = values.getProperty(key.replaceFirst("].*", "].name"), "");
+          throw new IllegalArgumentException(
+              "shop.yml, product (%s): check the spelling, the dashes and the indentation of %s"
+                  .formatted(product, key));
+        }
+      }
+      return new PropertiesPropertySource("shop.yml", values);
+    }
+
+    private Properties read(EncodedResource file) throws IOException {
+      try {
+        Matcher hash =
+            UNQUOTED_HASH.matcher(
+                FileCopyUtils.copyToString(new UnicodeReader(file.getInputStream())));
+        if (hash.find()) {
+          throw new IllegalArgumentException(
+              "shop.yml: put quotes around the text of " + hash.group().strip());
+        }
+        setResources(file.getResource());
+        return createProperties();
+      } catch (CharacterCodingException e) {
+        throw new IllegalArgumentException("shop.yml: save the file as UTF-8", e);
+      } catch (YAMLException e) {
+        throw new IllegalArgumentException(
+            "shop.yml: check the indentation and the quotes: " + e.getMessage(), e);
+      }
+    }
+
+    @Override
+    protected Yaml createYaml() {
+      var reading = new LoaderOptions();
+      reading.setAllowDuplicateKeys(false);
+      var writing = new DumperOptions();
+      var onlyText =
+          new Resolver() {
+            @Override
+            protected void addImplicitResolvers() {
+              addImplicitResolver(Tag.MERGE, MERGE, "<");
+            }
+          };
+      return new Yaml(
+          new SafeConstructor(reading), new Representer(writing), writing, reading, onlyText);
+    }
+  }
+}

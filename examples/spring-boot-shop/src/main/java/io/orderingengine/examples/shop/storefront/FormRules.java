@@ -1,0 +1,73 @@
+package io.orderingengine.examples.shop.storefront;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.orderingengine.examples.shop.ShopSettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Checks the fields of a form by their names. Templates call it as {@code @formRules}. */
+@Component
+public final class FormRules {
+  private static final int MAX_LENGTH = 255;
+  private static final int MIN_PASSWORD_LENGTH = 8;
+
+  /** The limit of bcrypt. */
+  private static final int MAX_PASSWORD_BYTES = 72;
+
+  private final List<String> countries;
+
+  FormRules(ShopSettings settings) {
+    countries = settings.countries();
+  }
+
+  /** Returns the countries to which the shop delivers, or an empty list for all. */
+  public List<String> countries() {
+    return countries;
+  }
+
+  /** Throws a {@link CustomerException} that names every wrong field. */
+  void check(Map<String, String> fields) {
+    Map<String, String> errors = new HashMap<>();
+    fields.forEach(
+        (name, text) -> {
+          String error = name.equals("password") ? passwordError(text) : error(name, text);
+          if (error != null) {
+            errors.put(name, error);
+          }
+        });
+    if (!errors.isEmpty()) {
+      throw new CustomerException(errors);
+    }
+  }
+
+  private @Nullable String error(String name, String text) {
+    if (text.isEmpty()) {
+      return "Fill in this field.";
+    }
+    if (text.length() > MAX_LENGTH) {
+      return "Enter a shorter text.";
+    }
+    if (name.equals("email") && !text.matches("[^@\\s]+@[^@\\s]+")) {
+      return "Enter your email address.";
+    }
+    if (name.equals("country")
+        && !countries.isEmpty()
+        && countries.stream().noneMatch(text::equalsIgnoreCase)) {
+      return "We deliver only to " + String.join(", ", countries) + ".";
+    }
+    return null;
+  }
+
+  private static @Nullable String passwordError(String password) {
+    if (password.length() < MIN_PASSWORD_LENGTH) {
+      return "Choose a password of at least 8 characters.";
+    }
+    return password.getBytes(UTF_8).length > MAX_PASSWORD_BYTES
+        ? "Choose a shorter password."
+        : null;
+  }
+}

@@ -1,0 +1,6 @@
+shop:
+  name: Acme
+  currency: USD
+  delivery: 4.00
+  tax-percent: 8
+  countries: [US, NO]
