@@ -22,6 +22,7 @@ final class ShopCopy implements AutoCloseable {
 
   final Path folder;
   private final List<Process> processes = new ArrayList<>();
+  private String port = "0";
 
   ShopCopy(Path folder) throws IOException {
     this.folder = folder;
@@ -57,23 +58,28 @@ final class ShopCopy implements AutoCloseable {
     return Files.readString(log);
   }
 
-  /** Starts the shop on a free port, and returns its address. */
+  String shopLog() throws IOException {
+    return Files.readString(folder.resolve("shop.log"));
+  }
+
+  /** Starts the shop on a free port, or on its earlier one, and returns its address. */
   String serve(List<String> command) throws IOException {
-    Path log = Files.createTempFile(folder, "shop", ".log");
+    Path log = folder.resolve("shop.log");
     Process process = start(command, log);
     await()
         .atMost(Duration.ofMinutes(10))
         .until(() -> !process.isAlive() || STARTED.matcher(Files.readString(log)).find());
     Matcher started = STARTED.matcher(Files.readString(log));
     assertThat(started.find()).as(Files.readString(log)).isTrue();
-    return "http://localhost:" + started.group(1);
+    port = started.group(1);
+    return "http://localhost:" + port;
   }
 
   private Process start(List<String> command, Path log) throws IOException {
     var builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().remove("MAVEN_OPTS");
     builder.environment().put("JAVA_TOOL_OPTIONS", SHORT_LIVED_JVM);
-    builder.environment().put("SERVER_PORT", "0");
+    builder.environment().put("SERVER_PORT", port);
     Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     processes.add(process);
     return process;

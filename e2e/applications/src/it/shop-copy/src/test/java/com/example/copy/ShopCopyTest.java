@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.orderingengine.examples.shop.HttpBrowser;
 import io.orderingengine.examples.shop.HttpBrowser.Tab;
 import io.orderingengine.stripe.MockStripe;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,7 +24,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Builds a copy of the example shop as its README says, and sells through the Stripe mock. */
+/**
+ * Changes and builds a copy of the example shop as its README says, and sells through the Stripe
+ * mock.
+ */
 final class ShopCopyTest {
   private static final Map<String, String> CONTACT =
       Map.of(
@@ -32,19 +36,33 @@ final class ShopCopyTest {
           "street", "12 Mill Road",
           "postcode", "97201",
           "city", "Portland",
-          "country", "US");
+          "country", "Germany");
   private static final MockStripe STRIPE = new MockStripe();
   private static ShopCopy copy;
   private static String address;
+  private static EmbeddedPostgres database;
+  private static HttpBrowser returningVisitor;
 
   private final HttpBrowser browser = HttpBrowser.of(address);
 
   @BeforeAll
   static void buildAndStart(@TempDir Path folder) throws Exception {
     copy = new ShopCopy(folder);
-    Path products = folder.resolve("src/main/resources/shop.yml");
-    Files.writeString(products, Files.readString(products).replaceAll("(?m)^#  ", "  "));
+    database =
+        EmbeddedPostgres.builder()
+            .setOverrideWorkingDirectory(Path.of("target", "postgresql").toAbsolutePath().toFile())
+            .start();
+    Path secrets =
+        Files.createDirectory(folder.resolve("config")).resolve("application.properties");
+    Files.writeString(
+        secrets,
+        "spring.profiles.active=postgresql\nspring.datasource.url="
+            + database.getJdbcUrl("postgres", "postgres")
+            + "\n");
+    var owner = new Owner(folder);
+    owner.fillInShopFile();
     checkShopWithoutSettings();
+    owner.changeEverythingElse();
 
     String readme = Files.readString(folder.resolve("README.md"));
     String settings =
@@ -52,13 +70,13 @@ final class ShopCopyTest {
             .replace("sk_test_...", MockStripe.API_KEY)
             .replace("whsec_...", MockStripe.SECRET)
             .replaceFirst("staff-password=.*", "staff-password=secret");
-    Files.createDirectory(folder.resolve("config"));
     Files.writeString(
-        folder.resolve("config/application.properties"),
-        settings + "ordering-engine.stripe.api-base=" + STRIPE.url());
+        secrets,
+        settings + "ordering-engine.stripe.api-base=" + STRIPE.url(),
+        StandardOpenOption.APPEND);
 
     // The sequences have run already, in e2e/shop.
-    assertThat(copy.run(ShopCopy.maven("package", "-Dcheckout.steps=2")))
+    assertThat(copy.run(ShopCopy.maven("clean", "package", "-Dcheckout.steps=2")))
         .containsPattern("Tests run: \\d\\d, Failures: 0, Errors: 0, Skipped: 0\n");
     assertThat(STRIPE.all("checkout.session", "id")).as("calls of the copy's tests").isEmpty();
     String java = System.getProperty("java.home") + "/bin/java";
@@ -67,7 +85,9 @@ final class ShopCopyTest {
 
   private static void checkShopWithoutSettings() throws IOException {
     HttpBrowser browser = HttpBrowser.of(copy.serve(ShopCopy.maven("spring-boot:run")));
-    assertThat(act(browser, order(browser), "pay").text()).contains("is not available");
+    assertThat(act(browser, order(browser), "pay").text())
+        .contains("is not available", "Tax €3.21 Total €20.11");
+    returningVisitor = browser;
     for (String password : List.of("", "staff")) {
       assertThat(logIn(browser, "staff", password).text()).contains("is wrong");
     }
@@ -75,9 +95,28 @@ final class ShopCopyTest {
   }
 
   @AfterAll
-  static void stop() {
+  static void stop() throws IOException {
     STRIPE.close();
     copy.close();
+    database.close();
+  }
+
+  @Test
+  void returningVisitorSeesChangesAndRowsThatAddUp() {
+    assertThat(returningVisitor.get("/store/cart").text())
+        .contains("Spring sale", "Green Leaf Tea", "Nothing yet.");
+    assertThat(add(returningVisitor, "mugs").text())
+        .contains("Mug with lid", "Red 00123", "Prices include tax.");
+    add(returningVisitor, "teapot");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> // the runner may not have created the code yet
+            assertThat(returningVisitor.post("/store/cart/code", Map.of("code", "spring")).text())
+                    .contains(
+                        "Items €40.00 Code −€4.00 Discount −€5.00 Delivery €4.90 Total €35.90 Included tax €5.73"));
+    assertThat(returningVisitor.checkOut(returningVisitor.get("/store/checkout"), CONTACT).text())
+        .contains("Fragile Discount −€9.00 Delivery 19% €4.90 Total €35.90 Included tax €5.73");
   }
 
   @Test
@@ -87,16 +126,18 @@ final class ShopCopyTest {
     assertThat(page).startsWith(STRIPE.url());
     assertThat(act(browser, order, "pay").path()).as("a second click").isEqualTo(page);
 
+    assertThat(STRIPE.all("checkout.session", "customer_email")).containsOnly("ada@example.org");
     String payment = STRIPE.complete(page, "succeeded");
     assertThat(webhook(payment, "a stranger's secret")).isEqualTo(400);
     assertThat(browser.get("/store/orders").text()).contains("Awaiting payment");
     assertThat(webhook(payment, MockStripe.SECRET)).isEqualTo(200);
     assertThat(browser.get("/store/orders").text()).contains("Awaiting shipment");
 
-    assertThat(act(browser, order, "cancel").text()).contains("Refund $17.28");
+    assertThat(act(browser, order, "cancel").text()).contains("Refund €11.90");
     await().atMost(Duration.ofMinutes(3)).until(() -> !STRIPE.all("refund", "id").isEmpty());
     assertThat(STRIPE.all("refund", "payment_intent")).containsExactly(payment);
-    assertThat(STRIPE.all("refund", "amount")).containsExactly(17_28L);
+    assertThat(STRIPE.all("refund", "amount")).containsExactly(11_90L);
+    await().atMost(Duration.ofMinutes(1)).until(() -> copy.shopLog().contains("Mail: ORDER_PAID"));
   }
 
   @Test
@@ -117,7 +158,7 @@ final class ShopCopyTest {
     assertThat(browser.get("/store/orders/" + first).text()).contains("payment is under way");
 
     STRIPE.set(debit, "status", "succeeded");
-    STRIPE.set(debit, "amount_received", 17_28);
+    STRIPE.set(debit, "amount_received", 11_90);
     assertThat(webhook(debit, MockStripe.SECRET)).isEqualTo(200);
     assertThat(browser.get("/store/orders/" + first).text()).contains("This order is confirmed.");
   }
@@ -147,12 +188,20 @@ final class ShopCopyTest {
     assertThat(browser.get("/store/orders").text()).contains("Awaiting payment");
   }
 
-  /** Follows the pages from the home page to an unpaid order of one mug. */
+  /** Follows the pages from the search to an unpaid order of one mug. */
   private static long order(HttpBrowser browser) {
-    Tab product = browser.get(first("href=\"(/store/products/\\d+)", browser.get("/").html()));
+    add(browser, "mug");
+    return browser.checkOut(browser.get("/store/checkout"), CONTACT).order();
+  }
+
+  /** Adds the first option that a search finds to the cart, and returns its product's page. */
+  private static Tab add(HttpBrowser browser, String search) {
+    Tab product =
+        browser.get(
+            first("href=\"(/store/products/\\d+)", browser.get("/store?q=" + search).html()));
     String option = first("name=\"option\"[^>]* value=\"(\\d+)", product.html());
     browser.post("/store/cart/items", Map.of("option", option));
-    return browser.checkOut(browser.get("/store/checkout"), CONTACT).order();
+    return product;
   }
 
   private static Tab act(HttpBrowser browser, long order, String action) {
