@@ -6,11 +6,16 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.RejectedException;
 import jakarta.annotation.PostConstruct;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +31,7 @@ final class ProductLoader {
 
   private final Catalog catalog;
   private final Map<String, NewProduct> products;
+  private final Set<ProductOptionId> loaded = new HashSet<>();
 
   ProductLoader(OrderingEngine engine, ShopSettings settings) {
     catalog = engine.catalog();
@@ -42,6 +48,21 @@ final class ProductLoader {
             throw ProductList.mistake(id, listed.name(), e);
           }
         });
+    if (!products.isEmpty()) {
+      Page.stream(PageRequest.oldestFirst(100), catalog::page).forEach(this::warnOfUnlisted);
+    }
+  }
+
+  /** A correction that nothing matches leaves the old item in the catalog, with its stock. */
+  private void warnOfUnlisted(Product product) {
+    for (ProductOption option : product.options()) {
+      if (product.externalId() != null && option.forSale() && !loaded.contains(option.id())) {
+        LOGGER.warn(
+            "{} {} is still for sale, although shop.yml does not list it",
+            product.name(),
+            option.value());
+      }
+    }
   }
 
   private void load(String id, NewProduct listed) {
@@ -54,14 +75,12 @@ final class ProductLoader {
       catalog.rename(product.id(), listed.name()).orElseThrow();
     }
     for (NewProductOption option : listed.options()) {
-      Optional<ProductOption> known = match(option, listed, product);
-      if (known.isPresent()) {
-        correct(known.get(), option, listed);
-      } else {
-        catalog
-            .addOption(product.id(), option, "option-" + id + "/" + option.externalId())
-            .orElseThrow();
-      }
+      String key = "option-" + id + "/" + option.externalId();
+      ProductOption known =
+          match(option, listed, product)
+              .orElseGet(() -> catalog.addOption(product.id(), option, key).orElseThrow());
+      correct(known, option, listed);
+      loaded.add(known.id());
     }
   }
 

@@ -32,9 +32,9 @@ import org.yaml.snakeyaml.resolver.Resolver;
 @EnableConfigurationProperties(ShopSettings.class)
 @PropertySource(value = "${shop-file:classpath:shop.yml}", factory = ShopFile.TextYaml.class)
 final class ShopFile {
-  /** Matches a line such as {@code name: Pencil #2}, whose end YAML would drop as a comment. */
-  private static final Pattern UNQUOTED_HASH =
-      Pattern.compile("(?m)^[ -]*(id|name|value|sku):(?! *[\"'])[^#\\r\\n]* #\\S.*");
+  /** Matches a line such as {@code name: Pencil #2}, of which YAML would drop a part. */
+  private static final Pattern NEEDS_QUOTES =
+      Pattern.compile("(?m)^[ -]*(id|name|value|sku):(?! *[\"'])( +&|[^#\\r\\n]* #(\\S| \\d)).*");
 
   /** Spring Boot would ignore any other key inside a product. */
   private static final String PRODUCT_KEY =
@@ -63,12 +63,12 @@ final class ShopFile {
 
     private Properties read(EncodedResource file) throws IOException {
       try {
-        Matcher hash =
-            UNQUOTED_HASH.matcher(
+        Matcher line =
+            NEEDS_QUOTES.matcher(
                 FileCopyUtils.copyToString(new UnicodeReader(file.getInputStream())));
-        if (hash.find()) {
+        if (line.find()) {
           throw new IllegalArgumentException(
-              "shop.yml: put quotes around the text of " + hash.group().strip());
+              "shop.yml: put quotes around the text of " + line.group().strip());
         }
         setResources(file.getResource());
         return createProperties();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
 
 /**
  * The settings that {@code application.properties} and {@code shop.yml} explain. A text that is not
@@ -24,9 +25,12 @@ public record ShopSettings(
     @DefaultValue List<ProductSettings> products) {
 
   public ShopSettings {
-    Objects.requireNonNull(name, "shop.yml needs a name");
+    Assert.hasText(name, "shop.yml needs a name");
     Objects.requireNonNull(currency, "shop.yml needs a currency");
     Objects.requireNonNull(taxPercent, "shop.yml needs a tax-percent");
+    Assert.isTrue(
+        countries.stream().noneMatch(country -> country.matches("-.*|.*;.*")),
+        "shop.yml: write the countries like [Germany, Austria]");
   }
 
   public Money deliveryFee() {
@@ -41,7 +45,7 @@ public record ShopSettings(
         typed.matches("[1-9]\\d{0,2}\\.\\d{3}") && currency.getDefaultFractionDigits() != 3;
     if (isAmbiguous || !typed.matches("\\d+(\\.\\d+)?")) {
       throw new IllegalArgumentException(
-          "write the %s '%s' like 1200 or 12.50, without a thousands separator"
+          "write the %s '%s' like 1200 or 12.50: no comma, and no thousands separator"
               .formatted(what, typed));
     }
     return Money.of(new BigDecimal(typed), currency);

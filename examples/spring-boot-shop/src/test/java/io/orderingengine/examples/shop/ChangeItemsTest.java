@@ -45,4 +45,20 @@ final class ChangeItemsTest extends StorefrontFixture {
     engine.orders().refund(OrderId.of(paid), Money.of(5_00)).orElseThrow();
     assertThat(act(paid, "change").text()).contains("can no longer be changed");
   }
+
+  @Test
+  void changeUsesCreditOfHerGuestButIsNotOfferedForThatGuestsOrder() {
+    long asGuest = buy(plate);
+    UserId guest = find(asGuest).userId();
+    engine.balances().topUp(guest, Money.of(14_04)).orElseThrow();
+    act(asGuest, "points");
+    signUp(browser, email);
+    assertThat(browser.get("/store/orders/" + asGuest).text()).doesNotContain("Change items");
+
+    engine.balances().topUp(guest, Money.of(50_00)).orElseThrow();
+    long paid = buy(plate);
+    act(paid, "points");
+    act(paid, "change");
+    assertThat(find(buy(plate)).balanceAmount()).isEqualTo(Money.of(23_76));
+  }
 }

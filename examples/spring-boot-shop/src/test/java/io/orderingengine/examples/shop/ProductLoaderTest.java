@@ -94,16 +94,10 @@ final class ProductLoaderTest {
   @Test
   void correctionsRenameAndIgnoredPriceIsLogged() throws IOException {
     start(MUG);
-    PrintStream console = System.out;
-    var log = new ByteArrayOutputStream();
-    try {
-      System.setOut(new PrintStream(log, true, UTF_8));
-      start(MUG.replace("Mug", "Cup").replace("sand", "Sand").replace("12.5", "14"));
-    } finally {
-      System.setOut(console);
-    }
+    String log =
+        logOfStart(MUG.replace("Mug", "Cup").replace("sand", "Sand").replace("12.5", "14"));
     assertThat(options("mug")).containsExactly("Cup/Sand/MUG-1/1250/40");
-    assertThat(log.toString(UTF_8)).contains("another price for Cup Sand");
+    assertThat(log).contains("another price for Cup Sand").doesNotContain("still for sale");
 
     start(MUG.replace("id: mug", "id: cup"));
     assertThat(options("cup")).containsExactly("Mug/sand/MUG-1/1250/40");
@@ -122,6 +116,9 @@ final class ProductLoaderTest {
           stock: 40     | stok: 40          | stok
           stock: 40     | price: 40         | duplicate key price
           Mug           | Mug #2            | put quotes around
+          Mug           | Mug # 2           | put quotes around
+          sand          | &more sand        | put quotes around
+          name: Acme    | name:             | needs a name
           '  products:' | products:         | indent 'products'
           '  products:' | ' products:'      | check the indentation
           '  products:' | '   products:'    | check the indentation
@@ -148,6 +145,26 @@ final class ProductLoaderTest {
     Files.writeString(file, MUG.replace("sand", "grün"), ISO_8859_1);
     assertThatThrownBy(() -> startWith(file.toUri().toString()))
         .hasStackTraceContaining("as UTF-8");
+  }
+
+  @Test
+  void itemThatIsNoLongerListedIsLogged() throws IOException {
+    start(MUG);
+    assertThat(logOfStart(MUG.replace("sand", "beige").replace("MUG-1", "MUG-2")))
+        .contains("Mug sand is still for sale")
+        .doesNotContain("beige");
+  }
+
+  private String logOfStart(String yaml) throws IOException {
+    PrintStream console = System.out;
+    var log = new ByteArrayOutputStream();
+    try {
+      System.setOut(new PrintStream(log, true, UTF_8));
+      start(yaml);
+    } finally {
+      System.setOut(console);
+    }
+    return log.toString(UTF_8);
   }
 
   private List<String> options(String id) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.examples.shop.HttpBrowser.Tab;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,26 @@ final class StoreCreditTest extends StorefrontFixture {
     assertThat(signUp(browser, "other-" + email).text()).doesNotContain("store credit");
     assertThat(act(buy(plate), "points").text()).contains("Pay $14.04");
     assertThat(balance(asGuest)).isEqualTo(9_00);
+  }
+
+  @Test
+  void customerCannotSpendCreditOnOrderOfAnotherGuest() {
+    long asGuest = buy(plate);
+    give(asGuest, 20_00);
+    signUp(browser, "other-" + email);
+    assertThat(act(asGuest, "points").text()).contains("Pay $14.04").doesNotContain("store credit");
+  }
+
+  @Test
+  void creditPaysOnlyWhatCardHasLeft() {
+    long order = buy(plate);
+    give(order, 50_00);
+    engine
+        .payments()
+        .record(OrderId.of(order), PaymentEvent.received("part", Money.of(4_04)))
+        .orElseThrow();
+    assertThat(act(order, "points").text()).contains("is confirmed");
+    assertThat(balance(order)).isEqualTo(40_00);
   }
 
   @Test

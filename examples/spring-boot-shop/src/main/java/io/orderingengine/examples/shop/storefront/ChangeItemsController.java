@@ -23,19 +23,25 @@ public final class ChangeItemsController {
   private final OrderingEngine engine;
   private final MyOrders orders;
   private final Visit visit;
+  private final StoreCredit credit;
 
-  ChangeItemsController(OrderingEngine engine, MyOrders orders, Visit visit) {
+  ChangeItemsController(OrderingEngine engine, MyOrders orders, Visit visit, StoreCredit credit) {
     this.engine = engine;
     this.orders = orders;
     this.visit = visit;
+    this.credit = credit;
   }
 
-  /** Requires that credit has paid, nothing has shipped, and no goodwill refund would be lost. */
+  /**
+   * Requires that credit has paid, nothing has shipped, and no goodwill refund would be lost. The
+   * new order must have the same user.
+   */
   public boolean canChange(Order order) {
     return order.canCancel()
         && order.state() == OrderState.AWAITING_SHIPMENT
         && !order.otherRefunds().isPositive()
-        && !order.heldFromProviders().isPositive();
+        && !order.heldFromProviders().isPositive()
+        && visit.ownUsers().indexOf(order.userId()) == 0;
   }
 
   /** Puts the order into the cart. The order stays as it is until the customer checks out. */
@@ -55,6 +61,7 @@ public final class ChangeItemsController {
     }
     String note = engine.orders().metadata(id).get("note");
     cart = note == null ? cart : cart.metadata("note", note);
+    credit.moveToAccount(order.userId());
     visit.startCart(cart.replacingEvenIfPaid(id).fromBalance(WHOLE_PRICE));
     visit.dropDraft();
     return "redirect:/store/cart";

@@ -5,8 +5,10 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.NotCollectable;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Rejection;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
@@ -39,20 +41,22 @@ public final class StoreCredit {
    * Pays as much as possible. The engine returns the credit if the order expires or is replaced.
    */
   void pay(Order order) {
-    if (order.state() != OrderState.AWAITING_PAYMENT) {
+    List<UserId> payers = payers(order);
+    if (order.state() != OrderState.AWAITING_PAYMENT || payers.isEmpty()) {
       return;
     }
-    fill(order.userId(), order.toPay(), payers(order));
+    fill(order.userId(), order.toPay(), payers);
     Money part = min(order.toPay(), balance(order.userId()));
+    if (!part.isPositive()) {
+      return;
+    }
+    // Unlike orders().pay, collect keeps what a card has already paid.
     String key = "credit-" + order.id() + "-" + order.version();
-    if (part.equals(order.toPay())) {
-      engine.orders().forUser(order.userId()).pay(order.id(), key).orElseThrow();
-    } else if (part.isPositive()) {
-      Outcome<Order> outcome = engine.payments().collect(order.id(), part, key);
-      boolean wasOtherClickFaster = outcome.rejection().orElse(null) instanceof NotCollectable;
-      if (!wasOtherClickFaster) {
-        outcome.orElseThrow();
-      }
+    Outcome<Order> outcome = engine.payments().collect(order.id(), part, key);
+    Rejection reason = outcome.rejection().orElse(null);
+    boolean wasOtherClickFaster = reason instanceof KeyReused || reason instanceof NotCollectable;
+    if (!wasOtherClickFaster) {
+      outcome.orElseThrow();
     }
   }
 
@@ -63,8 +67,11 @@ public final class StoreCredit {
 
   /** On a shared computer, the order can be another person's, whose credit stays apart. */
   private List<UserId> payers(Order order) {
+    if (visit.customer() == null) {
+      return List.of(order.userId());
+    }
     List<UserId> own = visit.ownUsers();
-    return own.contains(order.userId()) ? own : List.of(order.userId());
+    return own.contains(order.userId()) ? own : List.of();
   }
 
   private void fill(UserId user, Money target, List<UserId> sources) {

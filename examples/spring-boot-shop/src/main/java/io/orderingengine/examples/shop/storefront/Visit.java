@@ -67,12 +67,15 @@ public final class Visit {
   }
 
   /**
-   * Returns the customer and the guests with her email address, or else the session's latest guest.
+   * Returns the customer and the guests with her email address, or else the session's only guest.
    */
   List<UserId> ownUsers() {
-    return customerId()
-        .map(id -> Stream.concat(Stream.of(id), accounts.guestsOf(id).stream()))
-        .orElseGet(() -> flow.users(saved()).limit(1))
+    Customer customer = customer();
+    if (customer == null) {
+      List<UserId> guests = users();
+      return guests.size() == 1 ? guests : List.of();
+    }
+    return Stream.concat(Stream.of(customer.id()), accounts.guestsOf(customer.id()).stream())
         .toList();
   }
 
