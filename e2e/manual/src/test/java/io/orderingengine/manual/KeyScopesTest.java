@@ -7,6 +7,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -125,6 +126,7 @@ final class KeyScopesTest {
       case "ship" -> orders.ship(paid, NewShipment.of(mug, 1), KEY);
       case "refund" -> orders.refund(paid, AMOUNT, KEY);
       case "refundItems" -> orders.refundItems(paid, List.of(returned), KEY);
+      case "grantRefund" -> orders.grantRefund(paid, NewRefund.empty().item(returned), KEY);
       case "exchange" -> orders.exchange(paid, returned, shop.product("Cup", 200, 5).id(), KEY);
       case "waive" -> orders.waive(unpaid, AMOUNT, KEY);
       case "collect" -> engine.payments().collect(unpaid, KEY);
