@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class NewRefund {
-  private static final NewRefund EMPTY = new NewRefund(List.of(), Map.of(), Money.ZERO);
-
   private final List<ReturnedItem> items;
   private final Map<ProductOptionId, Money> reductions;
   private final @Nullable Money fee;
@@ -38,7 +36,7 @@ public final class NewRefund {
 
   /** Returns a refund of nothing. Add at least one part. */
   public static NewRefund empty() {
-    return EMPTY;
+    return new NewRefund(List.of(), Map.of(), Money.ZERO);
   }
 
   /** Returns a copy that also takes these units back. */
