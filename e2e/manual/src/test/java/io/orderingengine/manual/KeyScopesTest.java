@@ -102,7 +102,7 @@ final class KeyScopesTest {
   @Test
   void onlyVariantsOfOneCommandShareKeys() throws IOException {
     assertThat(Stream.concat(perUser(), shopWide()).filter(each -> !call(each, ada).isAccepted()))
-        .containsExactly("place", "forUser(id).payWithCoupon");
+        .containsExactly("place", "forUser(id).payWithCoupon", "grantRefund");
   }
 
   private Outcome<?> call(String command, UserId user) {
