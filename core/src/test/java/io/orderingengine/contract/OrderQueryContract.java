@@ -171,6 +171,7 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   @Test
+  @Tag("randomized")
   void queriesFindExactlyTheOrdersThatMeetAllConditions() {
     placeOrdersInAllStates();
     reopen();

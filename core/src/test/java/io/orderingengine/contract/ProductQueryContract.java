@@ -200,6 +200,7 @@ public abstract class ProductQueryContract extends StoreContract {
 
   @Test
   @Tag("storage")
+  @Tag("randomized")
   void randomQueriesAgreeWithAPlainFilter() {
     long seed = Long.getLong("products.seed", 1);
     var random = new Random(seed);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,6 +59,7 @@ class ParsersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"money", "user", "order", "option", "page"})
+  @Tag("everything")
   void fuzzedInputIsEitherParsedExactlyOrRejected(String parser) {
     var random = new Random(parser.hashCode());
     int read = 0;

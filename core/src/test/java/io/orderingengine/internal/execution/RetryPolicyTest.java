@@ -10,6 +10,7 @@ import io.orderingengine.exception.StoreUnavailableException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RetryPolicyTest {
@@ -84,6 +85,7 @@ class RetryPolicyTest {
   }
 
   @Test
+  @Tag("everything")
   void queryFailsWithinSecondsDuringOutage() {
     var retry = new RetryPolicy(Duration.ofMinutes(1));
     Deadline deadline = Deadline.ofQuery(Duration.ofMinutes(1));

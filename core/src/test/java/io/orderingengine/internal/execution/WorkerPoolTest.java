@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ class WorkerPoolTest {
   /** Covers the race in which a task arrives after a worker's last poll but before it parks. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
+  @Tag("everything")
   void noWakeUpIsLost(int maxWorkers) throws InterruptedException {
     Queue<Semaphore> tasks = new ConcurrentLinkedQueue<>();
     var workers =

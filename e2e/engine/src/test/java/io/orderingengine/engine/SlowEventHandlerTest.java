@@ -19,12 +19,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests slow event handlers. A delivery round waits 500 ms for a handler, and these handlers take
  * longer.
  */
+@Tag("everything")
 class SlowEventHandlerTest {
   private static final Duration SLOW = Duration.ofMillis(600);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -15,6 +15,7 @@ class PairSweepTest {
   private static final int ALL_STARTS = Integer.MAX_VALUE;
 
   @Test
+  @Tag("everything")
   void fewPairsInMemory() {
     assertThat(new PairSweep(new MemoryStage()).run(2, 200)).isEmpty();
   }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * -Dsimulation.from=N} sets the first seed. {@code -Dsimulation.seed=N} runs a single seed and
  * prints its log.
  */
+@Tag("everything")
 class SimulationTest {
   private static final int SEEDS = 200;
   private static final int REFUND_SEEDS = 100;

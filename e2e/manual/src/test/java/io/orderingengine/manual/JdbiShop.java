@@ -9,9 +9,11 @@ import io.orderingengine.testing.SettableClock;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.testing.TestShop;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.SqlLogger;
@@ -21,6 +23,9 @@ import org.jdbi.v3.core.statement.StatementContext;
  * A test application with its own H2 tables. Its engine joins the application's JDBI transactions.
  */
 final class JdbiShop implements AutoCloseable {
+  /** A dump of the empty tables, which H2 restores much faster than it runs the migrations. */
+  private static final AtomicReference<List<String>> DUMP = new AtomicReference<>();
+
   final SettableClock clock = SettableClock.at(TestShop.START);
   final Jdbi jdbi;
   final OrderingEngine engine;
@@ -33,11 +38,20 @@ final class JdbiShop implements AutoCloseable {
     config.setJdbcUrl("jdbc:h2:mem:recipes;LOCK_TIMEOUT=20000");
     database = new HikariDataSource(config);
     jdbi = Jdbi.create(database);
-    Schema.in(database).migrate();
+    createTables();
     Duration lockTimeout = Duration.ofSeconds(20); // generous, for slow machines
     var store = JdbiStore.of(database).joining(jdbi).lockTimeout(lockTimeout).build();
     engine = OrderingEngine.builder().store(store).clock(clock).build();
     fixtures = ShopFixtures.over(engine);
+  }
+
+  private void createTables() {
+    if (DUMP.get() == null) {
+      Schema.in(database).migrate();
+      DUMP.set(jdbi.withHandle(handle -> handle.select("SCRIPT").mapTo(String.class).list()));
+    } else {
+      execute(String.join("\n", DUMP.get()));
+    }
   }
 
   /** Executes a statement on the application's tables. */

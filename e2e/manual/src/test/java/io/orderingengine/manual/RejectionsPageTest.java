@@ -86,6 +86,7 @@ final class RejectionsPageTest {
               .filter(Files::isRegularFile)
               .map(RejectionsPageTest::read)
               .filter(source -> !source.contains("\n@Deprecated\n"))
+              .filter(source -> source.contains("implements Rejection"))
               .map(REJECTION::matcher)
               .filter(Matcher::find)
               .map(RejectionsPageTest::tableRow)

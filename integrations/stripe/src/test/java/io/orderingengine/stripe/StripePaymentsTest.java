@@ -16,6 +16,7 @@ import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
+  @Tag("everything")
   void createPaymentIntentThrowsWhenRateLimited() throws Exception {
     account.slowDown(0, 0);
     assertThatThrownBy(() -> charge(0)).isInstanceOf(RateLimitException.class);

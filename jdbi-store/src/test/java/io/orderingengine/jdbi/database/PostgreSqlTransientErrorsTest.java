@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * row that foreign keys have locked, while an earlier update of that row is being rolled back.
  * Concurrent refunds of one order hit this error once in several thousand calls.
  */
+@Tag("everything")
 class PostgreSqlTransientErrorsTest {
   private static final int FAILURES = 2;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * Compares the daily totals of each database with those of a store that scans all orders. The shop
  * is imported with random times, and then gets random calls.
  */
+@Tag("everything")
 class DailyTotalsTest {
   @OnEachDatabase
   @Tag("everything")

@@ -17,6 +17,7 @@ import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -164,6 +165,7 @@ final class ActionResultMessagesTest {
   }
 
   @Test
+  @Tag("everything")
   void refundCanBeResubmittedAfterOutage() throws Exception {
     Order order = paid();
     String form = form("refund", order.id());
@@ -180,6 +182,7 @@ final class ActionResultMessagesTest {
   }
 
   @Test
+  @Tag("everything")
   void refundOutcomeIsShownAsUnknownWhenResponseIsLost() throws Exception {
     Order order = paid();
     String form = form("refund", order.id());
