@@ -415,7 +415,7 @@ public abstract class GroupFailuresContract extends GroupContract {
 
   @Test
   @Tag("storage")
-  @Tag("randomized")
+  @Tag("everything")
   void resultsMatchStoredOrdersUnderRandomFaults() {
     harness = open(Grouping.of(2, 60), builder -> builder);
     ProductOptionId red = option(1, 100);

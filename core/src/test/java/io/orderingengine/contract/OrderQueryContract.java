@@ -171,7 +171,7 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   @Test
-  @Tag("randomized")
+  @Tag("everything")
   void queriesFindExactlyTheOrdersThatMeetAllConditions() {
     placeOrdersInAllStates();
     reopen();

@@ -200,7 +200,7 @@ public abstract class ProductQueryContract extends StoreContract {
 
   @Test
   @Tag("storage")
-  @Tag("randomized")
+  @Tag("everything")
   void randomQueriesAgreeWithAPlainFilter() {
     long seed = Long.getLong("products.seed", 1);
     var random = new Random(seed);

@@ -159,7 +159,7 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   @Tag("storage")
-  @Tag("randomized")
+  @Tag("everything")
   void quotePredictsTheCheckout(int seed) {
     var random = new Random(seed);
     List<UserId> users = List.of(ada, user(900), user(40_000));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * first seed.
  */
 @Tag("storage")
-@Tag("randomized")
+@Tag("everything")
 public abstract class ShelfContract extends StoreContract {
   /**
    * The default first seed. Slow stores run only two simulations, and seeds 3 and 4 together cover

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * of each run.
  */
 @Tag("storage")
-@Tag("randomized")
+@Tag("everything")
 public abstract class BooksContract {
   private static final int DEFAULT_STEPS = 150;
   private static final int STEPS = Integer.getInteger("books.steps", DEFAULT_STEPS);

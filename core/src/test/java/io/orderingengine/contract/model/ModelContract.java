@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * single seed, and {@code -Dmodel.from=N} sets the first seed.
  */
 @Tag("storage")
-@Tag("randomized")
+@Tag("everything")
 public abstract class ModelContract {
   private static final int RARE_SEQUENCES = 20_000;
 

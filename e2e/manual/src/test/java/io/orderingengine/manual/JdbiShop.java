@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.statement.Batch;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 
@@ -50,7 +51,12 @@ final class JdbiShop implements AutoCloseable {
       Schema.in(database).migrate();
       DUMP.set(jdbi.withHandle(handle -> handle.select("SCRIPT").mapTo(String.class).list()));
     } else {
-      execute(String.join("\n", DUMP.get()));
+      jdbi.useHandle(
+          handle -> {
+            Batch batch = handle.createBatch();
+            DUMP.get().forEach(batch::add);
+            batch.execute();
+          });
     }
   }
 
