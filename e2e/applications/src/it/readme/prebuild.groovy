@@ -8,10 +8,10 @@ new File(basedir, 'pom.xml').text = pom
 
 def sources = new File(basedir, 'src/main/java')
 sources.mkdirs()
-new File(sources, 'Shop.java').text = snippets('README.md', 'java')[0]
+new File(sources, 'Shop.java').text = snippets('README.md', 'java')[1]
 def tests = new File(basedir, 'src/test/java')
 tests.mkdirs()
-new File(tests, 'ShopTest.java').text = snippets('README.md', 'java')[2]
+new File(tests, 'ShopTest.java').text = snippets('README.md', 'java')[0]
 
 /* Checks that every Maven or Gradle dependency in the documents is an artifact of this build. */
 def root = new File(basedir, '../../../../..')

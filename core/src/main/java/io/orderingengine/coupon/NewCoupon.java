@@ -145,6 +145,26 @@ public final class NewCoupon {
    * items. An order without any of the products gets {@link CouponNotApplicable}. The list cannot
    * be changed after the coupon is created.
    *
+   * <p>A line is <em>eligible</em> if the coupon is for its product. Checkouts, quotes and coupon
+   * changes calculate the discount in these steps:
+   *
+   * <ol>
+   *   <li>Your discount on a line is deducted from that line. Your discount on the order is split
+   *       among all lines, in proportion to what they then cost.
+   *   <li>The order must have an eligible line, even one that costs nothing, and all lines together
+   *       must still reach the minimum order.
+   *   <li>The coupon applies to what the eligible lines now cost. A percentage is rounded down, and
+   *       limited by {@link #atMost}.
+   *   <li>The coupon's discount is split among the eligible lines, in proportion to their cost.
+   * </ol>
+   *
+   * <p>Charges and the fee never count. Shares are rounded down, and the remainder goes to the
+   * lines with the largest fractions; the earlier line wins a tie. If every line that costs
+   * anything is eligible, both discounts are split together, as with an ordinary coupon.
+   *
+   * <p>For example, with boots for 4,000, socks for 1,000, your discount of 500 and 20% off the
+   * boots, the boots cost 4,000 - 400 - 720 = 2,880, and the socks 900.
+   *
    * @param products 1 to {@value CouponProducts#MAX_IDS} different products
    * @throws InvalidArgumentException if the coupon already has a list of products
    */

@@ -7,6 +7,22 @@ import io.orderingengine.value.Money;
  * day, a period or an order. An order counts exactly when it counts in the {@link Totals}.
  * Immutable.
  *
+ * <ul>
+ *   <li>A return refunds its units' charges, even if the shop keeps an amount. If a cancellation
+ *       later pays out that amount, it is unallocated.
+ *   <li>Returning the replacement of an exchange refunds the charges of the original units.
+ *   <li>A reduction or a refunded fee is unallocated until a return or a cancellation deducts it.
+ *   <li>If units come back after a plain refund, a dashboard refund or a chargeback, their charges
+ *       are refunded. The part of their price that is not paid out again lowers the unallocated
+ *       amount.
+ *   <li>An unpaid or partly paid invoice does not count yet.
+ *   <li>An order with a waiver collects all its charges. The waived amount is unallocated on the
+ *       day of payment.
+ *   <li>A partly paid invoice that is written off collects all its charges. The rest is
+ *       unallocated, and a later payment lowers that amount. If the invoice is returned unpaid,
+ *       both amounts are subtracted again.
+ * </ul>
+ *
  * @param collected the charges of the orders that began to count, without those of the units that
  *     came back before the order was paid
  * @param refunded the charges of the units that were refunded after the order was paid, or

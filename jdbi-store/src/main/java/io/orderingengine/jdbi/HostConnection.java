@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>H2, MariaDB and MySQL detect deadlocks at once. On PostgreSQL, a blocked command releases its
  * locks after half the {@code deadlock_timeout} and tries again, which resolves most deadlocks
- * without an error. The server detects the others after about 1.5 seconds.
+ * without an error. The server detects the others after about 1.5 seconds. After four tries, the
+ * command keeps its place in the queue.
  *
  * <p>On PostgreSQL, joined checkouts of one process that compete for a product option queue on a
  * transaction-level advisory lock, which costs the server less than waiting for the row. In {@code

@@ -31,7 +31,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 final class ReadmeTest {
   private static final Pattern SNIPPET = Pattern.compile("(?ms)^```java\n(.*?)^```$");
   private static final Pattern PRINTED = Pattern.compile("println.*; // (.*)");
-  private static final List<String> CLASSES = List.of("Shop", "DatabaseShop", "ShopTest");
+  private static final List<String> CLASSES = List.of("ShopTest", "Shop", "DatabaseShop");
 
   private static URLClassLoader compiled;
 

@@ -3,7 +3,34 @@ package io.orderingengine.jdbi.rows;
 import io.orderingengine.spi.Table;
 import java.util.Comparator;
 
-/** The order of row locks, which docs/reference/lock-order.md explains. */
+/**
+ * The order of row locks, which docs/integrations/transactions.md#lock-order summarizes. Options
+ * come late, because many buyers want the same one. Storing metadata locks the user, so that no
+ * erasure misses the metadata. The rest of this comment concerns MySQL and MariaDB.
+ *
+ * <p>Metadata takes a shared lock on the user, as does the foreign key of a new order, issued
+ * coupon or purchase limit counter. The engine's own transactions insert orders first, so that a
+ * popular option is locked only briefly, and thus lock the user before the options. A joined
+ * command locks the user last, unless it claims a coupon for an existing order. The second request
+ * of a double click then waits before it locks the user, so the first can still change the user.
+ *
+ * <p>These pairs of different requests of one user can still deadlock:
+ *
+ * <ul>
+ *   <li>Both place an order and then change the user, with no balance, coupon or option in common.
+ *   <li>One places an order and then changes the user. The other orders the same option outside a
+ *       transaction.
+ *   <li>One changes the user and then places an order. The other orders the same option in a
+ *       transaction.
+ *   <li>One changes the user outside a transaction, in a group commit with any order. The other
+ *       orders that order's option in a transaction.
+ * </ul>
+ *
+ * <p>Joined commands insert idempotency keys and counters after all updates, and lock a missing key
+ * last, because that takes a gap lock. A shop's first refund of a fee or reduction inserts a
+ * setting, as does its first provider payment without a refund handler. Such concurrent first calls
+ * can deadlock if the first transaction rolls back.
+ */
 final class LockOrder {
   /** The order of both writes and locking reads in the application's transactions on InnoDB. */
   static final Comparator<Table<?>> USER_LAST =

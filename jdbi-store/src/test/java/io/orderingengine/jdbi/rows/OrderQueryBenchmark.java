@@ -144,11 +144,11 @@ class OrderQueryBenchmark {
   }
 
   /**
-   * Returns the statement from docs/operations/older-upgrades.md that backfills {@code coupon_id}
-   * in older orders.
+   * Returns the statement from docs/appendix/upgrade-notes.md that backfills {@code coupon_id} in
+   * older orders.
    */
   private static String documentedUpdate() throws IOException {
-    String page = Files.readString(Path.of("../docs/operations/older-upgrades.md"));
+    String page = Files.readString(Path.of("../docs/appendix/upgrade-notes.md"));
     int start = page.indexOf("UPDATE ordering_order SET coupon_id");
     return page.substring(start, page.indexOf("```", start));
   }

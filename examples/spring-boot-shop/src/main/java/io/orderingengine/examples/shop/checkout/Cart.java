@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-// tag::cart[]
 /**
  * A web session's cart. Immutable, so a change takes effect only if you save the result.
  *
@@ -63,4 +62,3 @@ public record Cart(Checkout checkout, String key, String guestId, @Nullable User
     return Optional.ofNullable(checkout.replacedOrderId()).filter(id -> key.equals("after-" + id));
   }
 }
-// end::cart[]

@@ -49,7 +49,6 @@ public final class CheckoutFlow {
     this.isPaymentUnderWay = isPaymentUnderWay;
   }
 
-  // tag::refresh[]
   /** Updates the session's cart, which another request may have placed. Call it before each use. */
   public Cart refresh(Cart saved, @Nullable UserId loggedIn) {
     Cart cart = saved.usedBy(loggedIn);
@@ -75,8 +74,6 @@ public final class CheckoutFlow {
     };
   }
 
-  // end::refresh[]
-
   // tag::submit[]
   /**
    * Returns the form's order, which an earlier click may have placed, or empty if the form is out
@@ -95,6 +92,8 @@ public final class CheckoutFlow {
         .filter(order -> matches(order, form))
         .flatMap(order -> withContact(order, cart, form));
   }
+
+  // end::submit[]
 
   private Outcome<Order> place(Cart cart, OrderForm form) {
     Checkout checkout = pricing.apply(cart.checkout().user(buyer(cart, form)));
@@ -116,8 +115,6 @@ public final class CheckoutFlow {
     UserOrders unchanged = orders.ifVersion(order.version()).forUser(order.userId());
     return Optional.of(unchanged.changeMetadata(order.id(), form.contact()).orElseThrow());
   }
-
-  // end::submit[]
 
   /** Returns the checkout to quote, or empty if the cart has no items. */
   public Optional<Checkout> priced(Cart cart) {

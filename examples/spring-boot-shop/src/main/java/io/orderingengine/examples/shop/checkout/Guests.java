@@ -16,7 +16,6 @@ import java.util.Optional;
 record Guests(Users users) {
   private static final int MAX_PER_SESSION = 20;
 
-  // tag::guests[]
   /** Returns a session's guests, newest first. Their external ids are numbered. */
   List<User> of(String guestId) {
     List<User> guests = new ArrayList<>();
@@ -43,5 +42,4 @@ record Guests(Users users) {
     NewUser guest = NewUser.named(name).email(email).externalId(guestId + "/" + guests.size());
     return users.register(guest).orElseThrow().id();
   }
-  // end::guests[]
 }
