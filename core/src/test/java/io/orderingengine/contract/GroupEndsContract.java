@@ -20,6 +20,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -119,6 +120,7 @@ public abstract class GroupEndsContract extends GroupContract {
   }
 
   @Test
+  @Tag("everything")
   void timedOutCommandsDoNotBlockLaterCommands() {
     Duration timeout = Duration.ofSeconds(3);
     harness = open(ONE_COMMIT_THREAD, builder -> builder.commandTimeout(timeout));

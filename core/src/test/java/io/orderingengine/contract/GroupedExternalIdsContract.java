@@ -53,6 +53,7 @@ public abstract class GroupedExternalIdsContract extends GroupContract {
   }
 
   @Test
+  @Tag("everything")
   void manyOptionsAreSoldWhileSomeChangeTheirIds() {
     UserId ada = user(1_000);
     List<ProductOptionId> options = Stream.generate(() -> option(10, 5)).limit(12).toList();

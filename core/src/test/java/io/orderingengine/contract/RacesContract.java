@@ -47,6 +47,7 @@ public abstract class RacesContract {
   }
 
   @Test
+  @Tag("everything")
   void ordersNeverRevertToOlderProductName() {
     race(RaceScenarios::renamedProduct);
   }

@@ -8,8 +8,7 @@ import com.stripe.param.checkout.SessionCreateParams.UiMode;
 import org.junit.jupiter.api.Test;
 
 /**
- * Shows both symptoms that docs/integrations/maven-and-gradle.md names. {@code stripe-pinned} tests
- * the pin.
+ * Shows both symptoms that docs/appendix/older-code.md names. {@code stripe-pinned} tests the pin.
  */
 final class SdkVersionTest {
   @Test
