@@ -1,6 +1,10 @@
 package com.example.copy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Makes each change that the example's README and comments suggest. A change fails if its place has
