@@ -16,9 +16,9 @@ import io.orderingengine.value.Money;
  *       are refunded. The part of their price that is not paid out again lowers the unallocated
  *       amount.
  *   <li>An unpaid or partly paid invoice does not count yet.
- *   <li>An order with a waiver collects all its charges. The waived amount is unallocated on the
- *       day of payment.
- *   <li>A partly paid invoice that is written off collects all its charges. The rest is
+ *   <li>An order with a waiver counts all its charges as collected. The waived amount is
+ *       unallocated on the day of payment.
+ *   <li>A partly paid invoice that is written off counts all its charges as collected. The rest is
  *       unallocated, and a later payment lowers that amount. If the invoice is returned unpaid,
  *       both amounts are subtracted again.
  * </ul>

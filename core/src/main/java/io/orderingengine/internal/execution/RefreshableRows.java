@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * whether any row has changed. Not thread-safe.
  *
  * <p>Commands rarely update users, settings or coupon campaigns, so these rows are locked only if
- * they are known to be stale. See docs/integrations/transactions.md#lock-order.
+ * they are known to be stale. Locking reads follow docs/integrations/transactions.md#lock-order.
  */
 final class RefreshableRows implements Rows {
   private static final Set<Table<?>> READ_ONLY_TABLES = Set.of(Table.USERS, Table.SETTINGS);

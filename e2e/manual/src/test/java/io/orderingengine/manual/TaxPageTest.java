@@ -35,7 +35,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippets of docs/guide/tax.md, and the cases of docs/operations/reports.md#tax. */
+/**
+ * Runs the snippets of docs/guide/tax.md, the coupon change in docs/guide/coupons.md, and the cases
+ * of docs/operations/reports.md#tax.
+ */
 final class TaxPageTest {
   private final TestShop shop = TestShop.open();
   private final OrderingEngine engine = shop.engine();
