@@ -115,9 +115,9 @@ final class ShopCopyTest {
             () -> // the runner may not have created the code yet
             assertThat(returningVisitor.post("/store/cart/code", Map.of("code", "spring")).text())
                     .contains(
-                        "Items €40.00 Code −€4.00 Discount −€5.00 Delivery €4.90 Total €35.90 Included tax €5.73"));
+                        "Items €40.00 Code −€3.50 Discount −€5.00 Delivery €4.90 Total €36.40 Included tax €5.81"));
     assertThat(returningVisitor.checkOut(returningVisitor.get("/store/checkout"), CONTACT).text())
-        .contains("Fragile Discount −€9.00 Delivery 19% €4.90 Total €35.90 Included tax €5.73");
+        .contains("Fragile Discount −€8.50 Delivery 19% €4.90 Total €36.40 Included tax €5.81");
   }
 
   @Test
