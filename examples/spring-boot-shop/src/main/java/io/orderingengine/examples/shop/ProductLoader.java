@@ -53,7 +53,7 @@ final class ProductLoader {
     }
   }
 
-  /** A correction that nothing matches leaves the old item in the catalog, with its stock. */
+  /** Logs the options for sale that the file no longer lists, as after an unmatched correction. */
   private void warnOfUnlisted(Product product) {
     for (ProductOption option : product.options()) {
       if (product.externalId() != null && option.forSale() && !loaded.contains(option.id())) {

@@ -65,7 +65,7 @@ public final class StoreCredit {
     fill(customer, total(), visit.ownUsers());
   }
 
-  /** On a shared computer, the order can be another person's, whose credit stays apart. */
+  /** Returns whose credit may pay. On a shared computer, the order can be another person's. */
   private List<UserId> payers(Order order) {
     if (visit.customer() == null) {
       return List.of(order.userId());
