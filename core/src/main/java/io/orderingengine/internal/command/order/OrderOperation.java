@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind the {@linkplain OrderCommand#kind command kind}, which is stored with idempotency
  *     keys
  * @param needsLedger whether to read the ledger even if the order has no provider payments
- * @param parts what the lookup reads for this operation only
+ * @param parts the parts that only this operation needs, or that its orders usually have
  * @param prepare runs before the order is loaded, and returns false if it has asked for later reads
  * @param rows adds the keys of the rows that the operation needs besides the order's own rows
  * @param idempotency the support for idempotency keys, or null if the operation takes no key
@@ -222,7 +222,7 @@ public record OrderOperation<T>(
               }
             },
             (order, update) -> order.grantRefund(refund, update.refundParts()))
-        .reading(OrderParts.of(OrderPart.REFUND_PARTS))
+        .reading(OrderParts.of(OrderPart.REFUND_PARTS, OrderPart.SHIPMENTS))
         .keyed(fingerprint -> describe(refund, fingerprint), OrderResults::readRefund);
   }
 

@@ -43,13 +43,12 @@ public record PrefetchedOrder(
     @Nullable CouponClaimRow claim,
     @Nullable TaxRows tax,
     @Nullable RefundParts refundParts) {
-  /** The parts that nearly every order with a provider payment has rows in. */
+  /**
+   * The parts that every command reads of an order with a provider payment. Each further part would
+   * slow the commands whose order turns out to have no such payment.
+   */
   public static final OrderParts OF_CARD_ORDER =
-      OrderParts.of(
-          OrderPart.PROVIDER_PAYMENTS,
-          OrderPart.LEDGER_ENTRIES,
-          OrderPart.OPEN_PAYMENTS,
-          OrderPart.SHIPMENTS);
+      OrderParts.of(OrderPart.PROVIDER_PAYMENTS, OrderPart.LEDGER_ENTRIES);
 
   private static final OrderParts WITHOUT_LEDGER =
       OrderParts.of(OrderPart.OPEN_PAYMENTS, OrderPart.SHIPMENTS, OrderPart.EXCHANGES);
