@@ -89,8 +89,16 @@ public interface Balances {
    * <p>Unlike the history, a statement lists a debit after the credit that paid for it, even if the
    * debit has the earlier time.
    *
-   * <p>The token carries the running balance, so a client that edits it sees wrong balances. Use
-   * them for display only.
+   * <p>The current balance and the sum of the entries are always right, but use the lines' balances
+   * only for display:
+   *
+   * <ul>
+   *   <li>Between concurrent changes, a line can show a balance that never existed, because the
+   *       engine does not store the order of their commits.
+   *   <li>A statement reorders at most 1,000 consecutive entries. If more lie between a debit and
+   *       the later credit that paid for it, their lines can show negative balances.
+   *   <li>The token carries the running balance, so a client that edits it sees wrong balances.
+   * </ul>
    */
   default Page<StatementLine> statement(UserId userId, PageRequest request) {
     throw new UnsupportedOperationException("these balances have no statement");
