@@ -86,11 +86,12 @@ final class DatabaseStage implements Stage, AutoCloseable {
   }
 
   /**
-   * At MySQL's REPEATABLE READ, the application must repeat a transaction whose snapshot is stale.
-   * A deadlock is not repeated, because one call per transaction must not cause any.
+   * At MySQL's REPEATABLE READ, the application must repeat a transaction whose snapshot is stale,
+   * at most once for each other commit. A deadlock is not repeated, because one call per
+   * transaction must not cause any.
    */
   @Override
-  public Object run(OrderingStore store, Supplier<Object> call) {
+  public Object run(OrderingStore store, Supplier<Object> call, int otherCommits) {
     if (!joins) {
       return call.get();
     }
@@ -98,10 +99,10 @@ final class DatabaseStage implements Stage, AutoCloseable {
     try {
       return inTransaction(source, call);
     } catch (HostTransactionLostException lost) {
-      if (!kind.isMySql() || lost.getMessage().contains("Deadlock")) {
+      if (!kind.isMySql() || otherCommits == 0 || lost.getMessage().contains("Deadlock")) {
         throw lost;
       }
-      return inTransaction(source, call);
+      return run(store, call, otherCommits - 1);
     }
   }
 

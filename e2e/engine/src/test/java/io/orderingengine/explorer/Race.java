@@ -48,7 +48,7 @@ record Race(Stage stage, PairStart start) {
 
   boolean changesRows(Call call) {
     stage.reset(start.rows, new Pause(-1));
-    answer(call, stage.second(), SECOND_IDS);
+    answer(call, stage.second(), SECOND_IDS, /* otherCommits= */ 0);
     return !stage.rows().equals(start.rows);
   }
 
@@ -89,23 +89,28 @@ record Race(Stage stage, PairStart start) {
   }
 
   private String first(Pair pair) {
-    return answer(pair.first(), stage.first(), FIRST_IDS);
+    return answer(pair.first(), stage.first(), FIRST_IDS, commits(pair.second()));
   }
 
   private String second(Pair pair) {
-    return answer(pair.second(), stage.second(), SECOND_IDS);
+    return answer(pair.second(), stage.second(), SECOND_IDS, commits(pair.first()));
+  }
+
+  /** Maintenance claims a refund in one commit, and records its result in another. */
+  private static int commits(Call call) {
+    return call.isMaintenance() ? 2 : 1;
   }
 
   private Result result(String first, String second) {
     return new Result(first, second, stage.rows().changesSince(start.rows));
   }
 
-  private String answer(Call call, OrderingStore store, long firstId) {
+  private String answer(Call call, OrderingStore store, long firstId, int otherCommits) {
     try (OrderingEngine engine = engine(store, firstId)) {
       Object answer =
           call.isMaintenance()
               ? ((MaintenanceReport) call.on(engine)).orElseThrow()
-              : stage.run(store, () -> call.on(engine));
+              : stage.run(store, () -> call.on(engine), otherCommits);
       return withoutRandomValues(answer instanceof Outcome<?> outcome ? describe(outcome) : answer);
     } catch (RuntimeException thrown) {
       return withoutRandomValues(THROWN + thrown + ", caused by " + thrown.getCause());

@@ -18,8 +18,12 @@ interface Stage {
     return StoredRows.of(second());
   }
 
-  /** Runs a call on one of the stores as the application would, for example in a transaction. */
-  default Object run(OrderingStore store, Supplier<Object> call) {
+  /**
+   * Runs a call on one of the stores as the application would, for example in a transaction.
+   *
+   * @param otherCommits the most commits that the other engine makes meanwhile
+   */
+  default Object run(OrderingStore store, Supplier<Object> call, int otherCommits) {
     return call.get();
   }
 
