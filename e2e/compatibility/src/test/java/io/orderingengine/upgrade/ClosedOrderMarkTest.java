@@ -81,6 +81,7 @@ class ClosedOrderMarkTest {
   }
 
   @Test
+  @Tag("everything")
   void auditFindsAMarkOnAnOrderWithAnAmountDue() {
     DataSource database = H2Databases.inMemory();
     try (OrderingEngine engine = Version6ShopDriver.engine(database, Clock.systemUTC()).build()) {

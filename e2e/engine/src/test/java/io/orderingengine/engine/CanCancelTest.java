@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -54,6 +55,7 @@ class CanCancelTest {
   }
 
   @Test
+  @Tag("everything")
   void predictsWhetherCancelEndsTheOrder() {
     explore(List.of());
 

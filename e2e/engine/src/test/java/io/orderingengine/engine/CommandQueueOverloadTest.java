@@ -27,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -128,6 +129,7 @@ class CommandQueueOverloadTest {
   }
 
   @Test
+  @Tag("everything")
   void fullQueueRejectsNewCommands() throws Exception {
     OrderingEngine engine = engine(Grouping.of(1, 1_000), ForkJoinPool.commonPool());
     CompletableFuture<Outcome<?>> first = blockCommitThread(engine);

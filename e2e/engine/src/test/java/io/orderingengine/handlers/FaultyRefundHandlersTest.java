@@ -62,6 +62,7 @@ class FaultyRefundHandlersTest {
     "FAILURES_ARE_NOT_REPORTED, the customer gets too little",
     "CLOCK_STANDS_STILL, the sender does not stop"
   })
+  @Tag("everything")
   void seededBugIsDetected(SeededBug bug, String violation) {
     boolean isFound =
         LongStream.rangeClosed(1, SEEDS)

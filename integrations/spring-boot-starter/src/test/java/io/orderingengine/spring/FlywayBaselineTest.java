@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration;
@@ -25,6 +26,7 @@ final class FlywayBaselineTest {
       Pattern.compile("(?m)^(spring.flyway.baseline.*)\n(spring.flyway.baseline.*)$");
 
   @Test
+  @Tag("everything")
   void firstApplicationMigrationRunsWhenEngineTablesExist() throws IOException {
     Matcher settings =
         SETTINGS.matcher(

@@ -12,12 +12,14 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 
 /** Tests when the store trusts a connection that it has borrowed from the application's pool. */
 class ConnectionVerificationTest {
   private static final int QUERIES = 200;
 
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  @Tag("everything")
   void queriesShareTheVerificationOfReservedConnection(DatabaseKind kind) {
     var tokens = new AtomicInteger();
     JdbcProxy.Interceptor counting =

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Tests two concurrent commits that insert the same unique keys in opposite order. One commit
@@ -29,6 +30,7 @@ class UniqueKeyInsertOrderTest {
   private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
 
   @OnEachDatabase
+  @Tag("everything")
   void commitsDoNotDeadlockWhenInsertingKeysInOppositeOrder(DatabaseKind kind) {
     TestDatabase database = kind.take();
     try (OrderingStore store = database.open()) {

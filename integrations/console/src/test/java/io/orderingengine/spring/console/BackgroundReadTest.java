@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests timeouts and concurrency limits of reads while the database does not respond. */
@@ -76,6 +77,7 @@ final class BackgroundReadTest {
   }
 
   @Test
+  @Tag("everything")
   void unresponsiveDatabaseIsReportedWithinTwoSeconds() {
     var context =
         new PageContext(Locale.ENGLISH, Map.of(), Html.NOTHING, new MoneyFormat(null), null);

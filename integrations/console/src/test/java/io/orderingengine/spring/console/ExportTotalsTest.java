@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -77,6 +78,7 @@ final class ExportTotalsTest {
           List.of(Step.DASHBOARD_REFUND, Step.RECEIVE));
 
   @Test
+  @Tag("everything")
   void exportAddsUpToTheReport() throws Exception {
     long first = Long.getLong("export.from", 0);
     for (long seed = first; seed < first + Long.getLong("export.seeds", 20); seed++) {
