@@ -96,9 +96,9 @@ record Race(Stage stage, PairStart start) {
     return answer(pair.second(), stage.second(), SECOND_IDS, commits(pair.first()));
   }
 
-  /** Maintenance claims a refund in one commit, and records its result in another. */
+  /** Maintenance sends a refund with three commits: the lease, the attempt and its result. */
   private static int commits(Call call) {
-    return call.isMaintenance() ? 2 : 1;
+    return call.isMaintenance() ? 3 : 1;
   }
 
   private Result result(String first, String second) {
