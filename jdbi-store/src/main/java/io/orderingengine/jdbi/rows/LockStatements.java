@@ -77,8 +77,17 @@ public final class LockStatements {
         .sorted(
             sharesUsers ? LockOrder.USER_LAST : Comparator.<Table<?>>comparingInt(Table::ordinal))
         .<Select<?>>map(
-            table -> select(table, keys, lockOf(table) + syntax.lockWaitClause(timeout), id -> {}))
+            table ->
+                select(
+                    table,
+                    keys.ids(table),
+                    lockOf(table) + syntax.lockWaitClause(timeout),
+                    id -> {}))
         .toList();
+  }
+
+  Select<?> shared(Table<?> table, RowIds ids) {
+    return select(table, ids, syntax.sharedLockOfTarget(), id -> {});
   }
 
   private String lockOf(Table<?> table) {
@@ -94,8 +103,8 @@ public final class LockStatements {
       if (selects.containsKey(table)) {
         Set<Long> ids = new HashSet<>();
         skipped.put(table, ids);
-        probes.add(select(table, keys, "", ids::add));
-        probes.add(select(table, keys, lock.apply(table) + " SKIP LOCKED", ids::remove));
+        probes.add(select(table, keys.ids(table), "", ids::add));
+        probes.add(select(table, keys.ids(table), lock.apply(table) + " SKIP LOCKED", ids::remove));
       }
     }
     if (!probes.isEmpty()) {
@@ -106,8 +115,8 @@ public final class LockStatements {
     return found.build();
   }
 
-  private Select<?> select(Table<?> table, RowKeys keys, String clause, Consumer<Long> found) {
-    List<Long> ids = LongStream.of(keys.ids(table).toArray()).boxed().toList();
+  private Select<?> select(Table<?> table, RowIds rows, String clause, Consumer<Long> found) {
+    List<Long> ids = LongStream.of(rows.toArray()).boxed().toList();
     return new Select<>(selects.get(table) + clause, ID, ids, row -> found.accept(row.getLong(1)));
   }
 }

@@ -1,11 +1,13 @@
 package io.orderingengine.jdbi.transaction;
 
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL_PLAIN_URL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.transaction.TransactionDefinition.ISOLATION_READ_COMMITTED;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.Waits;
@@ -26,8 +28,8 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 
-/** Steps through concurrent transactions of one user on InnoDB, none of which may deadlock. */
-class UserLockOrderTest {
+/** Steps through concurrent transactions on InnoDB, none of which may deadlock. */
+class InnoDbLockOrderTest {
   /** InnoDB refreshes its list of transactions only if nobody has read the list for 100 ms. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(120);
 
@@ -136,6 +138,46 @@ class UserLockOrderTest {
     clicks.forEach(click -> click.run(this::changeUser));
 
     commitAll();
+  }
+
+  /** The payment's balance entry references the coupon, which the cancellation restores. */
+  @OnEachDatabase({MARIADB, MYSQL, MYSQL_PLAIN_URL})
+  void paymentMeetsCancellationOfAnOrderWithACoupon(DatabaseKind kind) {
+    open(kind);
+    var coupons = shop.engine.coupons();
+    var coupon = coupons.create(NewCoupon.of(Money.of(10), 1)).orElseThrow().id();
+    Checkout cart = cart(mug).coupon(coupons.issue(coupon, ada).orElseThrow().id());
+    OrderId id = shop.engine.orders().place(cart).orElseThrow().id();
+
+    begin().run(restock(mug));
+    begin().run(() -> shop.engine.orders().cancel(id).orElseThrow());
+    begin().run(() -> assertThat(shop.engine.orders().pay(id).isAccepted()).isFalse());
+    commitAll();
+
+    assertThat(shop.engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(1_000));
+  }
+
+  /** A new counter references the limit's first option, which a waiting cart must not lock. */
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void cartsHaveOneOptionEachOfASharedLimit(DatabaseKind kind) {
+    open(kind);
+    ProductOptionId cup = shop.option(10).id();
+    shop.engine.catalog().limitPerCustomer(List.of(mug, cup), 1).orElseThrow();
+    Checkout secondCup = Checkout.by(shop.user(0)).item(cup, 1);
+    Checkout firstMug = Checkout.by(shop.user(0)).item(mug, 1);
+    Transaction delivery = begin();
+
+    delivery.run(restock(cup));
+    begin().run(place(secondCup, "a"));
+    begin().run(place(firstMug, "b"));
+    delivery.run(place(cart(cup), "c"));
+    commitAll();
+
+    assertThat(shop.rows(Table.CUSTOMER_LIMITS)).hasSize(3);
+  }
+
+  private Runnable restock(ProductOptionId option) {
+    return () -> shop.engine.catalog().adjustStock(option, 1).orElseThrow();
   }
 
   private Checkout cart(ProductOptionId option) {
