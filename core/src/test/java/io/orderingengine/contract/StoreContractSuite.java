@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Nested;
  *
  * <p>The tests with the tag {@code storage} cover what a store can get wrong: guards, commits,
  * keys, queries and races. The other tests check rules that are the same on every store.
+ *
+ * <p>The suite prints the engine's log only for failed tests, unless you configure logging.
  */
 public abstract class StoreContractSuite extends CommandContractSuite {
   @Nested
