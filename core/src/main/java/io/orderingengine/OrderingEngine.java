@@ -110,18 +110,6 @@ public interface OrderingEngine extends AutoCloseable {
   }
 
   /**
-   * Returns the API for provider refunds that the application sends itself.
-   *
-   * @throws IllegalStateException if the engine was built without {@link
-   *     OrderingEngineBuilder#repayments}
-   * @deprecated Use {@link #payments}.
-   */
-  @Deprecated
-  default Repayments repayments() {
-    throw new IllegalStateException("this engine has no repayments");
-  }
-
-  /**
    * Returns the API of the transactional outbox, which delivers events to other systems.
    *
    * @throws IllegalStateException if the engine was built without {@link
@@ -148,19 +136,6 @@ public interface OrderingEngine extends AutoCloseable {
   default Maintenance maintenance() {
     return EngineMaintenance.forCustomEngine(this);
   }
-
-  /**
-   * Deletes idempotency keys that have reached the given age, oldest first, in short transactions.
-   * A retry whose key was deleted runs as a new command, so choose an age longer than any retry
-   * delay. Provider payment ids are not deleted.
-   *
-   * @param max the maximum number of keys to delete, 1 to 1,000,000
-   * @return the number of deleted keys; fewer than {@code max} if no more are old enough
-   * @throws UnsupportedOperationException if the calling thread has a transaction open
-   * @deprecated Set {@link OrderingEngineBuilder#forgetKeysAfter}, and run {@link #maintenance}.
-   */
-  @Deprecated
-  int forgetKeys(Duration age, int max);
 
   /**
    * Checks that the stored data is consistent: balances match their histories, stock matches its
@@ -200,4 +175,29 @@ public interface OrderingEngine extends AutoCloseable {
    */
   @Override
   void close();
+
+  /**
+   * Returns the API for provider refunds that the application sends itself.
+   *
+   * @throws IllegalStateException if the engine was built without {@link
+   *     OrderingEngineBuilder#repayments}
+   * @deprecated Use {@link #payments}.
+   */
+  @Deprecated
+  default Repayments repayments() {
+    throw new IllegalStateException("this engine has no repayments");
+  }
+
+  /**
+   * Deletes idempotency keys that have reached the given age, oldest first, in short transactions.
+   * A retry whose key was deleted runs as a new command, so choose an age longer than any retry
+   * delay. Provider payment ids are not deleted.
+   *
+   * @param max the maximum number of keys to delete, 1 to 1,000,000
+   * @return the number of deleted keys; fewer than {@code max} if no more are old enough
+   * @throws UnsupportedOperationException if the calling thread has a transaction open
+   * @deprecated Set {@link OrderingEngineBuilder#forgetKeysAfter}, and run {@link #maintenance}.
+   */
+  @Deprecated
+  int forgetKeys(Duration age, int max);
 }

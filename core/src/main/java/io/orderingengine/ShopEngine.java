@@ -208,12 +208,6 @@ final class ShopEngine implements OrderingEngine {
     return reports;
   }
 
-  @Deprecated
-  @Override
-  public Repayments repayments() {
-    return requireEnabled(tracking.mode().isAlwaysOn() ? repayments : null, "repayments");
-  }
-
   @Override
   public Events events() {
     return enabledEvents();
@@ -236,13 +230,6 @@ final class ShopEngine implements OrderingEngine {
     return maintenance;
   }
 
-  @Deprecated
-  @Override
-  public int forgetKeys(Duration age, int max) {
-    Require.within(1, MAX_KEYS, "max", max);
-    return keys.purge(Require.positive("age", age), max);
-  }
-
   @Override
   public AuditReport audit(DoubleConsumer progress) {
     Require.present("progress", progress);
@@ -257,5 +244,18 @@ final class ShopEngine implements OrderingEngine {
     } finally {
       executor.close();
     }
+  }
+
+  @Deprecated
+  @Override
+  public Repayments repayments() {
+    return requireEnabled(tracking.mode().isAlwaysOn() ? repayments : null, "repayments");
+  }
+
+  @Deprecated
+  @Override
+  public int forgetKeys(Duration age, int max) {
+    Require.within(1, MAX_KEYS, "max", max);
+    return keys.purge(Require.positive("age", age), max);
   }
 }

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * takes precedence over its other rejections.
  */
 public interface Coupons {
+  // Creating and issuing
+
   /**
    * Creates a coupon that can then be issued to users.
    *
@@ -76,6 +78,60 @@ public interface Coupons {
    */
   CompletionStage<Outcome<IssuedCoupon>> issueAsync(CouponId couponId, UserId userId, String key);
 
+  // Finding campaigns
+
+  /** Returns the coupon with the given id, or empty if there is none. */
+  Optional<Coupon> find(CouponId id);
+
+  /** Returns the coupon with the given external id, or empty if there is none. */
+  Optional<Coupon> findByExternalId(String externalId);
+
+  /** Returns one page of all coupons, ordered by creation time. */
+  Page<Coupon> page(PageRequest request);
+
+  /**
+   * Returns the products that a coupon discounts, or empty if there is no such coupon. An ordinary
+   * coupon has {@link CouponProducts#ALL}.
+   */
+  default Optional<CouponProducts> products(CouponId id) {
+    throw new UnsupportedOperationException("this Coupons cannot read a coupon's products");
+  }
+
+  /**
+   * Returns the coupons whose external id equals {@code text}, ignoring {@linkplain
+   * SearchText#foldId case and surrounding spaces}. The default implementation finds only the exact
+   * id.
+   *
+   * @param text 1 to 255 characters, not blank
+   */
+  default List<Coupon> searchByExternalId(String text) {
+    return findByExternalId(text).stream().toList();
+  }
+
+  // Finding issued coupons
+
+  /** Returns one page of the coupons issued to a user, ordered by issue time. */
+  Page<IssuedCoupon> issuedTo(UserId userId, PageRequest request);
+
+  /** Returns one page of a user's issued coupons that have the given status. */
+  Page<IssuedCoupon> issuedTo(UserId userId, IssuedCouponStatus status, PageRequest request);
+
+  /**
+   * Returns the issued coupon with the given id, or empty if there is none. A claimed coupon that
+   * its unpaid order has given up is expired, and the other queries omit it.
+   */
+  Optional<IssuedCoupon> findIssued(IssuedCouponId id);
+
+  /** Returns the user's issued coupon, or empty if the coupon was not issued to that user. */
+  Optional<IssuedCoupon> findIssued(CouponId couponId, UserId userId);
+
+  /** Returns one page of the issued coupons of a campaign, used or not, ordered by issue time. */
+  default Page<IssuedCoupon> holders(CouponId couponId, PageRequest request) {
+    throw new UnsupportedOperationException("this Coupons implementation does not support holders");
+  }
+
+  // Changing a campaign
+
   /**
    * Changes how many coupons can still be issued.
    *
@@ -93,6 +149,30 @@ public interface Coupons {
    *     payments, balances and the catalog store notes through {@code withReason}
    */
   Outcome<Coupon> addQuantity(CouponId id, long coupons, String key);
+
+  /**
+   * Changes a coupon's end time, to extend or shorten the campaign. You can also set an end time on
+   * a coupon that has none, or reactivate a coupon that has ended. Repeating the call has no
+   * effect.
+   *
+   * <ul>
+   *   <li>If issuing was due to end at the old end time, it now ends at the new end time.
+   *   <li>Issued coupons expire no later than the new end time.
+   *   <li>An issued coupon that was due to expire at the old end time now expires at the new end
+   *       time, unless its {@linkplain NewCoupon#validFor validity period} ends first.
+   *   <li>Orders that have already used the coupon keep their discount.
+   * </ul>
+   *
+   * <p>The call updates every issued coupon, so it can be slow for a large campaign. If the call
+   * joins your transaction, the issued coupons stay locked until that transaction ends. If the call
+   * fails, some issued coupons may still have the old expiry; repeat the call to update them.
+   *
+   * <p>Rejections: {@link CouponNotFound}.
+   *
+   * @param usableUntil the new end time. A time in the past {@linkplain #stop stops} the coupon
+   *     now.
+   */
+  Outcome<Coupon> changeEnd(CouponId id, Instant usableUntil);
 
   /**
    * Renames a coupon. Coupons already issued to users also get the new name. Setting the same name
@@ -120,40 +200,7 @@ public interface Coupons {
     throw new UnsupportedOperationException("this Coupons cannot change external ids");
   }
 
-  /**
-   * Changes a coupon's end time, to extend or shorten the campaign. You can also set an end time on
-   * a coupon that has none, or reactivate a coupon that has ended. Repeating the call has no
-   * effect.
-   *
-   * <ul>
-   *   <li>If issuing was due to end at the old end time, it now ends at the new end time.
-   *   <li>Issued coupons expire no later than the new end time.
-   *   <li>An issued coupon that was due to expire at the old end time now expires at the new end
-   *       time, unless its {@linkplain NewCoupon#validFor validity period} ends first.
-   *   <li>Orders that have already used the coupon keep their discount.
-   * </ul>
-   *
-   * <p>The call updates every issued coupon, so it can be slow for a large campaign. If the call
-   * joins your transaction, the issued coupons stay locked until that transaction ends. If the call
-   * fails, some issued coupons may still have the old expiry; repeat the call to update them.
-   *
-   * <p>Rejections: {@link CouponNotFound}.
-   *
-   * @param usableUntil the new end time. A time in the past {@linkplain #stop stops} the coupon
-   *     now.
-   */
-  Outcome<Coupon> changeEnd(CouponId id, Instant usableUntil);
-
-  /**
-   * Stops a coupon: it can no longer be issued, and all issued coupons expire now. This is
-   * equivalent to calling {@link #changeEnd} with the current time, so it can be slow for a large
-   * campaign and must be repeated if it fails.
-   *
-   * <p>To keep the issued coupons usable, call {@link #stopIssuing} instead.
-   *
-   * <p>Rejections: {@link CouponNotFound}.
-   */
-  Outcome<Coupon> stop(CouponId id);
+  // Ending a campaign
 
   /**
    * Stops issuing a coupon for good. Issuing or claiming it then gets {@link CouponNotOpen},
@@ -172,50 +219,13 @@ public interface Coupons {
   }
 
   /**
-   * Returns the products that a coupon discounts, or empty if there is no such coupon. An ordinary
-   * coupon has {@link CouponProducts#ALL}.
-   */
-  default Optional<CouponProducts> products(CouponId id) {
-    throw new UnsupportedOperationException("this Coupons cannot read a coupon's products");
-  }
-
-  /** Returns the coupon with the given id, or empty if there is none. */
-  Optional<Coupon> find(CouponId id);
-
-  /**
-   * Returns the issued coupon with the given id, or empty if there is none. A claimed coupon that
-   * its unpaid order has given up is expired, and the other queries omit it.
-   */
-  Optional<IssuedCoupon> findIssued(IssuedCouponId id);
-
-  /** Returns the user's issued coupon, or empty if the coupon was not issued to that user. */
-  Optional<IssuedCoupon> findIssued(CouponId couponId, UserId userId);
-
-  /** Returns the coupon with the given external id, or empty if there is none. */
-  Optional<Coupon> findByExternalId(String externalId);
-
-  /**
-   * Returns the coupons whose external id equals {@code text}, ignoring {@linkplain
-   * SearchText#foldId case and surrounding spaces}. The default implementation finds only the exact
-   * id.
+   * Stops a coupon: it can no longer be issued, and all issued coupons expire now. This is
+   * equivalent to calling {@link #changeEnd} with the current time, so it can be slow for a large
+   * campaign and must be repeated if it fails.
    *
-   * @param text 1 to 255 characters, not blank
+   * <p>To keep the issued coupons usable, call {@link #stopIssuing} instead.
+   *
+   * <p>Rejections: {@link CouponNotFound}.
    */
-  default List<Coupon> searchByExternalId(String text) {
-    return findByExternalId(text).stream().toList();
-  }
-
-  /** Returns one page of all coupons, ordered by creation time. */
-  Page<Coupon> page(PageRequest request);
-
-  /** Returns one page of the coupons issued to a user, ordered by issue time. */
-  Page<IssuedCoupon> issuedTo(UserId userId, PageRequest request);
-
-  /** Returns one page of a user's issued coupons that have the given status. */
-  Page<IssuedCoupon> issuedTo(UserId userId, IssuedCouponStatus status, PageRequest request);
-
-  /** Returns one page of the issued coupons of a campaign, used or not, ordered by issue time. */
-  default Page<IssuedCoupon> holders(CouponId couponId, PageRequest request) {
-    throw new UnsupportedOperationException("this Coupons implementation does not support holders");
-  }
+  Outcome<Coupon> stop(CouponId id);
 }

@@ -26,6 +26,14 @@ public record DelayedEvents(
     Instant createdAt,
     @Nullable EventType type) {
   /**
+   * Returns whether the events are dead letters, which are not retried until {@link Events#retry}
+   * is called.
+   */
+  public boolean isSetAside() {
+    return retryAt == null;
+  }
+
+  /**
    * Creates a failed delivery without an event type.
    *
    * @deprecated Use the canonical constructor, which also takes {@code type}.
@@ -39,13 +47,5 @@ public record DelayedEvents(
       @Nullable Instant retryAt,
       Instant createdAt) {
     this(subjectId, eventId, failures, reason, retryAt, createdAt, null);
-  }
-
-  /**
-   * Returns whether the events are dead letters, which are not retried until {@link Events#retry}
-   * is called.
-   */
-  public boolean isSetAside() {
-    return retryAt == null;
   }
 }

@@ -22,27 +22,6 @@ import java.util.Optional;
  */
 public interface Events {
   /**
-   * Delivers pending events, and returns when no more can be delivered now or after 10,000 events.
-   *
-   * @return the number of delivered events
-   * @throws UnsupportedOperationException if the calling thread has a transaction open
-   * @deprecated Set {@code eventDelivery} on the engine's builder, and call {@code
-   *     engine.maintenance().runOnce()}.
-   */
-  @Deprecated
-  int deliver(Delivery delivery);
-
-  /**
-   * Starts a relay, which delivers all events, including those of other processes, until it is
-   * closed.
-   *
-   * @deprecated Set {@code eventDelivery} on the engine's builder, and call {@code
-   *     engine.maintenance().start()}.
-   */
-  @Deprecated
-  EventRelay relay(Delivery delivery);
-
-  /**
    * Returns the number of undelivered events, including failed deliveries, and the creation time of
    * the oldest event. Use it to monitor the backlog.
    */
@@ -68,4 +47,25 @@ public interface Events {
    * @return the number of subjects, such as orders, whose events are retried
    */
   int retryAll();
+
+  /**
+   * Delivers pending events, and returns when no more can be delivered now or after 10,000 events.
+   *
+   * @return the number of delivered events
+   * @throws UnsupportedOperationException if the calling thread has a transaction open
+   * @deprecated Set {@code eventDelivery} on the engine's builder, and call {@code
+   *     engine.maintenance().runOnce()}.
+   */
+  @Deprecated
+  int deliver(Delivery delivery);
+
+  /**
+   * Starts a relay, which delivers all events, including those of other processes, until it is
+   * closed.
+   *
+   * @deprecated Set {@code eventDelivery} on the engine's builder, and call {@code
+   *     engine.maintenance().start()}.
+   */
+  @Deprecated
+  EventRelay relay(Delivery delivery);
 }

@@ -28,6 +28,11 @@ public record OrderingEvent(
     long version,
     Instant createdAt,
     @Nullable EventSubtype subtype) {
+  /** Returns the id of the order that changed, or null if the event is not about an order. */
+  public @Nullable OrderId orderId() {
+    return version == 0 ? null : OrderId.of(subjectId);
+  }
+
   /**
    * Creates an event without a subtype.
    *
@@ -43,10 +48,5 @@ public record OrderingEvent(
       long version,
       Instant createdAt) {
     this(id, type, subjectId, userId, amount, version, createdAt, null);
-  }
-
-  /** Returns the id of the order that changed, or null if the event is not about an order. */
-  public @Nullable OrderId orderId() {
-    return version == 0 ? null : OrderId.of(subjectId);
   }
 }

@@ -175,12 +175,6 @@ public final class EngineCatalog implements Catalog {
     return gateway.run(priceCommand(id, price, null));
   }
 
-  @Deprecated
-  @Override
-  public Outcome<ProductOption> changePrice(ProductOptionId id, Money price, String key) {
-    return gateway.run(priceCommand(id, price, null), Require.key(key));
-  }
-
   @Override
   public Outcome<ProductOption> compareAndSetPrice(
       ProductOptionId id, Money expected, Money price) {
@@ -211,18 +205,6 @@ public final class EngineCatalog implements Catalog {
       throw new InvalidArgumentException("units", units, "must not be 0");
     }
     return new AdjustStock(id, units, false, null, reason);
-  }
-
-  @Deprecated
-  @Override
-  public Outcome<ProductOption> setStock(ProductOptionId id, long units) {
-    return gateway.run(setStockCommand(id, units, null));
-  }
-
-  @Deprecated
-  @Override
-  public Outcome<ProductOption> setStock(ProductOptionId id, long units, String key) {
-    return gateway.run(setStockCommand(id, units, null), Require.key(key));
   }
 
   @Override
@@ -260,12 +242,6 @@ public final class EngineCatalog implements Catalog {
   @Override
   public Outcome<ProductOption> setForSale(ProductOptionId id, boolean forSale) {
     return gateway.run(new SetForSale(Require.present("id", id), forSale));
-  }
-
-  @Deprecated
-  @Override
-  public Outcome<ProductOption> setForSale(ProductOptionId id, boolean forSale, String key) {
-    return gateway.run(new SetForSale(Require.present("id", id), forSale), Require.key(key));
   }
 
   @Override
@@ -355,5 +331,29 @@ public final class EngineCatalog implements Catalog {
           "best sellers are disabled: build the engine with bestSellers(true)");
     }
     return bestSellers;
+  }
+
+  @Deprecated
+  @Override
+  public Outcome<ProductOption> changePrice(ProductOptionId id, Money price, String key) {
+    return gateway.run(priceCommand(id, price, null), Require.key(key));
+  }
+
+  @Deprecated
+  @Override
+  public Outcome<ProductOption> setStock(ProductOptionId id, long units) {
+    return gateway.run(setStockCommand(id, units, null));
+  }
+
+  @Deprecated
+  @Override
+  public Outcome<ProductOption> setStock(ProductOptionId id, long units, String key) {
+    return gateway.run(setStockCommand(id, units, null), Require.key(key));
+  }
+
+  @Deprecated
+  @Override
+  public Outcome<ProductOption> setForSale(ProductOptionId id, boolean forSale, String key) {
+    return gateway.run(new SetForSale(Require.present("id", id), forSale), Require.key(key));
   }
 }

@@ -44,23 +44,11 @@ public final class EngineEvents implements Events {
     this.outbox = outbox;
   }
 
-  @Deprecated
-  @Override
-  public int deliver(Delivery delivery) {
-    return deliverOnce(delivery);
-  }
-
   /** Delivers the waiting events, and returns how many were delivered. */
   public int deliverOnce(Delivery delivery) {
     Require.present("delivery", delivery);
     return gateway.outsideTransaction(
         DELIVERY, () -> new OutboxRelay(outbox, delivery).deliverOnce());
-  }
-
-  @Deprecated
-  @Override
-  public EventRelay relay(Delivery delivery) {
-    return startRelay(delivery)::close;
   }
 
   /** Starts a relay, and registers it to be closed by {@link #close}. */
@@ -169,5 +157,17 @@ public final class EngineEvents implements Events {
       open = List.copyOf(relays);
     }
     open.forEach(relay -> relay.close(timeout));
+  }
+
+  @Deprecated
+  @Override
+  public int deliver(Delivery delivery) {
+    return deliverOnce(delivery);
+  }
+
+  @Deprecated
+  @Override
+  public EventRelay relay(Delivery delivery) {
+    return startRelay(delivery)::close;
   }
 }

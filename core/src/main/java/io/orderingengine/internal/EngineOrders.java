@@ -180,26 +180,6 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     return new PlaceOrder(checkout, terms, calls.tracking());
   }
 
-  @Deprecated
-  @Override
-  public Outcome<Order> confirmPayment(OrderId orderId, String reference) {
-    return confirmations.apply(calls).confirm(orderId, reference, null);
-  }
-
-  @Deprecated
-  @Override
-  public Outcome<Order> confirmPayment(OrderId orderId, String reference, Money amount) {
-    return confirmations
-        .apply(calls)
-        .confirm(orderId, reference, Require.present("amount", amount));
-  }
-
-  @Deprecated
-  @Override
-  public Outcome<Order> reportPayment(OrderId orderId, String reference, Money amount) {
-    return confirmations.apply(calls).report(orderId, reference, amount);
-  }
-
   @Override
   public Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items) {
     return calls.run(orderId, OrderOperation.grantRefund(refundOf(items)));
@@ -268,12 +248,6 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     return NewRefund.empty().items(items);
   }
 
-  @Deprecated
-  @Override
-  public Outcome<Order> cancelUnpaid(OrderId orderId) {
-    return calls.run(orderId, OrderOperation.cancelUnpaid());
-  }
-
   @Override
   public Outcome<Order> returnUnpaid(OrderId orderId) {
     return calls.run(orderId, OrderOperation.returnUnpaid(OrderHistories::paidBy));
@@ -331,14 +305,6 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     return calls.run(orderId, OrderOperation.returnCoupon());
   }
 
-  @Deprecated
-  @Override
-  public int expireUnpaid(int max) {
-    Require.within(1, MAX_EXPIRED, "max", max);
-    calls.options().requireUnconditional("expireUnpaid");
-    return expiry.closeAndExpire(max);
-  }
-
   public OrderExpiry expiry() {
     return expiry;
   }
@@ -378,13 +344,6 @@ public final class EngineOrders extends AbstractOrders implements Orders {
             Optional.ofNullable(queries.find(Table.OUTSIDE_PAYMENTS.key(reference)))
                 .filter(payment -> !payment.isRefused())
                 .map(OutsidePaymentRow::orderId));
-  }
-
-  @Deprecated
-  @Override
-  public Page<Order> page(OrderStatus status, PageRequest request) {
-    Require.present("status", status);
-    return calls.page(request, (queries, keyset) -> queries.orders(status, keyset));
   }
 
   @Override
@@ -447,5 +406,46 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   @Override
   public UserOrders forUser(UserId userId) {
     return new EngineUserOrders(calls, Require.present("userId", userId));
+  }
+
+  @Deprecated
+  @Override
+  public Outcome<Order> confirmPayment(OrderId orderId, String reference) {
+    return confirmations.apply(calls).confirm(orderId, reference, null);
+  }
+
+  @Deprecated
+  @Override
+  public Outcome<Order> confirmPayment(OrderId orderId, String reference, Money amount) {
+    return confirmations
+        .apply(calls)
+        .confirm(orderId, reference, Require.present("amount", amount));
+  }
+
+  @Deprecated
+  @Override
+  public Outcome<Order> reportPayment(OrderId orderId, String reference, Money amount) {
+    return confirmations.apply(calls).report(orderId, reference, amount);
+  }
+
+  @Deprecated
+  @Override
+  public Outcome<Order> cancelUnpaid(OrderId orderId) {
+    return calls.run(orderId, OrderOperation.cancelUnpaid());
+  }
+
+  @Deprecated
+  @Override
+  public int expireUnpaid(int max) {
+    Require.within(1, MAX_EXPIRED, "max", max);
+    calls.options().requireUnconditional("expireUnpaid");
+    return expiry.closeAndExpire(max);
+  }
+
+  @Deprecated
+  @Override
+  public Page<Order> page(OrderStatus status, PageRequest request) {
+    Require.present("status", status);
+    return calls.page(request, (queries, keyset) -> queries.orders(status, keyset));
   }
 }

@@ -110,15 +110,6 @@ public final class EnginePayments implements Payments {
         row -> LedgerConverter.pendingRefund(row, gateway.now()));
   }
 
-  @Deprecated
-  @Override
-  public int sendRefunds(RefundHandler handler, int max) {
-    Require.present("handler", handler);
-    Require.within(1, MAX_ATTEMPTS, "max", max);
-    calls.options().requireUnconditional("sendRefunds");
-    return send(handler, max, () -> false, () -> {}, failure -> {});
-  }
-
   /**
    * Sends pending refunds, and returns the number of attempts.
    *
@@ -229,5 +220,14 @@ public final class EnginePayments implements Payments {
                 .stream()
                 .findAny()
                 .map(OpenPaymentRow::orderId));
+  }
+
+  @Deprecated
+  @Override
+  public int sendRefunds(RefundHandler handler, int max) {
+    Require.present("handler", handler);
+    Require.within(1, MAX_ATTEMPTS, "max", max);
+    calls.options().requireUnconditional("sendRefunds");
+    return send(handler, max, () -> false, () -> {}, failure -> {});
   }
 }

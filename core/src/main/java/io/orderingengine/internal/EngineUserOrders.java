@@ -53,12 +53,6 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
     return calls.findByKey(used);
   }
 
-  @Deprecated
-  @Override
-  public Page<Order> page(PageRequest request) {
-    return calls.page(request, (queries, keyset) -> queries.orders(userId.value(), keyset));
-  }
-
   @Override
   public Page<Order> page(OrderQuery query, PageRequest request) {
     UserId named = Require.present("query", query).userId();
@@ -94,5 +88,11 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
       found.computeIfAbsent(OrderId.of(order.id()), id -> order.successor());
     }
     return Map.copyOf(found);
+  }
+
+  @Deprecated
+  @Override
+  public Page<Order> page(PageRequest request) {
+    return calls.page(request, (queries, keyset) -> queries.orders(userId.value(), keyset));
   }
 }

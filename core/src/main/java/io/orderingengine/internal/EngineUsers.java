@@ -72,12 +72,6 @@ public final class EngineUsers implements Users {
     return gateway.findByExternalId(Table.USERS, externalId, RowConverter::user);
   }
 
-  @Deprecated
-  @Override
-  public List<User> search(String text) {
-    return search(text, MAX_FOUND);
-  }
-
   @Override
   public List<User> search(String text, int limit) {
     Require.text("text", text, Require.TEXT);
@@ -88,5 +82,11 @@ public final class EngineUsers implements Users {
     return gateway.read(queries -> queries.users(text, limit)).stream()
         .map(RowConverter::user)
         .toList();
+  }
+
+  @Deprecated
+  @Override
+  public List<User> search(String text) {
+    return search(text, MAX_FOUND);
   }
 }

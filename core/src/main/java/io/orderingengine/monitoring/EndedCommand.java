@@ -32,6 +32,17 @@ public record EndedCommand(
     @Nullable UserId userId,
     @Nullable OrderId orderId) {
   /**
+   * Returns the result as a single word: {@code ACCEPTED}, the rejection's code, or the exception's
+   * simple class name.
+   */
+  public String result() {
+    if (failure != null) {
+      return failure.getClass().getSimpleName();
+    }
+    return rejection == null ? "ACCEPTED" : rejection.code();
+  }
+
+  /**
    * Creates an instance without a user id or an order id.
    *
    * @deprecated Use the canonical constructor, which also takes {@code userId} and {@code orderId}.
@@ -45,16 +56,5 @@ public record EndedCommand(
       Duration waited,
       int attempts) {
     this(kind, rejection, failure, time, waited, attempts, null, null);
-  }
-
-  /**
-   * Returns the result as a single word: {@code ACCEPTED}, the rejection's code, or the exception's
-   * simple class name.
-   */
-  public String result() {
-    if (failure != null) {
-      return failure.getClass().getSimpleName();
-    }
-    return rejection == null ? "ACCEPTED" : rejection.code();
   }
 }

@@ -32,16 +32,6 @@ public record NewShipment(
     }
   }
 
-  /**
-   * Creates a shipment that has not left yet.
-   *
-   * @deprecated Use {@link #of} or {@link #ofRest}.
-   */
-  @Deprecated
-  public NewShipment(List<ShipmentItem> items, @Nullable String reference) {
-    this(items, reference, false);
-  }
-
   /** Returns a shipment of some units of one option. */
   public static NewShipment of(ProductOptionId optionId, long quantity) {
     return new NewShipment(List.of(new ShipmentItem(optionId, quantity)), null, false);
@@ -71,5 +61,15 @@ public record NewShipment(
    */
   public NewShipment alreadyLeft() {
     return new NewShipment(items, reference, true);
+  }
+
+  /**
+   * Creates a shipment that has not left yet.
+   *
+   * @deprecated Use {@link #of} or {@link #ofRest}.
+   */
+  @Deprecated
+  public NewShipment(List<ShipmentItem> items, @Nullable String reference) {
+    this(items, reference, false);
   }
 }

@@ -18,25 +18,6 @@ public record NotPayable(OrderId orderId, OrderStatus status, Money toReturn) im
     this(orderId, status, Money.ZERO);
   }
 
-  /**
-   * Returns the amount of the provider payment that {@link Orders#confirmPayment} rejected. The
-   * amount is zero if the shop tracks refunds and the engine was built without calling {@code
-   * repayments(...)}.
-   *
-   * <p>An engine built with {@code repayments(true)} returns the amount but also tracks the refund,
-   * so do not send it yourself. Without tracking, the application must refund the amount.
-   * Confirming the payment again returns the same rejection, so send the refund with an idempotency
-   * key derived from the payment's reference.
-   *
-   * @deprecated Use {@code engine.payments().record(...)}, which also accepts late and duplicate
-   *     payments.
-   */
-  @Deprecated
-  @Override
-  public Money toReturn() {
-    return toReturn;
-  }
-
   @Override
   public String code() {
     return "NOT_PAYABLE";
@@ -56,5 +37,24 @@ public record NotPayable(OrderId orderId, OrderStatus status, Money toReturn) im
     return toReturn.isPositive()
         ? reason + " The " + toReturn + " that was paid must go back to the payer."
         : reason;
+  }
+
+  /**
+   * Returns the amount of the provider payment that {@link Orders#confirmPayment} rejected. The
+   * amount is zero if the shop tracks refunds and the engine was built without calling {@code
+   * repayments(...)}.
+   *
+   * <p>An engine built with {@code repayments(true)} returns the amount but also tracks the refund,
+   * so do not send it yourself. Without tracking, the application must refund the amount.
+   * Confirming the payment again returns the same rejection, so send the refund with an idempotency
+   * key derived from the payment's reference.
+   *
+   * @deprecated Use {@code engine.payments().record(...)}, which also accepts late and duplicate
+   *     payments.
+   */
+  @Deprecated
+  @Override
+  public Money toReturn() {
+    return toReturn;
   }
 }

@@ -42,16 +42,6 @@ public record ReturnedItem(
     this(optionId, quantity, restocked, kept, null);
   }
 
-  /**
-   * Creates a returned item that is refunded in full.
-   *
-   * @deprecated Use {@link #toStock} or {@link #discarded}.
-   */
-  @Deprecated
-  public ReturnedItem(ProductOptionId optionId, long quantity, boolean restocked) {
-    this(optionId, quantity, restocked, Money.ZERO);
-  }
-
   /** Creates a returned item whose units are restocked. */
   public static ReturnedItem toStock(ProductOptionId optionId, long quantity) {
     return new ReturnedItem(optionId, quantity, true);
@@ -87,5 +77,15 @@ public record ReturnedItem(
    */
   public ReturnedItem neverShipped() {
     return new ReturnedItem(optionId, quantity, restocked, kept, Origin.NEVER_SHIPPED);
+  }
+
+  /**
+   * Creates a returned item that is refunded in full.
+   *
+   * @deprecated Use {@link #toStock} or {@link #discarded}.
+   */
+  @Deprecated
+  public ReturnedItem(ProductOptionId optionId, long quantity, boolean restocked) {
+    this(optionId, quantity, restocked, Money.ZERO);
   }
 }

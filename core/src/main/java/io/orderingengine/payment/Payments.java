@@ -42,21 +42,7 @@ import java.util.function.Function;
  * the balance.
  */
 public interface Payments {
-  /**
-   * Returns whether the engine stores the provider refunds that become owed as pending refunds.
-   * This is false only if the engine was built with {@code repayments(false)}, or if all of the
-   * following apply: the shop's provider payments come from deprecated calls or from an import, no
-   * engine has had a {@link RefundHandler}, and none was built with {@code repayments(true)}. The
-   * application must then send each refund itself.
-   */
-  default boolean tracksRefunds() {
-    try {
-      var unused = pendingRefunds(PageRequest.oldestFirst(1));
-      return true;
-    } catch (IllegalStateException untracked) {
-      return false;
-    }
-  }
+  // Payment events
 
   /**
    * Records a payment event. A placed order becomes paid when its payments cover the amount due. An
@@ -67,6 +53,17 @@ public interface Payments {
    * PaymentOfAnotherOrder}, {@link ConflictingPaymentEvent}, {@link AmountOutOfRange}.
    */
   Outcome<Order> record(OrderId orderId, PaymentEvent event);
+
+  /**
+   * Returns an order's payment events, oldest first. Each payment has one {@code RECEIVED} event,
+   * with the largest recorded total. A chargeback that was recorded through the deprecated {@code
+   * Repayments} API appears as a refund.
+   *
+   * <p>Store credit is omitted.
+   */
+  List<RecordedPaymentEvent> history(OrderId orderId);
+
+  // Open payments
 
   /**
    * Records that a provider payment has begun. Call this method after you have created the payment,
@@ -105,37 +102,22 @@ public interface Payments {
   }
 
   /**
-   * Returns an order's payment events, oldest first. Each payment has one {@code RECEIVED} event,
-   * with the largest recorded total. A chargeback that was recorded through the deprecated {@code
-   * Repayments} API appears as a refund.
+   * Returns the order for which a payment was {@linkplain #open opened}, also after the payment was
+   * closed. Unlike {@code orders().findByPaymentReference}, this needs no recorded event.
    *
-   * <p>Store credit is omitted.
+   * @param paymentId the provider's id of the payment, 1 to 255 characters
    */
-  List<RecordedPaymentEvent> history(OrderId orderId);
+  default Optional<Order> findByOpenedPayment(String paymentId) {
+    return Optional.empty();
+  }
+
+  // Pending refunds
 
   /** Returns an order's pending refunds, oldest first. */
   List<PendingRefund> pendingRefunds(OrderId orderId);
 
   /** Returns one page of the pending refunds of all orders, ordered by creation time. */
   Page<PendingRefund> pendingRefunds(PageRequest request);
-
-  /**
-   * Sends pending refunds through the handler, on the calling thread. Call this method every
-   * minute, from any number of processes; each order has at most one attempt in flight. If the
-   * handler throws an exception, the engine stores the error with the refund, and a later call
-   * retries if {@linkplain RefundHandler that is safe}. By default, it is not safe after a timeout.
-   * The delay doubles after each attempt. After at most ten attempts, the refund {@linkplain
-   * PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
-   *
-   * @param max the maximum number of attempts, 1 to 1,000
-   * @return the number of attempts, successful or not; call again if it equals {@code max}
-   * @throws UnsupportedOperationException if the calling thread has a transaction open
-   * @deprecated Set {@code refundHandler} on the engine's builder, and use {@code
-   *     engine.maintenance()}.
-   */
-  @Deprecated
-  @CanIgnoreReturnValue
-  int sendRefunds(RefundHandler handler, int max);
 
   /**
    * Schedules another attempt to send a pending refund. Maintenance makes the attempt as soon as
@@ -194,6 +176,24 @@ public interface Payments {
   default Outcome<Order> confirmRefundNotMade(long refundId) {
     throw new UnsupportedOperationException("these payments have no store credit");
   }
+
+  /**
+   * Returns whether the engine stores the provider refunds that become owed as pending refunds.
+   * This is false only if the engine was built with {@code repayments(false)}, or if all of the
+   * following apply: the shop's provider payments come from deprecated calls or from an import, no
+   * engine has had a {@link RefundHandler}, and none was built with {@code repayments(true)}. The
+   * application must then send each refund itself.
+   */
+  default boolean tracksRefunds() {
+    try {
+      var unused = pendingRefunds(PageRequest.oldestFirst(1));
+      return true;
+    } catch (IllegalStateException untracked) {
+      return false;
+    }
+  }
+
+  // Amounts due
 
   /**
    * Takes an order's whole {@linkplain Order#toPay amount due} from the customer's balance. Unlike
@@ -261,6 +261,16 @@ public interface Payments {
     throw new UnsupportedOperationException("these payments cannot be written off");
   }
 
+  // Views that modify the commands
+
+  /**
+   * Returns a view that records {@code reason} with each change; see {@link
+   * io.orderingengine.order.Orders#withReason}.
+   *
+   * @param reason 1 to 255 characters
+   */
+  Payments withReason(String reason);
+
   /**
    * Returns a view whose commands change an order only if the order has the given version; see
    * {@link io.orderingengine.order.Orders#ifVersion}. Use this optimistic check for operator
@@ -280,21 +290,23 @@ public interface Payments {
     return calls.apply(dryRun());
   }
 
-  /**
-   * Returns a view that records {@code reason} with each change; see {@link
-   * io.orderingengine.order.Orders#withReason}.
-   *
-   * @param reason 1 to 255 characters
-   */
-  Payments withReason(String reason);
+  // Deprecated
 
   /**
-   * Returns the order for which a payment was {@linkplain #open opened}, also after the payment was
-   * closed. Unlike {@code orders().findByPaymentReference}, this needs no recorded event.
+   * Sends pending refunds through the handler, on the calling thread. Call this method every
+   * minute, from any number of processes; each order has at most one attempt in flight. If the
+   * handler throws an exception, the engine stores the error with the refund, and a later call
+   * retries if {@linkplain RefundHandler that is safe}. By default, it is not safe after a timeout.
+   * The delay doubles after each attempt. After at most ten attempts, the refund {@linkplain
+   * PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
    *
-   * @param paymentId the provider's id of the payment, 1 to 255 characters
+   * @param max the maximum number of attempts, 1 to 1,000
+   * @return the number of attempts, successful or not; call again if it equals {@code max}
+   * @throws UnsupportedOperationException if the calling thread has a transaction open
+   * @deprecated Set {@code refundHandler} on the engine's builder, and use {@code
+   *     engine.maintenance()}.
    */
-  default Optional<Order> findByOpenedPayment(String paymentId) {
-    return Optional.empty();
-  }
+  @Deprecated
+  @CanIgnoreReturnValue
+  int sendRefunds(RefundHandler handler, int max);
 }

@@ -43,14 +43,6 @@ public @interface Column {
    */
   boolean isErasable() default false;
 
-  /**
-   * Has no effect.
-   *
-   * @deprecated Use {@link Kind#TIME} alone. A time never makes an update fail.
-   */
-  @Deprecated
-  boolean isSequential() default false;
-
   /** The kinds of columns. */
   enum Kind {
     /**
@@ -80,4 +72,12 @@ public @interface Column {
      */
     TIME
   }
+
+  /**
+   * Has no effect.
+   *
+   * @deprecated Use {@link Kind#TIME} alone. A time never makes an update fail.
+   */
+  @Deprecated
+  boolean isSequential() default false;
 }

@@ -32,23 +32,6 @@ public record EventDelayRow(
   private static final int CAUSE_PREFIX_LENGTH = 200;
 
   /**
-   * Creates a row that counts as being delivered if {@code reason} is null.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code isBeingTried}.
-   */
-  @Deprecated
-  public EventDelayRow(
-      long id,
-      long subjectId,
-      long eventId,
-      long failures,
-      @Nullable String reason,
-      @Nullable Instant retryAt,
-      Instant createdAt) {
-    this(id, subjectId, eventId, failures, reason, retryAt, createdAt, reason == null);
-  }
-
-  /**
    * Returns a copy that marks the event as being delivered, with a lease that ends at {@code end}.
    */
   public EventDelayRow leasedUntil(Instant end) {
@@ -67,12 +50,6 @@ public record EventDelayRow(
     return start.replaceAll("\\w*\\d\\w*", "#");
   }
 
-  /** Returns {@link #reason}. */
-  @Deprecated
-  public @Nullable String lastReason() {
-    return reason;
-  }
-
   /**
    * Returns a copy that records another failed attempt. If {@code next} is null, the events become
    * dead letters.
@@ -84,5 +61,28 @@ public record EventDelayRow(
   /** Returns a copy with the failure count reset and a retry at {@code next}. */
   public EventDelayRow afresh(Instant next) {
     return new EventDelayRow(id, subjectId, eventId, 0, reason, next, createdAt, false);
+  }
+
+  /**
+   * Creates a row that counts as being delivered if {@code reason} is null.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code isBeingTried}.
+   */
+  @Deprecated
+  public EventDelayRow(
+      long id,
+      long subjectId,
+      long eventId,
+      long failures,
+      @Nullable String reason,
+      @Nullable Instant retryAt,
+      Instant createdAt) {
+    this(id, subjectId, eventId, failures, reason, retryAt, createdAt, reason == null);
+  }
+
+  /** Returns {@link #reason}. */
+  @Deprecated
+  public @Nullable String lastReason() {
+    return reason;
   }
 }

@@ -34,6 +34,35 @@ public record EventRow(
    */
   public static final int BUCKETS = 13;
 
+  /** Creates an event and derives its bucket from {@code subjectId}. */
+  public static EventRow about(
+      long id,
+      EventType type,
+      long subjectId,
+      long userId,
+      long amount,
+      long version,
+      Instant createdAt) {
+    return new EventRow(
+        id, subjectId % BUCKETS, type, subjectId, userId, amount, version, createdAt, null);
+  }
+
+  /** Returns this event with the given subtype, which may be null. */
+  public EventRow withSubtype(@Nullable EventSubtype next) {
+    return next == subtype
+        ? this
+        : new EventRow(id, bucket, type, subjectId, userId, amount, version, createdAt, next);
+  }
+
+  /**
+   * Returns the number of the {@link EventBucketRow} that a process leases to deliver this event.
+   * The number equals {@link #bucket}, except for events that earlier versions wrote with a
+   * negative bucket.
+   */
+  public long leasedBucket() {
+    return Math.floorMod(bucket, (long) BUCKETS);
+  }
+
   /**
    * Creates an event without a subtype.
    *
@@ -50,19 +79,6 @@ public record EventRow(
       long version,
       Instant createdAt) {
     this(id, bucket, type, subjectId, userId, amount, version, createdAt, null);
-  }
-
-  /** Creates an event and derives its bucket from {@code subjectId}. */
-  public static EventRow about(
-      long id,
-      EventType type,
-      long subjectId,
-      long userId,
-      long amount,
-      long version,
-      Instant createdAt) {
-    return new EventRow(
-        id, subjectId % BUCKETS, type, subjectId, userId, amount, version, createdAt, null);
   }
 
   /**
@@ -84,21 +100,5 @@ public record EventRow(
     boolean isEarly = type.compareTo(EventType.ORDER_EXPIRED) <= 0;
     long bucket = subjectId % BUCKETS - (isEarly ? 0 : BUCKETS);
     return new EventRow(id, bucket, type, subjectId, userId, amount, version, createdAt, null);
-  }
-
-  /** Returns this event with the given subtype, which may be null. */
-  public EventRow withSubtype(@Nullable EventSubtype next) {
-    return next == subtype
-        ? this
-        : new EventRow(id, bucket, type, subjectId, userId, amount, version, createdAt, next);
-  }
-
-  /**
-   * Returns the number of the {@link EventBucketRow} that a process leases to deliver this event.
-   * The number equals {@link #bucket}, except for events that earlier versions wrote with a
-   * negative bucket.
-   */
-  public long leasedBucket() {
-    return Math.floorMod(bucket, (long) BUCKETS);
   }
 }

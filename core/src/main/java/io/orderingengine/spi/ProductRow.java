@@ -15,16 +15,6 @@ public record ProductRow(
     Instant createdAt,
     @Column(TIME) Instant modifiedAt)
     implements Row {
-  /**
-   * Returns a copy with the given name.
-   *
-   * @deprecated Use {@link #renamed(String, String, Instant)}.
-   */
-  @Deprecated
-  public ProductRow renamed(String next, Instant at) {
-    return renamed(brand, next, at);
-  }
-
   /** Returns a copy with the given brand and name. */
   public ProductRow renamed(String brand, String name, Instant at) {
     return new ProductRow(id, brand, name, externalId, createdAt, Table.later(modifiedAt, at));
@@ -37,5 +27,15 @@ public record ProductRow(
   public String itemName(String optionValue) {
     String whole = brand.isEmpty() ? name : brand + " " + name;
     return optionValue.isEmpty() ? whole : whole + ", " + optionValue;
+  }
+
+  /**
+   * Returns a copy with the given name.
+   *
+   * @deprecated Use {@link #renamed(String, String, Instant)}.
+   */
+  @Deprecated
+  public ProductRow renamed(String next, Instant at) {
+    return renamed(brand, next, at);
   }
 }

@@ -24,23 +24,7 @@ import org.jspecify.annotations.Nullable;
  * data sets. {@link #dueRepayments} and {@link #repayments(String)} throw unless overridden.
  */
 public interface StoreQueries {
-  /**
-   * Returns whether this store has a table. Does not query the database. Return {@code ABSENT} for
-   * any table that the store does not know, also one outside {@link Table#ALL}. The default
-   * implementation returns {@link TablePresence#UNKNOWN}.
-   */
-  default TablePresence presenceOf(Table<?> table) {
-    return TablePresence.UNKNOWN;
-  }
-
-  /**
-   * Returns whether an {@linkplain TablePresence#ABSENT absent} table may have rows that this
-   * process has no right to read. The tax queries then throw instead of reporting no tax. Does not
-   * query the database. The default implementation returns false.
-   */
-  default boolean isDenied(Table<?> table) {
-    return false;
-  }
+  // Rows of any table
 
   /** Returns the row with this id. */
   <R extends Row> @Nullable R find(Table<R> table, long id);
@@ -78,45 +62,11 @@ public interface StoreQueries {
     return found;
   }
 
-  /** Returns a product with its options. */
-  @Nullable ProductRows product(long id);
-
-  /** Returns an order with its items and its payment. */
-  @Nullable OrderRows order(long id);
-
   /**
-   * Returns the orders with these ids, in any order, omitting missing orders. The default
-   * implementation runs one query per id; override it if each query costs a round trip.
+   * Returns up to {@code limit} rows with ids greater than {@code afterId}, in ascending id order.
+   * Repeated calls scan a whole table.
    */
-  default List<OrderRows> orders(RowIds ids) {
-    return LongStream.of(ids.toArray())
-        .boxed()
-        .flatMap(id -> Stream.ofNullable(order(id)))
-        .toList();
-  }
-
-  /**
-   * Returns orders together with the rows of these tables that have their {@code order_id}.
-   * Override this method to read them in one round trip. Without a snapshot, read the orders first,
-   * and compare their rows again last.
-   *
-   * <p>The engine asks only for tables that the store {@linkplain #presenceOf declares}. It reads
-   * each table that the result omits with that table's own query, and only for the orders that may
-   * have rows in it. The default implementation omits all tables, so that an older store scans none
-   * needlessly.
-   */
-  default OrderSnapshot orderSnapshot(RowIds ids, List<Table<? extends Row>> tables) {
-    return new OrderSnapshot(orders(ids), Map.of(), RowIds.none());
-  }
-
-  /**
-   * Returns the users whose name or email address contains {@code text}, newest first. Texts are
-   * compared after {@link SearchText#foldName}. The default implementation scans all users in
-   * {@linkplain #chunk chunks}.
-   */
-  default List<UserRow> users(String text, int limit) {
-    return new UserSearch(text, limit).in(this);
-  }
+  <R extends Row> List<R> chunk(Table<R> table, long afterId, int limit);
 
   /**
    * Returns the users, coupons, products, options or orders whose external id equals {@code text}
@@ -130,23 +80,27 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns the ids of the orders with a {@code shipment_item} whose reference equals {@code text}
-   * after {@link SearchText#foldReference}. All but the {@code limit} highest ids may be omitted.
-   * An implementation may read several snapshots. The default implementation scans that table.
+   * Returns whether this store has a table. Does not query the database. Return {@code ABSENT} for
+   * any table that the store does not know, also one outside {@link Table#ALL}. The default
+   * implementation returns {@link TablePresence#UNKNOWN}.
    */
-  default RowIds ordersByShipmentReference(String text, int limit) {
-    Table<ShipmentItemRow> table = Table.SHIPMENT_ITEMS;
-    var scans = new TableScans(this);
-    return RowIds.of(
-        OptionalTables.read(
-            table,
-            this,
-            () ->
-                scans
-                    .withText(table, ShipmentItemRow::reference, SearchText::foldReference, text)
-                    .toList()),
-        ShipmentItemRow::orderId);
+  default TablePresence presenceOf(Table<?> table) {
+    return TablePresence.UNKNOWN;
   }
+
+  /**
+   * Returns whether an {@linkplain TablePresence#ABSENT absent} table may have rows that this
+   * process has no right to read. The tax queries then throw instead of reporting no tax. Does not
+   * query the database. The default implementation returns false.
+   */
+  default boolean isDenied(Table<?> table) {
+    return false;
+  }
+
+  // Products and stock
+
+  /** Returns a product with its options. */
+  @Nullable ProductRows product(long id);
 
   /** Returns a page of products with their options. */
   List<ProductRows> products(Keyset keyset);
@@ -172,6 +126,117 @@ public interface StoreQueries {
   default @Nullable ProductSearchRows searchProductsByHighestPrice(ProductQuery query) {
     return null;
   }
+
+  /**
+   * Returns an option with its reserved units, which exclude the units of partial shipments, as in
+   * {@link OrderRows#reserved}. The default implementation loads all orders in one query. It throws
+   * {@link StoreConflictException} if the option changes during the read.
+   *
+   * @throws StoreConflictException if the engine should retry the query
+   */
+  default @Nullable StockRows stock(long optionId) {
+    ProductOptionRow option = find(Table.PRODUCT_OPTIONS, optionId);
+    long reserved = 0;
+    for (OrderRows order : orderChunk(0, Integer.MAX_VALUE)) {
+      for (OrderItemRow item : order.items()) {
+        reserved += item.productDetailId() == optionId ? order.reserved(item) : 0;
+      }
+    }
+    if (option != null && !option.equals(find(Table.PRODUCT_OPTIONS, optionId))) {
+      throw new StoreConflictException("option " + optionId + " changed while it was read");
+    }
+    return option == null ? null : new StockRows(option, reserved);
+  }
+
+  /**
+   * Returns an option with its reserved units and its movements since a time. The default
+   * implementation loads all orders.
+   *
+   * @throws StoreConflictException if the engine should retry the query
+   */
+  default @Nullable StockMovements stockSince(long optionId, Instant since) {
+    StockRows stock = stock(optionId);
+    StockMovements movements = stock == null ? null : StockMovements.scan(this, stock, since);
+    if (!Objects.equals(stock, stock(optionId))) {
+      throw new StoreConflictException("option " + optionId + " changed while it was read");
+    }
+    return movements;
+  }
+
+  /**
+   * Returns a page of an option's stock adjustments. The default implementation loads the whole
+   * table.
+   */
+  default List<StockAdjustmentRow> stockAdjustments(long optionId, Keyset keyset) {
+    return keyset.page(
+        chunk(Table.STOCK_ADJUSTMENTS, 0, Integer.MAX_VALUE).stream()
+            .filter(row -> row.productDetailId() == optionId));
+  }
+
+  /**
+   * Returns a page of the order items for an option. The default implementation loads the whole
+   * table.
+   */
+  default List<OrderItemRow> orderItems(long optionId, Keyset keyset) {
+    return keyset.page(
+        chunk(Table.ORDER_ITEMS, 0, Integer.MAX_VALUE).stream()
+            .filter(row -> row.productDetailId() == optionId));
+  }
+
+  /** Returns the sales rows from {@code from}, inclusive, to {@code before}, exclusive. */
+  List<SalesRow> sales(Instant from, Instant before, int limit);
+
+  // Users and balances
+
+  /**
+   * Returns the users whose name or email address contains {@code text}, newest first. Texts are
+   * compared after {@link SearchText#foldName}. The default implementation scans all users in
+   * {@linkplain #chunk chunks}.
+   */
+  default List<UserRow> users(String text, int limit) {
+    return new UserSearch(text, limit).in(this);
+  }
+
+  /** Returns a page of a user's balance history. */
+  List<BalanceHistoryRow> balanceHistory(long userId, Keyset keyset);
+
+  /**
+   * Returns the entries of a user's balance history that name an order, in any order. Entries from
+   * outside {@code from} and {@code until}, both inclusive, may be omitted. The default
+   * implementation loads the user's whole history.
+   */
+  default List<BalanceHistoryRow> balanceHistory(
+      long userId, long orderId, Instant from, Instant until) {
+    return new TableScans(this)
+        .wholeHistory(userId).stream()
+            .filter(row -> Objects.equals(row.orderId(), orderId))
+            .toList();
+  }
+
+  /**
+   * Returns the balance history entries that name one of these orders, in any order. Entries from
+   * before {@code from}, or after their order's {@code modified_at}, may be omitted. The default
+   * implementation runs one query per order.
+   */
+  default List<BalanceHistoryRow> balanceEntriesOf(
+      List<OrderRow> orders, Function<OrderRow, Instant> from) {
+    return orders.stream()
+        .flatMap(
+            order ->
+                balanceHistory(order.userId(), order.id(), from.apply(order), order.modifiedAt())
+                    .stream())
+        .toList();
+  }
+
+  /**
+   * Returns a page of a user's balance history with the balance where it starts. The default
+   * implementation loads the user's whole history.
+   */
+  default StatementRows statement(long userId, Keyset keyset) {
+    return new TableScans(this).statement(userId, keyset);
+  }
+
+  // Coupons
 
   /** Returns a page of coupons. */
   List<CouponRow> coupons(Keyset keyset);
@@ -231,63 +296,20 @@ public interface StoreQueries {
             .filter(row -> row.couponId() == couponId));
   }
 
-  /** Returns a page of a user's balance history. */
-  List<BalanceHistoryRow> balanceHistory(long userId, Keyset keyset);
+  // Orders
+
+  /** Returns an order with its items and its payment. */
+  @Nullable OrderRows order(long id);
 
   /**
-   * Returns the entries of a user's balance history that name an order, in any order. Entries from
-   * outside {@code from} and {@code until}, both inclusive, may be omitted. The default
-   * implementation loads the user's whole history.
+   * Returns the orders with these ids, in any order, omitting missing orders. The default
+   * implementation runs one query per id; override it if each query costs a round trip.
    */
-  default List<BalanceHistoryRow> balanceHistory(
-      long userId, long orderId, Instant from, Instant until) {
-    return new TableScans(this)
-        .wholeHistory(userId).stream()
-            .filter(row -> Objects.equals(row.orderId(), orderId))
-            .toList();
-  }
-
-  /**
-   * Returns the balance history entries that name one of these orders, in any order. Entries from
-   * before {@code from}, or after their order's {@code modified_at}, may be omitted. The default
-   * implementation runs one query per order.
-   */
-  default List<BalanceHistoryRow> balanceEntriesOf(
-      List<OrderRow> orders, Function<OrderRow, Instant> from) {
-    return orders.stream()
-        .flatMap(
-            order ->
-                balanceHistory(order.userId(), order.id(), from.apply(order), order.modifiedAt())
-                    .stream())
+  default List<OrderRows> orders(RowIds ids) {
+    return LongStream.of(ids.toArray())
+        .boxed()
+        .flatMap(id -> Stream.ofNullable(order(id)))
         .toList();
-  }
-
-  /**
-   * Returns a page of a user's balance history with the balance where it starts. The default
-   * implementation loads the user's whole history.
-   */
-  default StatementRows statement(long userId, Keyset keyset) {
-    return new TableScans(this).statement(userId, keyset);
-  }
-
-  /**
-   * Returns a page of an option's stock adjustments. The default implementation loads the whole
-   * table.
-   */
-  default List<StockAdjustmentRow> stockAdjustments(long optionId, Keyset keyset) {
-    return keyset.page(
-        chunk(Table.STOCK_ADJUSTMENTS, 0, Integer.MAX_VALUE).stream()
-            .filter(row -> row.productDetailId() == optionId));
-  }
-
-  /**
-   * Returns a page of the order items for an option. The default implementation loads the whole
-   * table.
-   */
-  default List<OrderItemRow> orderItems(long optionId, Keyset keyset) {
-    return keyset.page(
-        chunk(Table.ORDER_ITEMS, 0, Integer.MAX_VALUE).stream()
-            .filter(row -> row.productDetailId() == optionId));
   }
 
   /** Returns a page of a user's orders with their items and payments. */
@@ -315,49 +337,52 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns the reasons stored for an order, ordered by id. The default implementation loads the
+   * Returns orders together with the rows of these tables that have their {@code order_id}.
+   * Override this method to read them in one round trip. Without a snapshot, read the orders first,
+   * and compare their rows again last.
+   *
+   * <p>The engine asks only for tables that the store {@linkplain #presenceOf declares}. It reads
+   * each table that the result omits with that table's own query, and only for the orders that may
+   * have rows in it. The default implementation omits all tables, so that an older store scans none
+   * needlessly.
+   */
+  default OrderSnapshot orderSnapshot(RowIds ids, List<Table<? extends Row>> tables) {
+    return new OrderSnapshot(orders(ids), Map.of(), RowIds.none());
+  }
+
+  /**
+   * Returns a {@linkplain #chunk chunk} of orders with their items and payments. Orders without a
+   * payment or without items are omitted.
+   */
+  List<OrderRows> orderChunk(long afterId, int limit);
+
+  /**
+   * Returns the ids of the orders with a {@code shipment_item} whose reference equals {@code text}
+   * after {@link SearchText#foldReference}. All but the {@code limit} highest ids may be omitted.
+   * An implementation may read several snapshots. The default implementation scans that table.
+   */
+  default RowIds ordersByShipmentReference(String text, int limit) {
+    Table<ShipmentItemRow> table = Table.SHIPMENT_ITEMS;
+    var scans = new TableScans(this);
+    return RowIds.of(
+        OptionalTables.read(
+            table,
+            this,
+            () ->
+                scans
+                    .withText(table, ShipmentItemRow::reference, SearchText::foldReference, text)
+                    .toList()),
+        ShipmentItemRow::orderId);
+  }
+
+  // Parts of orders
+
+  /**
+   * Returns a table's rows for several orders, in any order. The default implementation scans the
    * whole table.
    */
-  default List<OrderReasonRow> orderReasons(long orderId) {
-    return chunk(Table.ORDER_REASONS, 0, Integer.MAX_VALUE).stream()
-        .filter(reason -> reason.orderId() == orderId)
-        .toList();
-  }
-
-  /**
-   * Returns an option with its reserved units, which exclude the units of partial shipments, as in
-   * {@link OrderRows#reserved}. The default implementation loads all orders in one query. It throws
-   * {@link StoreConflictException} if the option changes during the read.
-   *
-   * @throws StoreConflictException if the engine should retry the query
-   */
-  default @Nullable StockRows stock(long optionId) {
-    ProductOptionRow option = find(Table.PRODUCT_OPTIONS, optionId);
-    long reserved = 0;
-    for (OrderRows order : orderChunk(0, Integer.MAX_VALUE)) {
-      for (OrderItemRow item : order.items()) {
-        reserved += item.productDetailId() == optionId ? order.reserved(item) : 0;
-      }
-    }
-    if (option != null && !option.equals(find(Table.PRODUCT_OPTIONS, optionId))) {
-      throw new StoreConflictException("option " + optionId + " changed while it was read");
-    }
-    return option == null ? null : new StockRows(option, reserved);
-  }
-
-  /**
-   * Returns an option with its reserved units and its movements since a time. The default
-   * implementation loads all orders.
-   *
-   * @throws StoreConflictException if the engine should retry the query
-   */
-  default @Nullable StockMovements stockSince(long optionId, Instant since) {
-    StockRows stock = stock(optionId);
-    StockMovements movements = stock == null ? null : StockMovements.scan(this, stock, since);
-    if (!Objects.equals(stock, stock(optionId))) {
-      throw new StoreConflictException("option " + optionId + " changed while it was read");
-    }
-    return movements;
+  default <R extends OrderFactRow> List<R> ofOrders(Table<R> table, RowIds orderIds) {
+    return new TableScans(this).ofOrders(table, OrderFactRow::orderId, orderIds);
   }
 
   /**
@@ -370,11 +395,107 @@ public interface StoreQueries {
         .toList();
   }
 
+  /** Returns the refunds of several orders. The default implementation scans the whole table. */
+  default List<RefundRow> refunds(RowIds orderIds) {
+    return new TableScans(this).ofOrders(Table.REFUNDS, RefundRow::orderId, orderIds);
+  }
+
   /**
-   * Returns a {@linkplain #chunk chunk} of orders with their items and payments. Orders without a
-   * payment or without items are omitted.
+   * Returns the {@code order_change} rows of several orders. The default implementation scans the
+   * whole table.
    */
-  List<OrderRows> orderChunk(long afterId, int limit);
+  default List<OrderChangeRow> orderChanges(RowIds orderIds) {
+    return new TableScans(this).ofOrders(Table.ORDER_CHANGES, OrderChangeRow::orderId, orderIds);
+  }
+
+  /**
+   * Returns the reasons stored for an order, ordered by id. The default implementation loads the
+   * whole table.
+   */
+  default List<OrderReasonRow> orderReasons(long orderId) {
+    return chunk(Table.ORDER_REASONS, 0, Integer.MAX_VALUE).stream()
+        .filter(reason -> reason.orderId() == orderId)
+        .toList();
+  }
+
+  /** Returns the write-offs of several orders. The default implementation scans the whole table. */
+  default List<WriteOffRow> writeOffs(RowIds orderIds) {
+    return new TableScans(this).ofOrders(Table.WRITE_OFFS, WriteOffRow::orderId, orderIds);
+  }
+
+  /**
+   * Returns an order's provider payments, ordered by id. The default implementation loads the whole
+   * table.
+   */
+  default List<OutsidePaymentRow> outsidePayments(long orderId) {
+    return chunk(Table.OUTSIDE_PAYMENTS, 0, Integer.MAX_VALUE).stream()
+        .filter(payment -> payment.orderId() == orderId)
+        .toList();
+  }
+
+  /**
+   * Returns the provider payments of several orders, ordered by id within each order. The default
+   * implementation calls {@link #outsidePayments(long)} for each order.
+   */
+  default List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
+    return LongStream.of(orderIds.toArray())
+        .boxed()
+        .flatMap(id -> outsidePayments(id).stream())
+        .toList();
+  }
+
+  /**
+   * Returns an order's provider refunds and ledger entries, ordered by id. The default
+   * implementation loads the whole table.
+   */
+  default List<RepaymentRow> repayments(long orderId) {
+    return chunk(Table.REPAYMENTS, 0, Integer.MAX_VALUE).stream()
+        .filter(repayment -> repayment.orderId() == orderId)
+        .toList();
+  }
+
+  /**
+   * Returns the provider refunds and ledger entries of several orders, ordered by id within each
+   * order. The default implementation calls {@link #repayments(long)} for each order.
+   */
+  default List<RepaymentRow> repayments(RowIds orderIds) {
+    return LongStream.of(orderIds.toArray())
+        .boxed()
+        .flatMap(id -> repayments(id).stream())
+        .toList();
+  }
+
+  /**
+   * Returns the refunds and ledger entries of the provider payment with this reference, ordered by
+   * id. Only the deprecated {@code findByReference} lookup of provider refunds uses this query. The
+   * default implementation throws {@link UnsupportedOperationException}.
+   */
+  default List<RepaymentRow> repayments(String reference) {
+    throw new UnsupportedOperationException("this store cannot look up repayments");
+  }
+
+  /**
+   * Returns an order's open and closed {@code open_payment} rows, ordered by id. The default
+   * implementation loads the whole table.
+   */
+  default List<OpenPaymentRow> openPayments(long orderId) {
+    return chunk(Table.OPEN_PAYMENTS, 0, Integer.MAX_VALUE).stream()
+        .filter(row -> row.orderId() == orderId)
+        .toList();
+  }
+
+  /**
+   * Returns the {@code open_payment} rows of several orders. The default implementation calls
+   * {@link #openPayments(long)} for each order.
+   */
+  default List<OpenPaymentRow> openPayments(RowIds orderIds) {
+    return LongStream.of(orderIds.toArray())
+        .boxed()
+        .flatMap(id -> openPayments(id).stream())
+        .toList();
+  }
+
+  // Maintenance
 
   /**
    * Returns overdue orders, oldest first. An order is overdue if its status is {@code PLACED},
@@ -414,27 +535,6 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns an order's open and closed {@code open_payment} rows, ordered by id. The default
-   * implementation loads the whole table.
-   */
-  default List<OpenPaymentRow> openPayments(long orderId) {
-    return chunk(Table.OPEN_PAYMENTS, 0, Integer.MAX_VALUE).stream()
-        .filter(row -> row.orderId() == orderId)
-        .toList();
-  }
-
-  /**
-   * Returns the {@code open_payment} rows of several orders. The default implementation calls
-   * {@link #openPayments(long)} for each order.
-   */
-  default List<OpenPaymentRow> openPayments(RowIds orderIds) {
-    return LongStream.of(orderIds.toArray())
-        .boxed()
-        .flatMap(id -> openPayments(id).stream())
-        .toList();
-  }
-
-  /**
    * Returns the open payments whose {@code check_at} is at or before {@code time}, earliest first.
    * The default implementation loads the whole table.
    */
@@ -445,6 +545,23 @@ public interface StoreQueries {
         .limit(limit)
         .toList();
   }
+
+  /**
+   * Returns a page of pending provider refunds, which are the rows without {@code done_at}. The
+   * engine needs this query to list and send provider refunds. The default implementation throws
+   * {@link UnsupportedOperationException}.
+   */
+  default List<RepaymentRow> dueRepayments(Keyset keyset) {
+    throw new UnsupportedOperationException("this store cannot look up repayments");
+  }
+
+  /**
+   * Returns the idempotency keys created between {@code from} (inclusive) and {@code before}
+   * (exclusive), oldest first.
+   */
+  List<CommandKeyRow> keys(Instant from, Instant before, int limit);
+
+  // Events
 
   /**
    * Returns the events in buckets {@code fromBucket} and higher, ordered by bucket, subject id,
@@ -466,125 +583,19 @@ public interface StoreQueries {
    */
   List<EventDelayRow> dueEventDelays(Instant time, int limit);
 
-  /**
-   * Returns the idempotency keys created between {@code from} (inclusive) and {@code before}
-   * (exclusive), oldest first.
-   */
-  List<CommandKeyRow> keys(Instant from, Instant before, int limit);
-
-  /** Returns the sales rows from {@code from}, inclusive, to {@code before}, exclusive. */
-  List<SalesRow> sales(Instant from, Instant before, int limit);
-
   /** Returns a page of event delays. */
   List<EventDelayRow> eventDelays(Keyset keyset);
 
   /**
-   * Returns an order's provider payments, ordered by id. The default implementation loads the whole
-   * table.
+   * Returns a page of the event delays without {@code retry_at}. The default implementation scans
+   * the whole table.
    */
-  default List<OutsidePaymentRow> outsidePayments(long orderId) {
-    return chunk(Table.OUTSIDE_PAYMENTS, 0, Integer.MAX_VALUE).stream()
-        .filter(payment -> payment.orderId() == orderId)
-        .toList();
+  default List<EventDelayRow> deadLetters(Keyset keyset) {
+    return keyset.page(
+        new TableScans(this).all(Table.EVENT_DELAYS).filter(row -> row.retryAt() == null));
   }
 
-  /**
-   * Returns the provider payments of several orders, ordered by id within each order. The default
-   * implementation calls {@link #outsidePayments(long)} for each order.
-   */
-  default List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
-    return LongStream.of(orderIds.toArray())
-        .boxed()
-        .flatMap(id -> outsidePayments(id).stream())
-        .toList();
-  }
-
-  /**
-   * Returns a page of pending provider refunds, which are the rows without {@code done_at}. The
-   * engine needs this query to list and send provider refunds. The default implementation throws
-   * {@link UnsupportedOperationException}.
-   */
-  default List<RepaymentRow> dueRepayments(Keyset keyset) {
-    throw new UnsupportedOperationException("this store cannot look up repayments");
-  }
-
-  /**
-   * Returns an order's provider refunds and ledger entries, ordered by id. The default
-   * implementation loads the whole table.
-   */
-  default List<RepaymentRow> repayments(long orderId) {
-    return chunk(Table.REPAYMENTS, 0, Integer.MAX_VALUE).stream()
-        .filter(repayment -> repayment.orderId() == orderId)
-        .toList();
-  }
-
-  /**
-   * Returns the provider refunds and ledger entries of several orders, ordered by id within each
-   * order. The default implementation calls {@link #repayments(long)} for each order.
-   */
-  default List<RepaymentRow> repayments(RowIds orderIds) {
-    return LongStream.of(orderIds.toArray())
-        .boxed()
-        .flatMap(id -> repayments(id).stream())
-        .toList();
-  }
-
-  /**
-   * Returns the refunds and ledger entries of the provider payment with this reference, ordered by
-   * id. Only the deprecated {@code findByReference} lookup of provider refunds uses this query. The
-   * default implementation throws {@link UnsupportedOperationException}.
-   */
-  default List<RepaymentRow> repayments(String reference) {
-    throw new UnsupportedOperationException("this store cannot look up repayments");
-  }
-
-  /** Returns the refunds of several orders. The default implementation scans the whole table. */
-  default List<RefundRow> refunds(RowIds orderIds) {
-    return new TableScans(this).ofOrders(Table.REFUNDS, RefundRow::orderId, orderIds);
-  }
-
-  /**
-   * Returns the {@code order_change} rows of several orders. The default implementation scans the
-   * whole table.
-   */
-  default List<OrderChangeRow> orderChanges(RowIds orderIds) {
-    return new TableScans(this).ofOrders(Table.ORDER_CHANGES, OrderChangeRow::orderId, orderIds);
-  }
-
-  /** Returns the write-offs of several orders. The default implementation scans the whole table. */
-  default List<WriteOffRow> writeOffs(RowIds orderIds) {
-    return new TableScans(this).ofOrders(Table.WRITE_OFFS, WriteOffRow::orderId, orderIds);
-  }
-
-  /**
-   * Returns a table's rows for several orders, in any order. The default implementation scans the
-   * whole table.
-   */
-  default <R extends OrderFactRow> List<R> ofOrders(Table<R> table, RowIds orderIds) {
-    return new TableScans(this).ofOrders(table, OrderFactRow::orderId, orderIds);
-  }
-
-  /**
-   * Returns the ids of the orders that have write-offs. The default implementation scans that
-   * table.
-   *
-   * <p>An order may be omitted if {@link #refundedOrders} returns it, or if none of these times is
-   * in the period: those of its {@code write_off}, {@code outside_payment}, {@code order_change},
-   * {@code refund} and {@code balance_history} rows, its payment's {@code paid_at}, and a cancelled
-   * payment's {@code modified_at}.
-   */
-  default RowIds writtenOffOrders(Instant from, Instant before) {
-    return RowIds.of(new TableScans(this).all(Table.WRITE_OFFS).toList(), WriteOffRow::orderId);
-  }
-
-  /**
-   * Returns a page of the paid orders with units left to ship, whose refunds add up to the payment
-   * amount or whose {@code outside_amount} is at most zero. The page may include other orders. The
-   * default implementation returns all paid orders that have not been shipped.
-   */
-  default List<OrderRows> refundedUnshippedOrders(Keyset keyset) {
-    return orders(OrderFilter.of(OrderStatus.PAID, OrderFilter.Condition.NOT_SHIPPED), keyset);
-  }
+  // Reports
 
   /**
    * Returns the sums for each interval in which an order was paid. Each order's fee is limited to
@@ -629,6 +640,33 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns the ids of the orders that have write-offs. The default implementation scans that
+   * table.
+   *
+   * <p>An order may be omitted if {@link #refundedOrders} returns it, or if none of these times is
+   * in the period: those of its {@code write_off}, {@code outside_payment}, {@code order_change},
+   * {@code refund} and {@code balance_history} rows, its payment's {@code paid_at}, and a cancelled
+   * payment's {@code modified_at}.
+   */
+  default RowIds writtenOffOrders(Instant from, Instant before) {
+    return RowIds.of(new TableScans(this).all(Table.WRITE_OFFS).toList(), WriteOffRow::orderId);
+  }
+
+  /**
+   * Returns the refunds with a {@code deducted_amount} that were created from {@code from},
+   * inclusive, to {@code before}, in any order. The default implementation scans the whole table.
+   */
+  default List<RefundRow> deductedRefunds(Instant from, Instant before) {
+    return new TableScans(this)
+        .all(Table.REFUNDS)
+        .filter(row -> row.deductedAmount() != null)
+        .filter(row -> !row.createdAt().isBefore(from) && row.createdAt().isBefore(before))
+        .toList();
+  }
+
+  // Open work
+
+  /**
    * Returns a page of the orders with a {@code repayment} row that may be a reversal: {@code
    * failed_at} is null, and the kind is {@code REVERSAL} or {@code NET_REVERSAL}, or null with a
    * {@code movement}. Orders that do not match the filter or have no amount due may be omitted. The
@@ -657,6 +695,15 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns a page of the paid orders with units left to ship, whose refunds add up to the payment
+   * amount or whose {@code outside_amount} is at most zero. The page may include other orders. The
+   * default implementation returns all paid orders that have not been shipped.
+   */
+  default List<OrderRows> refundedUnshippedOrders(Keyset keyset) {
+    return orders(OrderFilter.of(OrderStatus.PAID, OrderFilter.Condition.NOT_SHIPPED), keyset);
+  }
+
+  /**
    * Returns a page of the placed orders that never expire, have not been shipped, and all of whose
    * units were refunded. The default implementation also returns those that have units left.
    */
@@ -667,18 +714,6 @@ public interface StoreQueries {
             OrderFilter.Condition.NOT_SHIPPED,
             OrderFilter.Condition.NEVER_EXPIRES),
         keyset);
-  }
-
-  /**
-   * Returns the refunds with a {@code deducted_amount} that were created from {@code from},
-   * inclusive, to {@code before}, in any order. The default implementation scans the whole table.
-   */
-  default List<RefundRow> deductedRefunds(Instant from, Instant before) {
-    return new TableScans(this)
-        .all(Table.REFUNDS)
-        .filter(row -> row.deductedAmount() != null)
-        .filter(row -> !row.createdAt().isBefore(from) && row.createdAt().isBefore(before))
-        .toList();
   }
 
   /**
@@ -704,19 +739,4 @@ public interface StoreQueries {
     return keyset.page(
         new TableScans(this).all(Table.PRODUCT_OPTIONS).filter(row -> row.shortage() != null));
   }
-
-  /**
-   * Returns a page of the event delays without {@code retry_at}. The default implementation scans
-   * the whole table.
-   */
-  default List<EventDelayRow> deadLetters(Keyset keyset) {
-    return keyset.page(
-        new TableScans(this).all(Table.EVENT_DELAYS).filter(row -> row.retryAt() == null));
-  }
-
-  /**
-   * Returns up to {@code limit} rows with ids greater than {@code afterId}, in ascending id order.
-   * Repeated calls scan a whole table.
-   */
-  <R extends Row> List<R> chunk(Table<R> table, long afterId, int limit);
 }

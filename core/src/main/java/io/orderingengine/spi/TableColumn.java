@@ -86,16 +86,6 @@ public final class TableColumn<R> {
   }
 
   /**
-   * Returns the value of {@link #guard} in earlier versions.
-   *
-   * @deprecated Use {@link #guard}.
-   */
-  @Deprecated
-  public Kind treatment() {
-    return treatment;
-  }
-
-  /**
    * Returns whether an update may remove the row's unique key by setting this key column to null.
    */
   public boolean isErasable() {
@@ -111,16 +101,6 @@ public final class TableColumn<R> {
    */
   public boolean isReplaceable() {
     return isReplaceable;
-  }
-
-  /**
-   * Returns false, because a time never makes an update fail.
-   *
-   * @deprecated Use {@link #guard}, and store the later time in every {@code TIME} column.
-   */
-  @Deprecated
-  public boolean isSequential() {
-    return false;
   }
 
   private boolean isReplaced(R before, R after) {
@@ -214,5 +194,25 @@ public final class TableColumn<R> {
   @Override
   public String toString() {
     return name;
+  }
+
+  /**
+   * Returns the value of {@link #guard} in earlier versions.
+   *
+   * @deprecated Use {@link #guard}.
+   */
+  @Deprecated
+  public Kind treatment() {
+    return treatment;
+  }
+
+  /**
+   * Returns false, because a time never makes an update fail.
+   *
+   * @deprecated Use {@link #guard}, and store the later time in every {@code TIME} column.
+   */
+  @Deprecated
+  public boolean isSequential() {
+    return false;
   }
 }

@@ -72,14 +72,6 @@ public interface Users {
   }
 
   /**
-   * Returns at most 20 users whose name or email address contains the text.
-   *
-   * @deprecated Use {@link #search(String, int)}, which makes the limit explicit.
-   */
-  @Deprecated
-  List<User> search(String text);
-
-  /**
    * Returns the users whose name or email address contains {@code text}, ignoring {@linkplain
    * SearchText#foldName case, accents and the style of apostrophes}. The newest users come first.
    * The search scans all users and takes a few seconds per million users, so use it in back-office
@@ -89,4 +81,12 @@ public interface Users {
    * @param limit the maximum number of users, 1 to 1,000
    */
   List<User> search(String text, int limit);
+
+  /**
+   * Returns at most 20 users whose name or email address contains the text.
+   *
+   * @deprecated Use {@link #search(String, int)}, which makes the limit explicit.
+   */
+  @Deprecated
+  List<User> search(String text);
 }

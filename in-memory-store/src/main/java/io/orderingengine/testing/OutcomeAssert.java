@@ -50,17 +50,6 @@ public class OutcomeAssert<T> extends AbstractAssert<OutcomeAssert<T>, Outcome<T
     return proxy;
   }
 
-  /**
-   * Returns the assertions for an outcome.
-   *
-   * @deprecated Use {@link #assertThatOutcome(Outcome)}. A static import of this method hides the
-   *     {@code assertThat} methods of a wildcard import.
-   */
-  @Deprecated
-  public static <T> OutcomeAssert<T> assertThat(Outcome<T> actual) {
-    return assertThatOutcome(actual);
-  }
-
   /** Asserts that the command was accepted, now or as a replay. */
   public OutcomeAssert<T> isAccepted() {
     return expect(Outcome::isAccepted, "accepted");
@@ -121,5 +110,16 @@ public class OutcomeAssert<T> extends AbstractAssert<OutcomeAssert<T>, Outcome<T
     return actual.fold(
         value -> (actual.wasReplayed() ? "a replay of:\n  " : "accepted with:\n  ") + value,
         reason -> "rejected with " + reason + ":\n  " + reason.message());
+  }
+
+  /**
+   * Returns the assertions for an outcome.
+   *
+   * @deprecated Use {@link #assertThatOutcome(Outcome)}. A static import of this method hides the
+   *     {@code assertThat} methods of a wildcard import.
+   */
+  @Deprecated
+  public static <T> OutcomeAssert<T> assertThat(Outcome<T> actual) {
+    return assertThatOutcome(actual);
   }
 }

@@ -26,16 +26,6 @@ public record RaceResult(
     coupons = List.copyOf(coupons);
   }
 
-  /**
-   * Creates a result without coupons.
-   *
-   * @deprecated Use the canonical constructor.
-   */
-  @Deprecated
-  public RaceResult(List<Order> orders, Map<String, Integer> rejected) {
-    this(orders, rejected, List.of());
-  }
-
   static RaceResult of(List<Outcome<Order>> outcomes) {
     List<Order> orders = new ArrayList<>();
     Map<String, Integer> rejected = new TreeMap<>();
@@ -54,5 +44,15 @@ public record RaceResult(
   @Override
   public String toString() {
     return accepted() + " accepted, rejected: " + new TreeMap<>(rejected);
+  }
+
+  /**
+   * Creates a result without coupons.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
+  public RaceResult(List<Order> orders, Map<String, Integer> rejected) {
+    this(orders, rejected, List.of());
   }
 }

@@ -104,6 +104,27 @@ public sealed class ShopFixtures permits TestShop {
     return new Race(this, users, thrown -> Optional.empty());
   }
 
+  private static Function<Exception, Optional<String>> bySimpleName(
+      List<Class<? extends Exception>> types) {
+    return thrown ->
+        ServiceRace.rejectionCode(thrown)
+            .or(
+                () ->
+                    types.stream()
+                        .filter(type -> type.isInstance(thrown))
+                        .findFirst()
+                        .map(Class::getSimpleName));
+  }
+
+  final List<User> buyers(int buyers) {
+    if (buyers < 1) {
+      throw new InvalidArgumentException("buyers", buyers, "must be at least 1, but was " + buyers);
+    }
+    return IntStream.rangeClosed(1, buyers)
+        .mapToObj(i -> user("Buyer " + i, BUYER_BALANCE))
+        .toList();
+  }
+
   /**
    * Races a call that returns the outcome of an order, and must not throw.
    *
@@ -152,26 +173,5 @@ public sealed class ShopFixtures permits TestShop {
     List<IssuedCoupon> coupons = race.run(users);
     RaceVerifier.checkCoupons(engine, users, coupons);
     return new RaceResult(List.of(), race.rejected(), coupons);
-  }
-
-  private static Function<Exception, Optional<String>> bySimpleName(
-      List<Class<? extends Exception>> types) {
-    return thrown ->
-        ServiceRace.rejectionCode(thrown)
-            .or(
-                () ->
-                    types.stream()
-                        .filter(type -> type.isInstance(thrown))
-                        .findFirst()
-                        .map(Class::getSimpleName));
-  }
-
-  final List<User> buyers(int buyers) {
-    if (buyers < 1) {
-      throw new InvalidArgumentException("buyers", buyers, "must be at least 1, but was " + buyers);
-    }
-    return IntStream.rangeClosed(1, buyers)
-        .mapToObj(i -> user("Buyer " + i, BUYER_BALANCE))
-        .toList();
   }
 }

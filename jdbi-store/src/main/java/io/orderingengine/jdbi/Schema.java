@@ -141,16 +141,6 @@ public final class Schema {
   }
 
   /**
-   * Creates the tables if there are none, and upgrades older ones.
-   *
-   * @deprecated Use {@link #migrate}, which does the same.
-   */
-  @Deprecated
-  public void createIfMissing() {
-    migrate();
-  }
-
-  /**
    * Checks that the tables match the definitions that the store requires. Your own columns, indexes
    * and check constraints are ignored, and so are tables of version 11 or later that are hidden
    * from the database user. On PostgreSQL, an invalid index on these tables is logged as a warning.
@@ -280,5 +270,15 @@ public final class Schema {
         SqlLogger.NOP_SQL_LOGGER,
         database,
         timeouts);
+  }
+
+  /**
+   * Creates the tables if there are none, and upgrades older ones.
+   *
+   * @deprecated Use {@link #migrate}, which does the same.
+   */
+  @Deprecated
+  public void createIfMissing() {
+    migrate();
   }
 }
