@@ -44,7 +44,8 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
     }
     String why =
         cause == Cause.PARTLY_PAID
-            ? "it is partly paid through a provider or waived; waive the discount instead"
+            ? "it is partly paid through a provider or waived; once it is paid, grant the"
+                + " discount as a reduction"
             : "it is unknown what the coupon has bought; place a cart that replaces the order";
     return "The coupon of order %s cannot be changed, because %s.".formatted(orderId, why);
   }

@@ -10,7 +10,8 @@ import java.time.Instant;
  * @param returnedItemId the {@linkplain OrderItem#id item} whose units were given up
  * @param replacementItemId the item that was added
  * @param quantity the number of units
- * @param value what the old units were worth, and what returning the replacement refunds
+ * @param value what the old units cost, before any {@linkplain NewRefund#addReduction reduction}.
+ *     For what returning the replacement refunds, see {@link OrderLine#refundable}
  * @param createdAt when the units were exchanged
  */
 public record Exchange(

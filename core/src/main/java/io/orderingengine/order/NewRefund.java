@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * reductions and the fee. Amounts are what the customer gets, including tax. Immutable.
  *
  * <pre>{@code
- * NewRefund.empty().item(ReturnedItem.discarded(table, 1)).remainingFee()
+ * NewRefund.empty().item(ReturnedItem.discarded(tableId, 1)).remainingFee()
  * }</pre>
  */
 public final class NewRefund {

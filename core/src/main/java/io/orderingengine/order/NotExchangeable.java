@@ -31,6 +31,6 @@ public record NotExchangeable(OrderId orderId, OrderState state) implements Reje
     }
     return state == OrderState.CANCELLED || state == OrderState.EXPIRED
         ? "place a new order"
-        : "call refundItems for any units that came back, and place a new order";
+        : "call grantRefund for any units that came back, and place a new order";
   }
 }

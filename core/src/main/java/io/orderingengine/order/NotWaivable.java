@@ -24,7 +24,7 @@ public record NotWaivable(OrderId orderId, Money waivable) implements Rejection 
   public String message() {
     return waivable.isPositive()
         ? "Only %s of order %s are unpaid; waive at most that.".formatted(waivable, orderId)
-        : "Order %s has no unpaid price; call refund, or writeOff for an amount due."
+        : "Order %s has no unpaid price; call grantRefund, or writeOff for an amount due."
             .formatted(orderId);
   }
 }

@@ -55,8 +55,9 @@ public final class OrderDetails {
   }
 
   /**
-   * Returns the items as the customer has them after all exchanges. Their prices add up to the
-   * {@linkplain Order#totalAmount total of the goods}.
+   * Returns the items as the customer has them after all exchanges. Their quantities include
+   * refunded units. The lines at their unit prices, the items' {@linkplain OrderItem#charge
+   * charges} and the order's {@linkplain Order#feeAmount fee} add up to {@link Order#totalAmount}.
    */
   public List<OrderLine> lines() {
     return lines;

@@ -5,7 +5,10 @@ package io.orderingengine.order;
  * default case.
  */
 public enum RepaymentReason {
-  /** The shop granted a refund with {@link Orders#refundItems} or {@link Orders#refund}. */
+  /**
+   * The shop granted a refund with {@link Orders#grantRefund}, {@link Orders#refundItems} or {@link
+   * Orders#refund}.
+   */
   REFUND,
   /** The order was cancelled. */
   CANCELLATION,

@@ -22,7 +22,7 @@ public record SeveralShipments(OrderId orderId, long shipments) implements Rejec
 
   @Override
   public String message() {
-    return ("Order %s has %s shipments; call refundItems for the units that came back first,"
+    return ("Order %s has %s shipments; call grantRefund for the units that came back first,"
             + " or returnAllUnpaid if all came back.")
         .formatted(orderId, shipments);
   }

@@ -37,7 +37,10 @@ public interface UserOrders {
     throw new UnsupportedOperationException("these orders have no details");
   }
 
-  /** Returns the order with the given id, if it exists and belongs to the user. */
+  /**
+   * Returns the order with the given id, if it exists and belongs to the user. To show an order,
+   * call {@link #details(OrderId) details}.
+   */
   Optional<Order> find(OrderId orderId);
 
   /**
@@ -56,8 +59,7 @@ public interface UserOrders {
    * <p>If PostgreSQL has synchronous standbys, waits until they have the order, and throws {@link
    * io.orderingengine.exception.OutcomeUnknownException} if that wait fails.
    *
-   * @param key identifies the request, so that a retry takes effect once; only the shop can store a
-   *     note, with {@link Orders#withReason}
+   * @param key the key that was passed to {@code checkout} or {@code place}
    */
   Optional<Order> findByKey(String key);
 
@@ -163,7 +165,7 @@ public interface UserOrders {
    */
   CompletionStage<Outcome<Order>> payAsync(OrderId orderId, String key);
 
-  // Single parts of an order
+  // Single parts of an order. To show an order, call details, which reads them at one moment.
 
   /**
    * Returns an order's {@linkplain Orders#metadata(OrderId) metadata}; empty unless the order is

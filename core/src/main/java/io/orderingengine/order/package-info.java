@@ -13,9 +13,9 @@
  * engine.orders().ship(order.id(), NewShipment.ofRest(), parcelId).orElseThrow();
  *
  * // The customer returns one unit.
- * List<ReturnedItem> returned = List.of(ReturnedItem.toStock(optionId, 1));
+ * NewRefund returned = NewRefund.empty().item(ReturnedItem.toStock(optionId, 1));
  * String key = order.id() + "/return-1";
- * Refund refund = engine.orders().refundItems(order.id(), returned, key).orElseThrow();
+ * Refund refund = engine.orders().grantRefund(order.id(), returned, key).orElseThrow();
  * }</pre>
  */
 @CheckReturnValue

@@ -5,8 +5,9 @@ import io.orderingengine.support.Truncate;
 /**
  * The idempotency key was already used with different arguments.
  *
- * <p>Most keys must be unique in the whole shop, not only within an order. The {@link #message}
- * names the commands whose keys are per user.
+ * <p>The keys of {@code checkout}, {@code place}, {@code topUp}, {@code withdraw}, {@code
+ * transfer}, {@code issue} and the commands of {@code forUser} must be unique per user. All other
+ * keys must be unique in the whole shop, not only within an order.
  *
  * @param key the idempotency key
  */
@@ -23,10 +24,11 @@ public record KeyReused(String key) implements Rejection {
 
   @Override
   public String message() {
-    return ("The key or payment reference '%s' was already used for a different request. Its"
-            + " scope is the whole shop, across all orders; only checkout, place, topUp, withdraw,"
-            + " transfer, issue and the commands of forUser have keys per user. For a checkout,"
-            + " forUser(userId).findByKey(key) returns the order that the key has created.")
+    return ("The key or payment reference '%s' was already used for a different request. The keys"
+            + " of checkout, place, topUp, withdraw, transfer, issue and the commands of forUser"
+            + " are per user. All others are shared by the whole shop, across all orders. For a"
+            + " checkout, forUser(userId).findByKey(key) returns the order that the key has"
+            + " created.")
         .formatted(Truncate.value(key));
   }
 }

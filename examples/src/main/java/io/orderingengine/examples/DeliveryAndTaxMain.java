@@ -7,9 +7,9 @@ import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
-import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxBreakdown;
@@ -18,7 +18,6 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -31,16 +30,16 @@ public final class DeliveryAndTaxMain {
   public static void main(String[] args) {
     try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
       NewUser withPoints = NewUser.named("Ada").openingBalance(Money.of(5_000));
-      UserId ada = engine.users().register(withPoints).orElseThrow().id();
-      ProductOptionId shoes = add(engine, "Shoes", 20_000);
-      ProductOptionId socks = add(engine, "Socks", 1_000);
+      UserId adaId = engine.users().register(withPoints).orElseThrow().id();
+      ProductOptionId shoesId = add(engine, "Shoes", 20_000);
+      ProductOptionId socksId = add(engine, "Socks", 1_000);
 
       // tag::cart[]
       Checkout cart =
-          Checkout.by(ada)
-              .item(shoes, 1)
-              .item(socks, 2)
-              .addDiscount(shoes, Money.of(4_000)) // a staff discount
+          Checkout.by(adaId)
+              .item(shoesId, 1)
+              .item(socksId, 2)
+              .addDiscount(shoesId, Money.of(4_000)) // a staff discount
               .addFee(Money.of(3_000)) // delivery
               .tax(TaxRates.percentAdded(8))
               .fromBalance(Money.of(5_000)); // points
@@ -48,20 +47,20 @@ public final class DeliveryAndTaxMain {
       // end::cart[]
       Money card = order.toPay();
       engine.payments().record(order.id(), PaymentEvent.received("charge-1", card)).orElseThrow();
-      OrderTax tax = engine.orders().taxes(List.of(order.id())).get(order.id());
-      printBill(order, Objects.requireNonNull(tax).order());
+      OrderDetails details = engine.orders().details(order.id()).orElseThrow();
+      printBill(order, Objects.requireNonNull(details.tax()));
       print("paid", order.paymentAmount(), card, order.balanceAmount());
 
-      List<ReturnedItem> pair = List.of(ReturnedItem.toStock(socks, 1));
+      NewRefund pair = NewRefund.empty().item(ReturnedItem.toStock(socksId, 1));
       OrderId id = order.id();
-      Refund returned = engine.orders().refundItems(id, pair, id + "/return-1").orElseThrow();
+      Refund returned = engine.orders().grantRefund(id, pair, id + "/return-1").orElseThrow();
       NewRefund delivery = NewRefund.empty().remainingFee();
       Refund fee = engine.orders().grantRefund(id, delivery, id + "/fee").orElseThrow();
       Order cancelled = engine.orders().cancel(id, id + "/cancel").orElseThrow();
 
       print("one pair of socks returned", returned);
       print("delivery fee refunded", fee);
-      Money points = engine.balances().find(ada).orElseThrow().amount();
+      Money points = engine.balances().find(adaId).orElseThrow().amount();
       Money rest = cancelled.paymentAmount().minus(returned.amount()).minus(fee.amount());
       print("the rest cancelled", rest, rest.minus(points), points);
     }

@@ -29,8 +29,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the manual's advice on store credit, replacements and amounts due to its end. */
 @ExtendWith(OrderingEngineExtension.class)
@@ -43,7 +41,7 @@ final class AmountsDuePageTest {
   private final Payments payments;
   private final User ada;
   private final ProductOption mug;
-  private OrderId order;
+  private OrderId orderId;
 
   AmountsDuePageTest(TestShop shop) {
     this.shop = shop;
@@ -60,12 +58,12 @@ final class AmountsDuePageTest {
   }
 
   private void ship(long mugs, boolean isPaid) {
-    order = orders.place(Checkout.by(ada.id()).item(mug.id(), mugs)).orElseThrow().id();
+    orderId = orders.place(Checkout.by(ada.id()).item(mug.id(), mugs)).orElseThrow().id();
     if (isPaid) {
-      receive(order, "pi_1", 1_000 * mugs);
+      receive(orderId, "pi_1", 1_000 * mugs);
     }
-    orders.acceptUnpaid(order).orElseThrow();
-    orders.ship(order).orElseThrow();
+    orders.acceptUnpaid(orderId).orElseThrow();
+    orders.ship(orderId).orElseThrow();
   }
 
   private void receive(OrderId id, String payment, long amount) {
@@ -100,24 +98,25 @@ final class AmountsDuePageTest {
   @Test
   void spentCreditIsCollectedAsFarAsPossibleAndTheRestWrittenOff() {
     ship(1, true);
-    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
     engine.balances().withdraw(ada.id(), Money.of(400), "spent").orElseThrow();
-    Order owing = payments.record(order, PaymentEvent.reversed("pi_1", "dp", PRICE)).orElseThrow();
+    Order owing =
+        payments.record(orderId, PaymentEvent.reversed("pi_1", "dp", PRICE)).orElseThrow();
 
     Order rest = collectWhatIsThere(collectWhatIsThere(owing, "first"), "second");
     assertThat(rest.toPay()).isEqualTo(Money.of(400));
-    payments.writeOff(order).orElseThrow();
+    payments.writeOff(orderId).orElseThrow();
     assertEnd(1_000, -400);
   }
 
   @Test
   void creditOfAFullyRefundedOrderMovesToTheCard() {
     ship(1, true);
-    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
     PaymentEvent webhook = PaymentEvent.refunded("pi_1", "re_1", PRICE);
     // tag::creditToCard[]
-    payments.record(order, webhook).orElseThrow(); // the dashboard refund: 1,000 are now due
-    payments.collect(order, order + "/credit-to-card").orElseThrow();
+    payments.record(orderId, webhook).orElseThrow(); // the dashboard refund: 1,000 are now due
+    payments.collect(orderId, orderId + "/credit-to-card").orElseThrow();
     // end::creditToCard[]
     assertEnd(1_000, 0);
   }
@@ -125,11 +124,11 @@ final class AmountsDuePageTest {
   @Test
   void spentCreditLeavesADebtAfterTheDashboardRefund() {
     ship(1, true);
-    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
     engine.balances().withdraw(ada.id(), PRICE, "spent").orElseThrow();
-    payments.record(order, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
+    payments.record(orderId, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
 
-    assertThat(payments.collect(order, "credit-to-card").rejection())
+    assertThat(payments.collect(orderId, "credit-to-card").rejection())
         .containsInstanceOf(InsufficientBalance.class);
     assertThat(engine.reports().reversedOrders(PageRequest.oldestFirst(9)).items())
         .map(Order::toPay)
@@ -139,33 +138,33 @@ final class AmountsDuePageTest {
   @Test
   void creditThatIsWithdrawnBeforeTheDashboardRefundCannotBeSpent() {
     ship(1, true);
-    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
-    engine.balances().withdraw(ada.id(), PRICE, order + "/hold").orElseThrow();
+    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
+    engine.balances().withdraw(ada.id(), PRICE, orderId + "/hold").orElseThrow();
     assertThat(orders.checkout(Checkout.by(ada.id()).item(mug.id(), 1)).rejection())
         .containsInstanceOf(InsufficientBalance.class);
 
-    payments.record(order, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
-    engine.balances().topUp(ada.id(), PRICE, order + "/release").orElseThrow();
-    payments.collect(order, order + "/credit-to-card").orElseThrow();
+    payments.record(orderId, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
+    engine.balances().topUp(ada.id(), PRICE, orderId + "/release").orElseThrow();
+    payments.collect(orderId, orderId + "/credit-to-card").orElseThrow();
     assertEnd(1_000, 0);
   }
 
   @Test
   void creditOfAPartlyRefundedOrderIsPaidOutAndALaterReturnIsRefundedInFull() {
     ship(2, true);
-    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
     engine.balances().withdraw(ada.id(), PRICE, "bank transfer").orElseThrow();
     assertEnd(1_000, 1_000);
-    orders.refundItems(order, oneMug()).orElseThrow();
-    assertThat(payments.pendingRefunds(order)).map(PendingRefund::amount).containsExactly(PRICE);
+    orders.refundItems(orderId, oneMug()).orElseThrow();
+    assertThat(payments.pendingRefunds(orderId)).map(PendingRefund::amount).containsExactly(PRICE);
   }
 
   private void creditTheGoodsAndKeepTheFee() {
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1).addFee(Money.of(300));
-    order = orders.place(cart).orElseThrow().id();
-    receive(order, "pi_1", 1_300);
-    orders.ship(order).orElseThrow();
-    orders.asStoreCredit().refundItems(order, oneMug()).orElseThrow();
+    orderId = orders.place(cart).orElseThrow().id();
+    receive(orderId, "pi_1", 1_300);
+    orders.ship(orderId).orElseThrow();
+    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
   }
 
   @Test
@@ -178,8 +177,8 @@ final class AmountsDuePageTest {
   @Test
   void dashboardRefundLeavesTheKeptFeeInTheBalanceUntilItIsWithdrawn() {
     creditTheGoodsAndKeepTheFee();
-    payments.record(order, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
-    payments.collect(order, "credit-to-card").orElseThrow();
+    payments.record(orderId, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
+    payments.collect(orderId, "credit-to-card").orElseThrow();
     assertThat(shop.balance(ada)).isEqualTo(300);
 
     engine.balances().withdraw(ada.id(), Money.of(300), "rest of the credit").orElseThrow();
@@ -189,33 +188,14 @@ final class AmountsDuePageTest {
   @Test
   void failingRefundBecomesCredit() {
     ship(1, true);
-    orders.refundItems(order, oneMug()).orElseThrow();
+    orders.refundItems(orderId, oneMug()).orElseThrow();
     assertThat(engine.maintenance().runOnce().failures()).hasSize(1);
     // tag::settleAsCredit[]
-    PendingRefund stuck = payments.pendingRefunds(order).get(0);
+    PendingRefund stuck = payments.pendingRefunds(orderId).get(0);
     payments.settleAsStoreCredit(stuck.id(), "credit-" + stuck.id()).orElseThrow();
     // end::settleAsCredit[]
     engine.balances().withdraw(ada.id(), PRICE, "spent").orElseThrow();
     assertEnd(1_000, 0);
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void discountIsWaivedIfTheOrderCanNeitherChangeItsCouponNorBeReplaced(boolean isAccepted) {
-    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
-    order = orders.place(cart).orElseThrow().id();
-    if (isAccepted) {
-      orders.acceptUnpaid(order).orElseThrow();
-    } else {
-      receive(order, "pi_1", 400);
-    }
-    assertThat(orders.applyCoupon(order, shop.coupon(ada, 100).id()).isAccepted()).isFalse();
-    assertThat(orders.place(cart.replacing(order)).isAccepted()).isFalse();
-
-    orders.waive(order, Money.of(100), "discount").orElseThrow();
-    shop.payByCard(order);
-    orders.ship(order).orElseThrow();
-    assertEnd(0, 900);
   }
 
   @Test
@@ -223,9 +203,9 @@ final class AmountsDuePageTest {
     ship(1, true);
     // tag::replace[]
     ReturnedItem broken = ReturnedItem.discarded(mug.id(), 1).fromCustomer();
-    orders.exchange(order, broken, mug.id(), order + "/replacement-1").orElseThrow();
+    orders.exchange(orderId, broken, mug.id(), orderId + "/replacement-1").orElseThrow();
     // end::replace[]
-    orders.ship(order, NewShipment.ofRest().reference("1Z-2"), "parcel-2").orElseThrow();
+    orders.ship(orderId, NewShipment.ofRest().reference("1Z-2"), "parcel-2").orElseThrow();
     assertThat(shop.stock(mug)).isOne();
     assertEnd(0, 1_000);
   }

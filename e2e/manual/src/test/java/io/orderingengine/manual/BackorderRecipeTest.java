@@ -30,13 +30,13 @@ final class BackorderRecipeTest {
 
   // tag::backorders[]
   /** Puts a supplier's announced units on sale. Their arrival needs no call. */
-  void announce(ProductOptionId option, long units, String purchaseOrder) {
-    catalog.adjustStock(option, units, purchaseOrder + "/" + option).orElseThrow();
+  void announce(ProductOptionId optionId, long units, String purchaseOrder) {
+    catalog.adjustStock(optionId, units, purchaseOrder + "/" + optionId).orElseThrow();
   }
 
   /** Enters a shelf count, including the announced units that have not arrived yet. */
-  StockLevel count(ProductOptionId option, long onShelf, long stillAnnounced) {
-    return catalog.setStockOnHand(option, onShelf + stillAnnounced).orElseThrow();
+  StockLevel count(ProductOptionId optionId, long onShelf, long stillAnnounced) {
+    return catalog.setStockOnHand(optionId, onShelf + stillAnnounced).orElseThrow();
   }
 
   // end::backorders[]

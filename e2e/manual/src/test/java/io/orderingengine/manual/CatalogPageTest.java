@@ -45,8 +45,8 @@ final class CatalogPageTest {
   private final UserId ada;
   private final Catalog catalog;
   private final Product shirt;
-  private final ProductOptionId small;
-  private final ProductOptionId large;
+  private final ProductOptionId smallId;
+  private final ProductOptionId largeId;
   private final List<String> lines = new ArrayList<>();
 
   CatalogPageTest(TestShop shop) {
@@ -56,28 +56,28 @@ final class CatalogPageTest {
     Catalog catalog = engine.catalog();
     NewProduct shirts = NewProduct.of("Acme", "Shirt").option("S", Money.of(2_000), 50);
     Product shirt = catalog.add(shirts).orElseThrow();
-    ProductOptionId small = shirt.option("S").id();
+    ProductOptionId smallId = shirt.option("S").id();
 
     NewProductOption size = NewProductOption.of("L", Money.of(2_200), 30).externalId("SHIRT-L");
-    ProductOptionId large = catalog.addOption(shirt.id(), size).orElseThrow().id();
+    ProductOptionId largeId = catalog.addOption(shirt.id(), size).orElseThrow().id();
     // end::add[]
     this.catalog = catalog;
     this.shirt = shirt;
-    this.small = small;
-    this.large = large;
+    this.smallId = smallId;
+    this.largeId = largeId;
   }
 
   @Test
   void orderKeepsItsNameAndPrice() {
-    Order order = buy(small, 1).orElseThrow();
+    Order order = buy(smallId, 1).orElseThrow();
     // tag::change[]
     catalog.rename(shirt.id(), "T-shirt").orElseThrow();
     catalog.changeBrand(shirt.id(), "Apex").orElseThrow();
-    catalog.renameOption(small, "small").orElseThrow();
-    catalog.changePrice(small, Money.of(1_800)).orElseThrow();
+    catalog.renameOption(smallId, "small").orElseThrow();
+    catalog.changePrice(smallId, Money.of(1_800)).orElseThrow();
     // end::change[]
     assertThat(engine.orders().find(order.id())).contains(order);
-    Order later = buy(small, 1).orElseThrow();
+    Order later = buy(smallId, 1).orElseThrow();
     assertThat(later.items().get(0).name()).isEqualTo("Apex T-shirt, small");
     assertThat(later.paymentAmount()).isEqualTo(Money.of(1_800));
   }
@@ -85,22 +85,22 @@ final class CatalogPageTest {
   @Test
   void outdatedPriceIsRejected() {
     Money shown = Money.of(2_000);
-    catalog.compareAndSetPrice(small, shown, Money.of(2_500)).orElseThrow();
+    catalog.compareAndSetPrice(smallId, shown, Money.of(2_500)).orElseThrow();
 
-    assertThat(catalog.compareAndSetPrice(small, shown, Money.of(1_500)).rejection())
+    assertThat(catalog.compareAndSetPrice(smallId, shown, Money.of(1_500)).rejection())
         .containsInstanceOf(PriceChanged.class);
-    Checkout cart = Checkout.by(ada).item(small, 1).expectPayment(shown);
+    Checkout cart = Checkout.by(ada).item(smallId, 1).expectPayment(shown);
     assertThat(engine.orders().checkout(cart).rejection())
         .containsInstanceOf(PaymentAmountChanged.class);
   }
 
   @Test
   void takingOptionOffSaleStopsOnlyNewOrders() {
-    Order placed = engine.orders().place(Checkout.by(ada).item(small, 1)).orElseThrow();
+    Order placed = engine.orders().place(Checkout.by(ada).item(smallId, 1)).orElseThrow();
     // tag::sale[]
-    catalog.setForSale(small, false).orElseThrow();
+    catalog.setForSale(smallId, false).orElseThrow();
     // end::sale[]
-    assertThat(buy(small, 1).rejection()).contains(new NotForSale(small));
+    assertThat(buy(smallId, 1).rejection()).contains(new NotForSale(smallId));
     engine.orders().pay(placed.id()).orElseThrow();
     engine.orders().ship(placed.id()).orElseThrow();
   }
@@ -151,19 +151,21 @@ final class CatalogPageTest {
   @Test
   void limitCoversItsGroupUntilLifted() {
     // tag::limit[]
-    catalog.limitPerCustomer(List.of(small, large), 2).orElseThrow(); // two shirts, whichever size
+    catalog
+        .limitPerCustomer(List.of(smallId, largeId), 2)
+        .orElseThrow(); // two shirts, whichever size
     // end::limit[]
-    buy(small, 2).orElseThrow();
-    assertThat(buy(large, 1).rejection()).containsInstanceOf(CustomerLimitReached.class);
+    buy(smallId, 2).orElseThrow();
+    assertThat(buy(largeId, 1).rejection()).containsInstanceOf(CustomerLimitReached.class);
 
-    catalog.liftLimit(List.of(small, large)).orElseThrow();
-    buy(large, 1).orElseThrow();
+    catalog.liftLimit(List.of(smallId, largeId)).orElseThrow();
+    buy(largeId, 1).orElseThrow();
   }
 
   @Test
   void bestSellersCountAllOptionsOfAProduct() {
-    buy(small, 2).orElseThrow();
-    buy(large, 1).orElseThrow();
+    buy(smallId, 2).orElseThrow();
+    buy(largeId, 1).orElseThrow();
     // tag::best[]
     List<BestSeller> topTen = catalog.bestSellers(Duration.ofDays(7), 10);
     // end::best[]
@@ -183,32 +185,32 @@ final class CatalogPageTest {
     // tag::sku[]
     ProductOption found = catalog.findOptionByExternalId("SHIRT-L").orElseThrow();
     // end::sku[]
-    assertThat(found.id()).isEqualTo(large);
+    assertThat(found.id()).isEqualTo(largeId);
     NewProductOption duplicate = NewProductOption.of("XL", Money.ZERO, 1).externalId("SHIRT-L");
     assertThat(catalog.addOption(shirt.id(), duplicate).rejection())
         .containsInstanceOf(ExternalIdTaken.class);
   }
 
-  private ProductOption moveSku(ProductId polo) {
+  private ProductOption moveSku(ProductId poloId) {
     // tag::move[]
-    ProductOption old = catalog.setForSale(large, false).orElseThrow();
-    catalog.changeOptionExternalId(large, null).orElseThrow(); // frees SHIRT-L
+    ProductOption old = catalog.setForSale(largeId, false).orElseThrow();
+    catalog.changeOptionExternalId(largeId, null).orElseThrow(); // frees SHIRT-L
     NewProductOption size = NewProductOption.of("L", old.price(), old.stock());
-    ProductOption right = catalog.addOption(polo, size.externalId("SHIRT-L")).orElseThrow();
+    ProductOption right = catalog.addOption(poloId, size.externalId("SHIRT-L")).orElseThrow();
     // end::move[]
     return right;
   }
 
   @Test
   void skuMovesToAnotherProductWhileOrdersStay() {
-    Order order = buy(large, 2).orElseThrow();
+    Order order = buy(largeId, 2).orElseThrow();
     Product polo = catalog.add(NewProduct.named("Polo", Money.of(3_000), 1)).orElseThrow();
     assertThatThrownBy(() -> moveSku(ProductId.of(404_404))).isInstanceOf(RejectedException.class);
-    assertThat(buy(large, 1).rejection()).contains(new NotForSale(large));
+    assertThat(buy(largeId, 1).rejection()).contains(new NotForSale(largeId));
 
     ProductOption right = moveSku(polo.id());
     assertThat(catalog.findOptionByExternalId("SHIRT-L")).contains(right);
-    assertThat(buy(large, 1).rejection()).contains(new NotForSale(large));
+    assertThat(buy(largeId, 1).rejection()).contains(new NotForSale(largeId));
     engine.orders().ship(order.id()).orElseThrow();
     assertThat(catalog.stockLevel(right.id()).orElseThrow().onHand()).isEqualTo(28);
   }

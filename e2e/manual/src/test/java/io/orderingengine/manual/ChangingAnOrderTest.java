@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotReplaceable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -87,7 +88,7 @@ final class ChangingAnOrderTest {
         .containsInstanceOf(NotReplaceable.class);
 
     ReturnedItem one = ReturnedItem.toStock(mug.id(), 1).neverShipped();
-    orders.refundItems(order, List.of(one), order + "/fewer").orElseThrow();
+    orders.grantRefund(order, NewRefund.empty().item(one), order + "/fewer").orElseThrow();
     orders.exchange(order, one, cup.id(), order + "/other").orElseThrow();
     OrderId more = payByCard(mugs(1));
 

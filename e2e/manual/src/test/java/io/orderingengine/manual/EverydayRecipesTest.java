@@ -43,12 +43,12 @@ final class EverydayRecipesTest {
 
   // tag::maximumBalance[]
   /** Tops up a balance, or rolls back if the result exceeds the maximum. */
-  void topUp(UserId user, Money amount, Money maximum, String key) {
+  void topUp(UserId userId, Money amount, Money maximum, String key) {
     jdbi.useTransaction(
         handle -> {
-          Outcome<Balance> outcome = engine.balances().topUp(user, amount, key);
+          Outcome<Balance> outcome = engine.balances().topUp(userId, amount, key);
           outcome.orElseThrow();
-          Money balance = engine.balances().find(user).orElseThrow().amount();
+          Money balance = engine.balances().find(userId).orElseThrow().amount();
           if (!outcome.wasReplayed() && balance.compareTo(maximum) > 0) {
             throw new IllegalArgumentException("the balance would exceed " + maximum);
           }

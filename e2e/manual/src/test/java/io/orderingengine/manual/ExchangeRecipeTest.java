@@ -7,8 +7,10 @@ import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
@@ -43,7 +45,7 @@ final class ExchangeRecipeTest {
   private final ShopFixtures shop = application.fixtures;
   private final User ada = shop.user("Ada", 0);
   private final ProductOption mug = shop.product("Mug", 1_000, 3);
-  private final List<ReturnedItem> oneMug = List.of(ReturnedItem.toStock(mug.id(), 1));
+  private final NewRefund oneMug = NewRefund.empty().item(ReturnedItem.toStock(mug.id(), 1));
   private Orders orders = engine.orders();
 
   @AfterEach
@@ -55,11 +57,11 @@ final class ExchangeRecipeTest {
 
   // tag::otherPrice[]
   /** Orders the new units and takes the old ones back, or throws and changes nothing. */
-  Order exchangeAtNewPrice(OrderId old, List<ReturnedItem> returned, Checkout cart, String key) {
+  Order exchangeAtNewPrice(OrderId old, NewRefund returned, Checkout cart, String key) {
     return jdbi.inTransaction(
         handle -> {
           OrderId id = orders.place(cart, key).orElseThrow().id();
-          Refund refund = orders.asStoreCredit().refundItems(old, returned, key).orElseThrow();
+          Refund refund = orders.asStoreCredit().grantRefund(old, returned, key).orElseThrow();
           Order next = orders.payFromBalance(id, refund.toBalance()).orElseThrow();
           boolean wasInvoice = refund.deducted().isPositive();
           return wasInvoice ? orders.acceptUnpaid(id).orElseThrow() : next;
@@ -123,6 +125,20 @@ final class ExchangeRecipeTest {
   }
 
   @Test
+  void returnOfTheNewOrderRefundsTheCreditToTheBalance() {
+    OrderId next = shop.payByCard(exchangeForPot(shipped(1, 1_000), 1_500).id()).id();
+    OrderItem pot = orders.ship(next).orElseThrow().items().get(0);
+
+    NewRefund returned = NewRefund.empty().item(ReturnedItem.toStock(pot.optionId(), 1));
+    orders.grantRefund(next, returned, "return").orElseThrow();
+
+    assertThat(payments.pendingRefunds(next))
+        .map(PendingRefund::amount)
+        .containsExactly(Money.of(500));
+    assertThat(shop.balance(ada)).isEqualTo(1_000);
+  }
+
+  @Test
   void creditStaysInTheBalanceIfTheDifferenceIsNeverPaid() {
     exchangeForPot(shipped(1, 1_000), 1_500);
     application.clock.advance(Duration.ofHours(1));
@@ -135,7 +151,7 @@ final class ExchangeRecipeTest {
     OrderId old = shipped(1, 1_000);
     assertChangesNothing(old, cart(shop.product("Pot", 1_500, 0), 1), "OUT_OF_STOCK");
 
-    orders.refundItems(old, oneMug).orElseThrow();
+    orders.grantRefund(old, oneMug, "return").orElseThrow();
     assertThat(payments.pendingRefunds(old))
         .map(PendingRefund::amount)
         .containsExactly(mug.price());
@@ -151,7 +167,7 @@ final class ExchangeRecipeTest {
   @Test
   void rejectedReturnLeavesNoNewOrder() {
     OrderId old = shipped(1, 1_000);
-    orders.refundItems(old, oneMug).orElseThrow();
+    orders.grantRefund(old, oneMug, "return").orElseThrow();
     assertChangesNothing(old, cart(shop.product("Pot", 1_500, 1), 1), "TOO_MANY_RETURNED");
   }
 

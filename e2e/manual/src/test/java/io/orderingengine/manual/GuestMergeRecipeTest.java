@@ -56,26 +56,27 @@ final class GuestMergeRecipeTest {
   }
 
   // tag::mergeGuest[]
-  List<UserId> guestsOf(UserId account) {
+  List<UserId> guestsOf(UserId accountId) {
     String sql = "SELECT id FROM guest WHERE account_id = ?";
     return jdbi.withHandle(
-        handle -> handle.select(sql, account.value()).mapTo(long.class).map(UserId::of).list());
+        handle -> handle.select(sql, accountId.value()).mapTo(long.class).map(UserId::of).list());
   }
 
-  List<Order> ordersOf(UserId account) {
+  List<Order> ordersOf(UserId accountId) {
     var newest = PageRequest.newestFirst(100);
-    return Stream.concat(Stream.of(account), guestsOf(account).stream())
+    return Stream.concat(Stream.of(accountId), guestsOf(accountId).stream())
         .map(OrderQuery.all()::ofUser)
         .flatMap(own -> Page.stream(newest, page -> engine.orders().page(own, page)))
         .sorted(Comparator.comparing(Order::createdAt).reversed())
         .toList();
   }
 
-  void collectBalances(UserId account) {
-    for (UserId guest : guestsOf(account)) {
-      Money amount = engine.balances().find(guest).orElseThrow().amount();
+  void collectBalances(UserId accountId) {
+    for (UserId guestId : guestsOf(accountId)) {
+      Money amount = engine.balances().find(guestId).orElseThrow().amount();
       if (amount.isPositive()) { // after a rejection, the next call collects what is left
-        var unused = engine.balances().transfer(guest, account, amount, "merge-" + randomUUID());
+        var unused =
+            engine.balances().transfer(guestId, accountId, amount, "merge-" + randomUUID());
       }
     }
   }

@@ -10,7 +10,12 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
@@ -23,7 +28,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the examples that open the Javadoc of the entry points. */
 final class JavadocExamplesTest {
@@ -61,11 +66,31 @@ final class JavadocExamplesTest {
     }
   }
 
+  @Test
+  void lostParcelExampleRefundsTheDelivery() {
+    try (TestShop shop = TestShop.open()) {
+      Orders orders = shop.engine().orders();
+      ProductOptionId tableId = shop.product("Table", 11_900, 1).id();
+      Checkout cart = Checkout.by(shop.user("Ada", 20_000).id()).item(tableId, 1);
+      OrderId orderId = orders.checkout(cart.addFee(Money.of(595))).orElseThrow().id();
+      orders.ship(orderId).orElseThrow();
+
+      NewRefund lost = NewRefund.empty().item(ReturnedItem.discarded(tableId, 1)).remainingFee();
+      Refund refund = orders.grantRefund(orderId, lost, orderId + "/lost").orElseThrow();
+
+      assertThat(refund.amount()).isEqualTo(Money.of(12_495));
+    }
+  }
+
   @ParameterizedTest
-  @ValueSource(classes = {OrderingEngine.class, Checkout.class})
-  void javadocShowsTheTestedCode(Class<?> type) throws IOException {
+  @CsvSource({
+    "io.orderingengine.OrderingEngine, The ordering logic",
+    "io.orderingengine.order.Checkout, A request to create",
+    "io.orderingengine.order.Orders, Refunds returned units"
+  })
+  void javadocShowsTheTestedCode(Class<?> type, String commentStart) throws IOException {
     Matcher example =
-        Pattern.compile("(?s)<pre>\\{@code(.+?)}</pre>")
+        Pattern.compile("(?s)" + commentStart + ".+?<pre>\\{@code(.+?)}</pre>")
             .matcher(source("../../core/src/main/java", type));
     assertThat(example.find()).as("has an example").isTrue();
     assertThat(code(source("src/test/java", getClass()))).contains(code(example.group(1)));
@@ -78,7 +103,7 @@ final class JavadocExamplesTest {
   /** Removes white space, the margin of a comment, and assertions. */
   private static String code(String text) {
     return text.lines()
-        .map(line -> line.replaceAll("^ \\*|\\s", ""))
+        .map(line -> line.replaceAll("^ +\\*|\\s", ""))
         .filter(line -> !line.startsWith("assertThat"))
         .collect(joining());
   }

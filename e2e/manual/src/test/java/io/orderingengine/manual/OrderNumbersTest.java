@@ -42,15 +42,16 @@ final class OrderNumbersTest {
 
   // tag::invoiceNumber[]
   /** Returns an order's invoice number, and assigns the next one on the first call. */
-  long invoiceNumber(OrderId order) {
+  long invoiceNumber(OrderId orderId) {
     String lock = "SELECT last_number FROM invoice_counter FOR UPDATE";
     String find = "SELECT invoice_number FROM invoice WHERE order_id = ?";
     return jdbi.inTransaction(
         handle -> {
           long next = handle.select(lock).mapTo(long.class).one() + 1;
-          Optional<Long> assigned = handle.select(find, order.value()).mapTo(long.class).findOne();
+          Optional<Long> assigned =
+              handle.select(find, orderId.value()).mapTo(long.class).findOne();
           if (assigned.isEmpty()) {
-            handle.execute("INSERT INTO invoice VALUES (?, ?)", order.value(), next);
+            handle.execute("INSERT INTO invoice VALUES (?, ?)", orderId.value(), next);
             handle.execute("UPDATE invoice_counter SET last_number = ?", next);
           }
           return assigned.orElse(next);

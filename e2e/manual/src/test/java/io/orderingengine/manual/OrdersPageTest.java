@@ -17,10 +17,10 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderQuery;
@@ -29,6 +29,7 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Quote;
 import io.orderingengine.order.QuoteLine;
+import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.UserOrders;
@@ -70,10 +71,10 @@ final class OrdersPageTest {
 
   // tag::page[]
   /** Returns each coupon's discount on this customer's cart. */
-  List<String> couponPage(UserId user, Checkout cart) {
+  List<String> couponPage(UserId userId, Checkout cart) {
     var newest = PageRequest.newestFirst(20);
     List<String> page = new ArrayList<>();
-    for (var mine : engine.coupons().issuedTo(user, IssuedCouponStatus.ISSUED, newest).items()) {
+    for (var mine : engine.coupons().issuedTo(userId, IssuedCouponStatus.ISSUED, newest).items()) {
       Quote quote = engine.orders().quote(cart.coupon(mine.id()));
       page.add(mine.name() + ": " + quote.couponDiscount() + " off");
     }
@@ -136,7 +137,7 @@ final class OrdersPageTest {
     OrderId id = engine.orders().checkout(cart, requestId).orElseThrow().id();
 
     engine.orders().changeMetadata(id, Map.of("address", "21 Mill Road\nLeeds")).orElseThrow();
-    String address = engine.orders().metadata(id).get("address");
+    String address = engine.orders().details(id).orElseThrow().metadata().get("address");
     // end::metadata[]
     assertThat(address).isEqualTo("21 Mill Road\nLeeds");
     assertThat(engine.orders().metadata(id).get("gift")).isEqualTo("Happy birthday!");
@@ -248,11 +249,12 @@ final class OrdersPageTest {
     // end::query[]
     assertThat(oldest.items()).containsExactly(shown);
     assertThat(backlog).isEqualTo(1);
-    List<ReturnedItem> units = List.of(ReturnedItem.toStock(shown.items().get(0).optionId(), 1));
+    NewRefund units =
+        NewRefund.empty().item(ReturnedItem.toStock(shown.items().get(0).optionId(), 1));
     // tag::dryRun[]
-    Money refund = engine.orders().dryRun().refundItems(shown.id(), units).orElseThrow().amount();
+    Refund refund = engine.orders().dryRun().grantRefund(shown.id(), units, "unused").orElseThrow();
     // end::dryRun[]
-    assertThat(refund).isEqualTo(Money.of(4_000));
+    assertThat(refund.toBalance()).isEqualTo(Money.of(4_000));
     // tag::conditional[]
     Orders byKim = engine.orders().withReason("kim, ticket 4711");
     Outcome<Order> outcome = byKim.ifVersion(shown.version()).cancel(shown.id());
@@ -288,22 +290,6 @@ final class OrdersPageTest {
   }
 
   @Test
-  void pageListsOnlyTheReplacementAfterAnExchange() {
-    ProductOptionId mug = shop.product("Mug", 4_000, 5).id();
-    ProductOptionId cup = shop.product("Cup", 4_000, 5).id();
-    OrderId id = engine.orders().checkout(Checkout.by(ada.id()).item(mug, 2)).orElseThrow().id();
-    engine.orders().ship(id).orElseThrow();
-    engine.orders().exchange(id, ReturnedItem.toStock(mug, 2), cup, requestId).orElseThrow();
-    UserOrders own = engine.orders().forUser(ada.id());
-    List<String> page = new ArrayList<>();
-    // tag::details[]
-    OrderDetails details = own.details(id).orElseThrow();
-    details.lines().forEach(line -> page.add(line.quantity() + " x " + line.name()));
-    // end::details[]
-    assertThat(page).containsExactly("2 x Acme Cup, standard");
-  }
-
-  @Test
   void orderBecomesShippedWhenUnshippedUnitsAreRefunded() {
     ProductOption mug = shop.product("Mug", 4_000, 5);
     Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 4)).orElseThrow();
@@ -315,7 +301,8 @@ final class OrdersPageTest {
     assertThat(engine.orders().find(order.id()).orElseThrow().items().get(0).toShip()).isEqualTo(3);
     // tag::backorder[]
     ReturnedItem rest = ReturnedItem.toStock(mug.id(), 3).neverShipped();
-    engine.orders().refundItems(order.id(), List.of(rest), order.id() + "/backorder").orElseThrow();
+    NewRefund refund = NewRefund.empty().item(rest);
+    engine.orders().grantRefund(order.id(), refund, order.id() + "/backorder").orElseThrow();
     // end::backorder[]
     assertThat(engine.orders().find(order.id()).orElseThrow().state())
         .isEqualTo(OrderState.SHIPPED);

@@ -30,26 +30,26 @@ final class OwnPricesTest {
   private final TestShop shop;
   private final OrderingEngine engine;
   private final Orders orders;
-  private final UserId ada;
-  private final ProductOptionId socks;
-  private final CouponId threeForTwo;
+  private final UserId adaId;
+  private final ProductOptionId socksId;
+  private final CouponId threeForTwoId;
 
   OwnPricesTest(TestShop shop) {
     this.shop = shop;
     engine = shop.engine();
     orders = engine.orders();
-    ada = shop.user("Ada", 100_000).id();
-    socks = shop.product("Socks", 1_000, 20).id();
-    threeForTwo = engine.coupons().create(NewCoupon.withoutDiscount(5)).orElseThrow().id();
+    adaId = shop.user("Ada", 100_000).id();
+    socksId = shop.product("Socks", 1_000, 20).id();
+    threeForTwoId = engine.coupons().create(NewCoupon.withoutDiscount(5)).orElseThrow().id();
   }
 
   // tag::ownPrice[]
   /** Returns a copy for one quote or order, in which ten or more pairs cost 800 each. */
   Checkout withBulkPrice(Checkout cart) {
-    long pairs = cart.quantity(socks);
+    long pairs = cart.quantity(socksId);
     return pairs < 10
         ? cart
-        : cart.changeQuantity(socks, 0).itemAtPrice(socks, pairs, Money.of(800));
+        : cart.changeQuantity(socksId, 0).itemAtPrice(socksId, pairs, Money.of(800));
   }
 
   // end::ownPrice[]
@@ -57,12 +57,12 @@ final class OwnPricesTest {
   // tag::threeForTwo[]
   /** Returns a copy for one quote or order, in which every third pair is free. */
   Checkout withFreeSocks(Checkout cart) {
-    long free = cart.quantity(socks) / 3;
-    if (free == 0 || !threeForTwo.equals(cart.claimedCouponId())) {
+    long free = cart.quantity(socksId) / 3;
+    if (free == 0 || !threeForTwoId.equals(cart.claimedCouponId())) {
       return cart;
     }
-    Money price = engine.catalog().findOption(socks).orElseThrow().price();
-    return cart.addDiscount(socks, price.times(free));
+    Money price = engine.catalog().findOption(socksId).orElseThrow().price();
+    return cart.addDiscount(socksId, price.times(free));
   }
 
   // end::threeForTwo[]
@@ -73,34 +73,34 @@ final class OwnPricesTest {
 
   @Test
   void storedDiscountAndPriceOutliveTheirQuantity() {
-    Checkout three = Checkout.by(ada).item(socks, 3).claimCoupon(threeForTwo);
-    assertThat(quoted(withFreeSocks(three).changeQuantity(socks, 1))).isZero();
-    Checkout ten = Checkout.by(ada).item(socks, 10);
-    assertThat(quoted(withBulkPrice(ten).changeQuantity(socks, 1))).isEqualTo(800);
+    Checkout three = Checkout.by(adaId).item(socksId, 3).claimCoupon(threeForTwoId);
+    assertThat(quoted(withFreeSocks(three).changeQuantity(socksId, 1))).isZero();
+    Checkout ten = Checkout.by(adaId).item(socksId, 10);
+    assertThat(quoted(withBulkPrice(ten).changeQuantity(socksId, 1))).isEqualTo(800);
   }
 
   @ParameterizedTest
   @CsvSource({"1, 1000", "3, 2000", "7, 5000"})
   void discountOnTheCopyFollowsTheQuantityAndTheCode(long pairs, long price) {
-    Checkout cart = Checkout.by(ada).item(socks, 3).claimCoupon(threeForTwo);
+    Checkout cart = Checkout.by(adaId).item(socksId, 3).claimCoupon(threeForTwoId);
     assertThat(quoted(withFreeSocks(cart))).isEqualTo(2_000);
     assertThat(quoted(withFreeSocks(cart.removeCoupon()))).isEqualTo(3_000);
 
-    Checkout changed = withFreeSocks(cart.changeQuantity(socks, pairs));
+    Checkout changed = withFreeSocks(cart.changeQuantity(socksId, pairs));
     assertThat(orders.checkout(changed).orElseThrow().paymentAmount()).isEqualTo(Money.of(price));
     assertThat(orders.checkout(changed).rejection()).containsInstanceOf(CouponAlreadyUsed.class);
   }
 
   @Test
   void orderWithACouponWithoutADiscountIsReplacedOrStays() {
-    Checkout cart = Checkout.by(ada).item(socks, 3).claimCoupon(threeForTwo);
+    Checkout cart = Checkout.by(adaId).item(socksId, 3).claimCoupon(threeForTwoId);
     Order old = orders.place(withFreeSocks(cart)).orElseThrow();
     CouponId half = engine.coupons().create(NewCoupon.percent(50, 1)).orElseThrow().id();
     assertThat(orders.claimCoupon(old.id(), half).rejection())
         .containsInstanceOf(CouponNotChangeable.class);
 
     Checkout next = withFreeSocks(cart.claimCoupon(half)).replacing(old.id());
-    assertThat(orders.place(next.changeQuantity(socks, 21)).rejection())
+    assertThat(orders.place(next.changeQuantity(socksId, 21)).rejection())
         .containsInstanceOf(OutOfStock.class);
     assertThat(orders.find(old.id())).contains(old);
     assertThat(orders.place(next).orElseThrow().toPay()).isEqualTo(Money.of(1_500));
@@ -109,12 +109,12 @@ final class OwnPricesTest {
   @Test
   void codeAndRefundFollowTheLinesOwnPrice() {
     CouponId code = engine.coupons().create(NewCoupon.percent(10, 1)).orElseThrow().id();
-    Checkout cart = Checkout.by(ada).item(socks, 10).claimCoupon(code);
-    assertThat(quoted(withBulkPrice(cart.changeQuantity(socks, 1)))).isEqualTo(900);
+    Checkout cart = Checkout.by(adaId).item(socksId, 10).claimCoupon(code);
+    assertThat(quoted(withBulkPrice(cart.changeQuantity(socksId, 1)))).isEqualTo(900);
 
     Order order = orders.checkout(withBulkPrice(cart)).orElseThrow();
     assertThat(order.paymentAmount()).isEqualTo(Money.of(7_200));
-    List<ReturnedItem> pair = List.of(ReturnedItem.toStock(socks, 1));
+    List<ReturnedItem> pair = List.of(ReturnedItem.toStock(socksId, 1));
     assertThat(orders.refundItems(order.id(), pair).orElseThrow().amount())
         .isEqualTo(Money.of(720));
   }
@@ -124,7 +124,7 @@ final class OwnPricesTest {
     ProductOption mug = shop.product("Mug", 1_000, 5);
     ProductOption engraving = shop.product("Engraving", 2_000, 1_000_000_000_000_000L);
     // tag::engraving[]
-    Checkout cart = Checkout.by(ada).item(mug.id(), 5).item(engraving.id(), 2); // 3 plain mugs
+    Checkout cart = Checkout.by(adaId).item(mug.id(), 5).item(engraving.id(), 2); // 3 plain mugs
     cart = cart.metadata("engraving", "For Bob");
     // end::engraving[]
     Order order = orders.checkout(cart).orElseThrow();

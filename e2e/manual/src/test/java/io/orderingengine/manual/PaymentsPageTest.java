@@ -250,12 +250,13 @@ final class PaymentsPageTest {
   @ValueSource(longs = {500, 8_000})
   void orderIsPaidAfterCouponIsApplied(long discount) {
     User buyer = shop.user("Bob", 8_000);
-    UserId user = buyer.id();
-    Checkout cart = Checkout.by(user).item(shop.product("Pot", 8_000, 1).id(), 1);
+    UserId userId = buyer.id();
+    Checkout cart = Checkout.by(userId).item(shop.product("Pot", 8_000, 1).id(), 1);
     Order order = engine.orders().place(cart).orElseThrow();
-    IssuedCouponId coupon = shop.coupon(buyer, discount).id();
+    IssuedCouponId couponId = shop.coupon(buyer, discount).id();
     // tag::coupon[]
-    order = engine.orders().forUser(user).payWithCoupon(order.id(), coupon, "pay-1").orElseThrow();
+    order =
+        engine.orders().forUser(userId).payWithCoupon(order.id(), couponId, "pay-1").orElseThrow();
     // end::coupon[]
     assertEquals(OrderState.AWAITING_SHIPMENT, order.state());
     assertEquals(discount, shop.balance(buyer));
@@ -263,13 +264,13 @@ final class PaymentsPageTest {
 
   @Test
   void refusedCashOnDeliveryOrderIsCancelled() {
-    OrderId order = placeOrder().id();
+    OrderId orderId = placeOrder().id();
     // tag::accept[]
-    engine.orders().acceptUnpaid(order).orElseThrow(); // now AWAITING_SHIPMENT
-    engine.orders().ship(order, NewShipment.ofRest(), order + "/parcel-1").orElseThrow();
+    engine.orders().acceptUnpaid(orderId).orElseThrow(); // now AWAITING_SHIPMENT
+    engine.orders().ship(orderId, NewShipment.ofRest(), orderId + "/parcel-1").orElseThrow();
     // end::accept[]
-    assertEquals(Money.of(7_000), engine.orders().find(order).orElseThrow().toPay());
-    Order refused = engine.orders().returnUnpaid(order).orElseThrow();
+    assertEquals(Money.of(7_000), engine.orders().find(orderId).orElseThrow().toPay());
+    Order refused = engine.orders().returnUnpaid(orderId).orElseThrow();
     assertEquals(OrderStatus.CANCELLED, refused.status());
   }
 

@@ -86,10 +86,10 @@ final class RecipesPageTest {
 
   // tag::open[]
   /** Returns a customer's open orders and remaining balance. */
-  List<String> openFor(UserId customer) {
+  List<String> openFor(UserId customerId) {
     List<String> open = new ArrayList<>();
     var newest = PageRequest.newestFirst(100);
-    var own = OrderQuery.all().ofUser(customer);
+    var own = OrderQuery.all().ofUser(customerId);
     for (Order order : Page.stream(newest, page -> engine.orders().page(own, page)).toList()) {
       if (engine.orders().account(order.id()).orElseThrow().outstanding().isPositive()
           || order.items().stream().anyMatch(item -> item.toShip() > 0)
@@ -98,7 +98,7 @@ final class RecipesPageTest {
         open.add("order " + order.id());
       }
     }
-    Money balance = engine.balances().find(customer).orElseThrow().amount();
+    Money balance = engine.balances().find(customerId).orElseThrow().amount();
     if (balance.isPositive()) {
       open.add("balance " + balance);
     }

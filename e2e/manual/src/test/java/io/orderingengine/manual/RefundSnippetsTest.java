@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
@@ -35,11 +36,11 @@ final class RefundSnippetsTest {
 
   @Test
   void keysOfTwoCustomersReturnsDoNotCollide() {
-    for (OrderId order : List.of(shippedOrder("Ada", "pi_1"), shippedOrder("Bob", "pi_2"))) {
+    for (OrderId orderId : List.of(shippedOrder("Ada", "pi_1"), shippedOrder("Bob", "pi_2"))) {
       // tag::refund[]
       Orders orders = engine.orders();
-      List<ReturnedItem> returned = List.of(ReturnedItem.toStock(mug.id(), 1));
-      Refund refund = orders.refundItems(order, returned, order + "/return-1").orElseThrow();
+      NewRefund returned = NewRefund.empty().item(ReturnedItem.toStock(mug.id(), 1));
+      Refund refund = orders.grantRefund(orderId, returned, orderId + "/return-1").orElseThrow();
       // end::refund[]
       assertThat(refund.amount()).isEqualTo(Money.of(3_000));
     }
@@ -48,15 +49,15 @@ final class RefundSnippetsTest {
 
   @Test
   void lostDisputeIsOpenWorkUntilWrittenOff() {
-    OrderId order = shippedOrder("Ada", "pi_1");
+    OrderId orderId = shippedOrder("Ada", "pi_1");
     // tag::chargeback[]
     PaymentEvent chargeback = PaymentEvent.reversed("pi_1", "dp_1", Money.of(3_000));
-    Order disputed = engine.payments().record(order, chargeback).orElseThrow();
+    Order disputed = engine.payments().record(orderId, chargeback).orElseThrow();
     // end::chargeback[]
     assertThat(disputed.state()).isEqualTo(OrderState.PAYMENT_REVERSED);
     assertThat(reversedOrders()).extracting(Order::toPay).containsExactly(Money.of(3_000));
 
-    Order writtenOff = engine.payments().writeOff(order).orElseThrow();
+    Order writtenOff = engine.payments().writeOff(orderId).orElseThrow();
 
     assertThat(writtenOff.toPay()).isEqualTo(Money.of(3_000));
     assertThat(reversedOrders()).isEmpty();

@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.CreditNoteLine;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -42,7 +43,7 @@ final class RefundsPageTest {
   private final Payments payments;
   private final User ada;
   private final ProductOption mug;
-  private OrderId order;
+  private OrderId orderId;
   private boolean isProviderDown;
 
   RefundsPageTest(TestShop shop) {
@@ -52,13 +53,13 @@ final class RefundsPageTest {
     payments = shop.engine().payments();
     ada = shop.user("Ada", 5_000);
     mug = shop.product("Mug", 1_000, 3);
-    order = orders.place(threeMugs()).orElseThrow().id();
+    orderId = orders.place(threeMugs()).orElseThrow().id();
   }
 
   @Test
   void cancellationRefundsAndRestocks() {
     receive("pi_1", 3_000);
-    orders.cancel(order, "k").orElseThrow();
+    orders.cancel(orderId, "k").orElseThrow();
     assertThat(sent()).containsExactly(3_000L);
     assertThat(shop.stock(mug)).isEqualTo(3);
   }
@@ -74,10 +75,10 @@ final class RefundsPageTest {
   @Test
   void storeCreditIsNotSentAndPaysAnotherOrder() {
     payAndShip();
-    List<ReturnedItem> returned = List.of(mugs(1));
+    NewRefund returned = NewRefund.empty().item(mugs(1));
     // tag::storeCredit[]
-    String key = order + "/return-2";
-    Refund refund = orders.asStoreCredit().refundItems(order, returned, key).orElseThrow();
+    String key = orderId + "/return-2";
+    Refund refund = orders.asStoreCredit().grantRefund(orderId, returned, key).orElseThrow();
     // end::storeCredit[]
     assertThat(sent()).isEmpty();
     assertThat(shop.balance(ada)).isEqualTo(6_000);
@@ -89,18 +90,18 @@ final class RefundsPageTest {
 
   @Test
   void returnedReplacementRefundsWhatTheOldUnitCost() {
-    ProductOptionId medium = mug.id();
-    ProductOptionId large = shop.product("Large mug", 1_500, 1).id();
-    replaceOrder(Checkout.by(ada.id()).item(medium, 1).coupon(shop.coupon(ada, 200).id()));
+    ProductOptionId mediumId = mug.id();
+    ProductOptionId largeId = shop.product("Large mug", 1_500, 1).id();
+    replaceOrder(Checkout.by(ada.id()).item(mediumId, 1).coupon(shop.coupon(ada, 200).id()));
     receive("pi_1", 800);
     ship(1);
     // tag::exchange[]
-    ReturnedItem tooSmall = ReturnedItem.toStock(medium, 1);
-    orders.exchange(order, tooSmall, large, order + "/exchange-1").orElseThrow();
+    ReturnedItem tooSmall = ReturnedItem.toStock(mediumId, 1);
+    orders.exchange(orderId, tooSmall, largeId, orderId + "/exchange-1").orElseThrow();
     // end::exchange[]
     assertThat(state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(sent()).isEmpty();
-    refund(ReturnedItem.toStock(large, 1));
+    refund(ReturnedItem.toStock(largeId, 1));
     assertThat(sent()).containsExactly(800L);
   }
 
@@ -109,11 +110,11 @@ final class RefundsPageTest {
     replaceOrder(threeMugs().addCharge(mug.id(), Money.of(240)));
     payAndShip();
     refund(mugs(2).keep(Money.of(100)));
-    orders.refund(order, Money.of(50)).orElseThrow();
+    orders.refund(orderId, Money.of(50)).orElseThrow();
     List<String> page = new ArrayList<>();
 
     // tag::creditNote[]
-    for (CreditNote note : orders.details(order).orElseThrow().creditNotes()) {
+    for (CreditNote note : orders.details(orderId).orElseThrow().creditNotes()) {
       for (CreditNoteLine line : note.lines()) {
         page.add(Objects.toString(line.name(), line.type().name()) + ": " + line.amount());
       }
@@ -146,7 +147,7 @@ final class RefundsPageTest {
     replaceOrder(cart);
     payAndShip();
     refund(mugs(3));
-    orders.returnCoupon(order).orElseThrow();
+    orders.returnCoupon(orderId).orElseThrow();
     assertThat(orders.place(cart).orElseThrow().toPay()).isEqualTo(Money.of(2_700));
   }
 
@@ -154,7 +155,7 @@ final class RefundsPageTest {
   void feeIsRefundedWithoutGoods() {
     replaceOrder(threeMugs().addFee(Money.of(500)));
     payAndShip();
-    orders.refund(order, Money.of(500), "k").orElseThrow();
+    orders.grantRefund(orderId, NewRefund.empty().remainingFee(), "k").orElseThrow();
     assertThat(sent()).containsExactly(500L);
     assertThat(shop.stock(mug)).isZero();
   }
@@ -177,7 +178,7 @@ final class RefundsPageTest {
 
   @Test
   void latePaymentIsRefunded() {
-    orders.cancel(order).orElseThrow();
+    orders.cancel(orderId).orElseThrow();
     receive("pi_1", 3_000);
     assertThat(sent()).containsExactly(3_000L);
     assertThat(state()).isEqualTo(OrderState.CANCELLED);
@@ -190,7 +191,7 @@ final class RefundsPageTest {
     assertThat(due()).isZero();
     assertThat(refund(mugs(1)).alreadyReturned()).isEqualTo(Money.of(300));
     assertThat(sent()).containsExactly(700L);
-    orders.refund(order, Money.of(300)).orElseThrow();
+    orders.refund(orderId, Money.of(300)).orElseThrow();
     assertThat(sent()).containsExactly(700L, 300L);
   }
 
@@ -199,7 +200,7 @@ final class RefundsPageTest {
     receive("pi_1", 3_000);
     record(PaymentEvent.refunded("pi_1", "dashboard", Money.of(1_000)));
     assertThat(due()).isZero();
-    orders.cancel(order).orElseThrow();
+    orders.cancel(orderId).orElseThrow();
     assertThat(sent()).containsExactly(2_000L);
   }
 
@@ -213,13 +214,13 @@ final class RefundsPageTest {
   void manualRefundIsNotSent() {
     payments.recordManualRefund(failedRefund()).orElseThrow();
     assertThat(sent()).isEmpty();
-    assertThat(payments.pendingRefunds(order)).isEmpty();
+    assertThat(payments.pendingRefunds(orderId)).isEmpty();
   }
 
   @Test
   void refundWithSecondIdCountsTwiceWithoutItsKey() {
     payAndShip();
-    orders.refund(order, Money.of(300)).orElseThrow();
+    orders.refund(orderId, Money.of(300)).orElseThrow();
     assertThat(sent()).containsExactly(300L);
     PaymentEvent webhook = PaymentEvent.refunded("pi_1", "re_2", Money.of(300));
     record(webhook);
@@ -248,7 +249,7 @@ final class RefundsPageTest {
   @Test
   void chargebackIsRepaidFromBalance() {
     chargeBack();
-    orders.pay(order).orElseThrow();
+    orders.pay(orderId).orElseThrow();
     assertThat(due()).isZero();
     assertThat(shop.balance(ada)).isEqualTo(4_000);
   }
@@ -256,16 +257,16 @@ final class RefundsPageTest {
   @Test
   void writtenOffChargebackIsNoOpenWork() {
     chargeBack();
-    payments.writeOff(order).orElseThrow();
+    payments.writeOff(orderId).orElseThrow();
     assertThat(shop.engine().reports().openWork().reversedOrders()).isZero();
     assertThat(due()).isEqualTo(1_000);
   }
 
   @Test
   void writtenOffInvoiceIsNotListed() {
-    orders.acceptUnpaid(order).orElseThrow();
+    orders.acceptUnpaid(orderId).orElseThrow();
     ship(3);
-    payments.writeOff(order).orElseThrow();
+    payments.writeOff(orderId).orElseThrow();
     PageRequest first = PageRequest.oldestFirst(1);
     assertThat(shop.engine().reports().unpaidInvoices(first).items()).isEmpty();
     assertThat(state()).isEqualTo(OrderState.SHIPPED_UNPAID);
@@ -273,9 +274,9 @@ final class RefundsPageTest {
 
   @Test
   void refusedParcelCancelsTheOrder() {
-    orders.acceptUnpaid(order).orElseThrow();
+    orders.acceptUnpaid(orderId).orElseThrow();
     ship(3);
-    orders.returnUnpaid(order).orElseThrow();
+    orders.returnUnpaid(orderId).orElseThrow();
     assertThat(state()).isEqualTo(OrderState.CANCELLED);
     assertThat(shop.stock(mug)).isEqualTo(3);
   }
@@ -283,13 +284,13 @@ final class RefundsPageTest {
   @Test
   void lastRefusedParcelCancelsTheOrderWithItsFee() {
     replaceOrder(threeMugs().addFee(Money.of(500)));
-    orders.acceptUnpaid(order).orElseThrow();
+    orders.acceptUnpaid(orderId).orElseThrow();
     ship(1);
     ship(2);
     refund(mugs(1));
     assertThat(due()).isEqualTo(2_500);
     refund(mugs(2));
-    orders.returnUnpaid(order).orElseThrow();
+    orders.returnUnpaid(orderId).orElseThrow();
     assertThat(state()).isEqualTo(OrderState.CANCELLED);
     assertThat(due()).isZero();
   }
@@ -297,24 +298,24 @@ final class RefundsPageTest {
   @Test
   void allRefusedParcelsAreReturnedWithThePoints() {
     replaceOrder(threeMugs().addFee(Money.of(300)).fromBalance(Money.of(400)));
-    orders.acceptUnpaid(order).orElseThrow();
+    orders.acceptUnpaid(orderId).orElseThrow();
     ship(1);
     ship(2);
-    orders.returnAllUnpaid(order).orElseThrow();
+    orders.returnAllUnpaid(orderId).orElseThrow();
     assertThat(state()).isEqualTo(OrderState.CANCELLED);
     assertThat(shop.balance(ada)).isEqualTo(5_000);
   }
 
   @Test
   void paymentAfterAWaiverIsRefunded() {
-    orders.waive(order, Money.of(20), "k").orElseThrow();
+    orders.waive(orderId, Money.of(20), "k").orElseThrow();
     receive("pi_1", 3_000);
     assertThat(sent()).containsExactly(20L);
   }
 
   @Test
   void waivedOrderShips() {
-    orders.waive(order, "k").orElseThrow();
+    orders.waive(orderId, "k").orElseThrow();
     ship(3);
     assertThat(state()).isEqualTo(OrderState.SHIPPED);
     assertThat(sent()).isEmpty();
@@ -337,13 +338,13 @@ final class RefundsPageTest {
   /** Returns the id of a refund that is not retried automatically. */
   private long failedRefund() {
     receive("pi_1", 3_000);
-    orders.cancel(order).orElseThrow();
+    orders.cancel(orderId).orElseThrow();
     isProviderDown = true;
     assertThat(sent()).isEmpty();
     isProviderDown = false;
     shop.clock().advance(Duration.ofHours(1));
     assertThat(sent()).isEmpty();
-    return payments.pendingRefunds(order).get(0).id();
+    return payments.pendingRefunds(orderId).get(0).id();
   }
 
   private Checkout threeMugs() {
@@ -351,8 +352,8 @@ final class RefundsPageTest {
   }
 
   private void replaceOrder(Checkout cart) {
-    orders.cancel(order).orElseThrow();
-    order = orders.place(cart).orElseThrow().id();
+    orders.cancel(orderId).orElseThrow();
+    orderId = orders.place(cart).orElseThrow().id();
   }
 
   private void chargeBack() {
@@ -366,7 +367,7 @@ final class RefundsPageTest {
   }
 
   private void ship(long units) {
-    orders.ship(order, NewShipment.of(mug.id(), units), "parcel-of-" + units).orElseThrow();
+    orders.ship(orderId, NewShipment.of(mug.id(), units), "parcel-of-" + units).orElseThrow();
   }
 
   private void receive(String paymentId, long amount) {
@@ -374,7 +375,7 @@ final class RefundsPageTest {
   }
 
   private void record(PaymentEvent event) {
-    payments.record(order, event).orElseThrow();
+    payments.record(orderId, event).orElseThrow();
   }
 
   private ReturnedItem mugs(long units) {
@@ -382,11 +383,11 @@ final class RefundsPageTest {
   }
 
   private Refund refund(ReturnedItem item) {
-    return orders.refundItems(order, List.of(item)).orElseThrow();
+    return orders.grantRefund(orderId, NewRefund.empty().item(item), item.toString()).orElseThrow();
   }
 
   private Order find() {
-    return orders.find(order).orElseThrow();
+    return orders.find(orderId).orElseThrow();
   }
 
   private OrderState state() {

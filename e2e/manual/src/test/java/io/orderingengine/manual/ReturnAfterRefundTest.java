@@ -70,28 +70,28 @@ final class ReturnAfterRefundTest {
   @Test
   void keepAppliesAfterTheLimit() {
     OrderId order = scratchedTableWith(0).id();
-    Refund refund = orders.refundItems(order, List.of(table.keep(Money.of(2_000)))).orElseThrow();
-    assertThat(refund.amount()).isEqualTo(Money.of(6_000));
+    Refund refund = orders.refundItems(order, List.of(table.keep(Money.of(500)))).orElseThrow();
+    assertThat(refund.amount()).isEqualTo(Money.of(7_500));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, 3})
   void tableIsRefundedOnceWhateverTheCustomerKeeps(long chairs) {
-    ProductOptionId table = shop.product("Oak table", 11_900, 1).id();
+    ProductOptionId tableId = shop.product("Oak table", 11_900, 1).id();
     Checkout cart =
         Checkout.by(ada.id())
-            .item(table, 1)
+            .item(tableId, 1)
             .changeQuantity(chair.optionId(), chairs)
             .addFee(Money.of(595));
     Order paid = shop.payByCard(orders.place(cart).orElseThrow().id());
-    OrderId order = orders.ship(paid.id()).orElseThrow().id();
+    OrderId orderId = orders.ship(paid.id()).orElseThrow().id();
 
     // tag::reduction[]
-    NewRefund scratch = NewRefund.empty().addReduction(table, Money.of(2_000));
-    orders.grantRefund(order, scratch, order + "/scratch").orElseThrow();
+    NewRefund scratch = NewRefund.empty().addReduction(tableId, Money.of(2_000));
+    orders.grantRefund(orderId, scratch, orderId + "/scratch").orElseThrow();
 
-    NewRefund faulty = NewRefund.empty().item(ReturnedItem.discarded(table, 1)).remainingFee();
-    Refund refund = orders.grantRefund(order, faulty, order + "/return-1").orElseThrow();
+    NewRefund faulty = NewRefund.empty().item(ReturnedItem.discarded(tableId, 1)).remainingFee();
+    Refund refund = orders.grantRefund(orderId, faulty, orderId + "/return-1").orElseThrow();
     // end::reduction[]
 
     assertThat(refund.amount()).isEqualTo(Money.of(9_900 + 595));

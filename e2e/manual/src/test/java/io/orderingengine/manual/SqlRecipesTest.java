@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -67,12 +68,12 @@ final class SqlRecipesTest {
 
   // tag::approve[]
   /** Refunds the units of a return request, and closes it. */
-  void approve(long request, OrderId order, List<ReturnedItem> units) {
+  void approve(long request, OrderId orderId, NewRefund units) {
     String close = "UPDATE return_request SET closed = TRUE WHERE id = ? AND closed = FALSE";
     jdbi.useTransaction(
         handle -> {
           if (handle.execute(close, request) == 1) {
-            engine.orders().refundItems(order, units).orElseThrow();
+            engine.orders().grantRefund(orderId, units, "request-" + request).orElseThrow();
           }
         });
   }
@@ -98,7 +99,7 @@ final class SqlRecipesTest {
         "INSERT INTO parcel VALUES (%1$s, NULL), (%1$s, NULL)".formatted(underway.id()));
     assertThat(rows("parcel")).hasSize(1).first().asString().startsWith(underway.id() + " ");
 
-    List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug.id(), 1));
+    NewRefund one = NewRefund.empty().item(ReturnedItem.toStock(mug.id(), 1));
     assertThatThrownBy(() -> approve(5, refused.id(), one)).isInstanceOf(RejectedException.class);
     approve(5, there.id(), one);
     approve(5, there.id(), one);

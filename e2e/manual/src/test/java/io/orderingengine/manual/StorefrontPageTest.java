@@ -16,6 +16,7 @@ import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
@@ -41,7 +42,7 @@ final class StorefrontPageTest {
   private final User ada = shop.user("Ada", 5_000);
   private final ProductOption mug = shop.product("Mug", 3_000, 1);
   private final ProductOption plate = shop.product("Plate", 1_000, 5);
-  private final CouponId code =
+  private final CouponId codeId =
       engine.coupons().create(NewCoupon.percent(10, 1)).orElseThrow().id();
 
   @AfterEach
@@ -51,7 +52,7 @@ final class StorefrontPageTest {
   }
 
   private Checkout lastMug() {
-    return Checkout.by(ada.id()).item(mug.id(), 1).claimCoupon(code).fromBalance(Money.of(500));
+    return Checkout.by(ada.id()).item(mug.id(), 1).claimCoupon(codeId).fromBalance(Money.of(500));
   }
 
   private Order pay(Order order) {
@@ -74,7 +75,7 @@ final class StorefrontPageTest {
   @Test
   void visitorSeesTheCodesDiscountAndOrdersAfterTheLogin() {
     // tag::visitor[]
-    Checkout cart = Checkout.byVisitor().item(mug.id(), 1).claimCoupon(code);
+    Checkout cart = Checkout.byVisitor().item(mug.id(), 1).claimCoupon(codeId);
     Quote quote = orders.quotePlace(cart);
 
     cart = cart.user(ada.id()); // after the login
@@ -104,8 +105,8 @@ final class StorefrontPageTest {
   }
 
   // tag::myOrders[]
-  List<OrderDetails> myOrders(UserId user) {
-    UserOrders own = orders.forUser(user);
+  List<OrderDetails> myOrders(UserId userId) {
+    UserOrders own = orders.forUser(userId);
     List<Order> page = own.page(OrderQuery.all(), PageRequest.newestFirst(20)).items();
     var details = own.details(page.stream().map(Order::id).toList());
     return details.values().stream().filter(each -> each.successor() == null).toList();
@@ -129,5 +130,18 @@ final class StorefrontPageTest {
     assertThat(orders.voidShipment(id, parcel).orElseThrow().canCancel()).isTrue();
 
     assertThat(orders.forUser(ada.id()).cancel(id).orElseThrow().canCancel()).isFalse();
+  }
+
+  @Test
+  void deliveredDownloadEndsCanCancelWhileTheGoodsAreUnshipped() {
+    ProductOption book = shop.product("E-book", 900, 1_000);
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1).item(book.id(), 1);
+    OrderId id = shop.payByCard(orders.place(cart).orElseThrow().id()).id();
+
+    orders.ship(id, NewShipment.of(book.id(), 1), "download").orElseThrow();
+
+    Order order = orders.find(id).orElseThrow();
+    assertThat(order.canCancel()).isFalse();
+    assertThat(order.items()).map(OrderItem::shipped).containsExactly(0L, 1L);
   }
 }

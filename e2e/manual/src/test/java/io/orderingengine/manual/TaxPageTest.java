@@ -43,9 +43,9 @@ final class TaxPageTest {
   private final TestShop shop = TestShop.open();
   private final OrderingEngine engine = shop.engine();
   private final Orders orders = engine.orders();
-  private final UserId ada = shop.user("Ada", 0).id();
-  private final ProductOptionId mug = shop.product("Mug", 1_190, 1).id();
-  private final ProductOptionId book = shop.product("Book", 2_140, 1).id();
+  private final UserId adaId = shop.user("Ada", 0).id();
+  private final ProductOptionId mugId = shop.product("Mug", 1_190, 1).id();
+  private final ProductOptionId bookId = shop.product("Book", 2_140, 1).id();
   private final CouponId half =
       engine.coupons().create(NewCoupon.percent(50, 1)).orElseThrow().id();
 
@@ -57,8 +57,9 @@ final class TaxPageTest {
 
   private Checkout cart() {
     // tag::rates[]
-    TaxRates rates = TaxRates.percentIncluded(19).percentFor(book, 7);
-    Checkout cart = Checkout.by(ada).item(mug, 1).item(book, 1).addFee(Money.of(1_190)).tax(rates);
+    TaxRates rates = TaxRates.percentIncluded(19).percentFor(bookId, 7);
+    Checkout cart =
+        Checkout.by(adaId).item(mugId, 1).item(bookId, 1).addFee(Money.of(1_190)).tax(rates);
     // end::rates[]
     return cart;
   }
@@ -119,12 +120,14 @@ final class TaxPageTest {
   void creditNotesGiveBackExactlyTheOrdersTax() {
     OrderId id = sell();
     orders.refund(id, Money.of(452)).orElseThrow();
-    orders.refundItems(id, List.of(ReturnedItem.toStock(mug, 1).keep(Money.of(119)))).orElseThrow();
+    orders
+        .refundItems(id, List.of(ReturnedItem.toStock(mugId, 1).keep(Money.of(119))))
+        .orElseThrow();
     orders.refund(id, orders.find(id).orElseThrow().refundableAmount()).orElseThrow();
     List<String> page = new ArrayList<>();
 
     // tag::receipt[]
-    OrderDetails details = orders.forUser(ada).details(id).orElseThrow();
+    OrderDetails details = orders.forUser(adaId).details(id).orElseThrow();
     if (details.tax() != null) { // null if the cart had no rates
       page.add("Tax: " + details.tax().tax());
       details.creditNotes().forEach(note -> page.add("Refunded tax: " + note.tax().tax()));
@@ -143,8 +146,8 @@ final class TaxPageTest {
   }
 
   // tag::code[]
-  Outcome<Order> enterCode(Checkout cart, OrderId unpaid, CouponId code) {
-    return orders.place(cart.claimCoupon(code).replacing(unpaid), unpaid + "/code-" + code);
+  Outcome<Order> enterCode(Checkout cart, OrderId unpaid, CouponId codeId) {
+    return orders.place(cart.claimCoupon(codeId).replacing(unpaid), unpaid + "/code-" + codeId);
   }
 
   // end::code[]
@@ -153,7 +156,7 @@ final class TaxPageTest {
   void codeReplacesAnOrderWithAddedTax() {
     ProductOptionId lastPot = shop.product("Pot", 1_000, 1).id();
     Checkout cart =
-        Checkout.by(ada)
+        Checkout.by(adaId)
             .item(lastPot, 1)
             .metadata("address", "12 Mill Road")
             .tax(TaxRates.percentAdded(19));
@@ -178,7 +181,7 @@ final class TaxPageTest {
 
   @Test
   void rejectedCodeLeavesTheOrderPayable() {
-    Checkout cart = Checkout.by(ada).item(mug, 1).tax(TaxRates.percentAdded(10));
+    Checkout cart = Checkout.by(adaId).item(mugId, 1).tax(TaxRates.percentAdded(10));
     Order order = orders.place(cart).orElseThrow();
     engine.coupons().issue(half, shop.user("Bob", 0).id()).orElseThrow();
 
@@ -195,7 +198,7 @@ final class TaxPageTest {
     record(id, PaymentEvent.refunded("pi", "re", Money.of(452)));
     assertThat(closeDay()).containsExactly("7: 2140/140 214/14 0/0", "19: 2380/380 238/38 0/0");
 
-    orders.refundItems(id, List.of(ReturnedItem.toStock(book, 1))).orElseThrow();
+    orders.refundItems(id, List.of(ReturnedItem.toStock(bookId, 1))).orElseThrow();
     assertThat(closeDay()).containsExactly("7: 0/0 1926/126 0/0", "19: 0/0 -238/-38 0/0");
   }
 

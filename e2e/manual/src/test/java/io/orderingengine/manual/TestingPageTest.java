@@ -136,8 +136,8 @@ final class TestingPageTest {
     assertEquals(19, topUps.replayed()); // one key, so one top-up
 
     Coupons coupons = shop.engine().coupons();
-    CouponId sale = coupons.create(NewCoupon.of(Money.of(500), 10)).orElseThrow().id();
-    RaceReport claims = shop.race(100).run(user -> coupons.issue(sale, user.id()));
+    CouponId saleId = coupons.create(NewCoupon.of(Money.of(500), 10)).orElseThrow().id();
+    RaceReport claims = shop.race(100).run(user -> coupons.issue(saleId, user.id()));
     assertEquals(10, claims.values(IssuedCoupon.class).size());
     // end::raceAnything[]
   }

@@ -51,16 +51,16 @@ final class TransactionRecipesTest {
 
   // tag::redeem[]
   /** Moves a gift card's money to a balance; false if the code is wrong or was redeemed. */
-  boolean redeem(UserId customer, String code) {
+  boolean redeem(UserId customerId, String code) {
     String claim = "UPDATE gift_card SET redeemed_by = ? WHERE code = ? AND redeemed_by IS NULL";
     String amount = "SELECT amount FROM gift_card WHERE code = ?";
     return jdbi.inTransaction(
         handle -> {
-          if (handle.execute(claim, customer.value(), code) == 0) {
+          if (handle.execute(claim, customerId.value(), code) == 0) {
             return false;
           }
           long money = handle.select(amount, code).mapTo(long.class).one();
-          engine.balances().topUp(customer, Money.of(money)).orElseThrow();
+          engine.balances().topUp(customerId, Money.of(money)).orElseThrow();
           return true;
         });
   }

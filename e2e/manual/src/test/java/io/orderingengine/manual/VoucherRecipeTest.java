@@ -4,32 +4,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.Orders;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
+import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Rejection;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Follows the advice on single-use vouchers. */
+/** Follows the advice on vouchers and reusable codes. */
 @ExtendWith(OrderingEngineExtension.class)
 final class VoucherRecipeTest {
 
   private final TestShop shop;
   private final OrderingEngine engine;
+  private final Orders orders;
   private final ProductOptionId mug;
 
   VoucherRecipeTest(TestShop shop) {
     this.shop = shop;
     engine = shop.engine();
+    orders = engine.orders();
     mug = shop.product("Mug", 1_000, 100).id();
   }
 
@@ -41,7 +49,7 @@ final class VoucherRecipeTest {
   void ownCheckLetsConcurrentRequestsShareAVoucher() {
     var used = new AtomicBoolean();
     var checked = new CyclicBarrier(12);
-    List<Order> orders =
+    List<Order> placed =
         shop.race(12)
             .run(
                 buyer -> {
@@ -53,7 +61,7 @@ final class VoucherRecipeTest {
                   return order;
                 })
             .values(Order.class);
-    assertThat(orders).hasSize(12).map(Order::discountAmount).containsOnly(Money.of(500));
+    assertThat(placed).hasSize(12).map(Order::discountAmount).containsOnly(Money.of(500));
   }
 
   @Test
@@ -78,5 +86,36 @@ final class VoucherRecipeTest {
                 .run(buyer -> engine.orders().place(cart(buyer).claimCoupon(id)))
                 .accepted())
         .isZero();
+  }
+
+  // tag::severalUses[]
+  Outcome<Order> placeWithCode(Checkout cart, List<CouponId> uses, String key) {
+    Outcome<Order> outcome = orders.place(cart.claimCoupon(uses.get(0)), key);
+    Rejection reason = outcome.rejection().orElse(null);
+    boolean isUsed = reason instanceof CouponAlreadyUsed || reason instanceof KeyReused;
+    return isUsed && uses.size() > 1
+        ? placeWithCode(cart, uses.subList(1, uses.size()), key)
+        : outcome;
+  }
+
+  // end::severalUses[]
+
+  @Test
+  void codeWithThreeUsesGivesThreeOrdersAndReplaysEach() {
+    NewCoupon use = NewCoupon.of(Money.of(500), NewCoupon.UNLIMITED);
+    List<CouponId> uses =
+        Stream.generate(() -> engine.coupons().create(use).orElseThrow().id()).limit(3).toList();
+    Checkout cart = cart(shop.user("Ada", 0));
+
+    var tabs = shop.race(12).run(tab -> placeWithCode(cart, uses, "tab-" + tab.id()));
+    assertThat(tabs.accepted()).isEqualTo(3);
+    assertThat(placeWithCode(cart, uses, "fourth").rejection())
+        .containsInstanceOf(CouponAlreadyUsed.class);
+
+    Checkout bobs = cart(shop.user("Bob", 0));
+    Order first = placeWithCode(bobs, uses, "first").orElseThrow();
+    Order second = placeWithCode(bobs, uses, "second").orElseThrow();
+    orders.cancel(first.id()).orElseThrow();
+    assertThat(placeWithCode(bobs, uses, "second").orElseThrow()).isEqualTo(second);
   }
 }

@@ -46,17 +46,17 @@ final class WaitingListRecipeTest {
 
   // tag::arrived[]
   /** Adds stock, and places orders for waiting customers in sequence. */
-  void arrived(ProductOptionId option, long units, String delivery) {
+  void arrived(ProductOptionId optionId, long units, String delivery) {
     String inOrder = "SELECT user_id FROM waiting WHERE option_id = ? ORDER BY id FOR UPDATE";
     String served = "DELETE FROM waiting WHERE option_id = ? AND user_id = ?";
     jdbi.useTransaction(
         handle -> {
-          engine.catalog().adjustStock(option, units, delivery + "/" + option).orElseThrow();
-          for (long user : handle.select(inOrder, option.value()).mapTo(long.class).list()) {
-            Checkout one = Checkout.by(UserId.of(user)).item(option, 1);
+          engine.catalog().adjustStock(optionId, units, delivery + "/" + optionId).orElseThrow();
+          for (long user : handle.select(inOrder, optionId.value()).mapTo(long.class).list()) {
+            Checkout one = Checkout.by(UserId.of(user)).item(optionId, 1);
             Outcome<Order> order = engine.orders().place(one.payWithin(Duration.ofDays(2)));
             if (order.isAccepted()) {
-              handle.execute(served, option.value(), user);
+              handle.execute(served, optionId.value(), user);
             } else if (order.rejection().orElseThrow() instanceof OutOfStock) {
               break; // the others keep waiting
             }

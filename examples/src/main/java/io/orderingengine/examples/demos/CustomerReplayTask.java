@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.ReturnedItem;
@@ -87,8 +88,8 @@ record CustomerReplayTask(
             .findFirst();
     sale.ifPresent(
         order -> {
-          List<ReturnedItem> items = List.of(ReturnedItem.toStock(product, units));
-          engine.orders().refundItems(order.id(), items, "line " + line.number()).orElseThrow();
+          NewRefund items = NewRefund.empty().item(ReturnedItem.toStock(product, units));
+          engine.orders().grantRefund(order.id(), items, "line " + line.number()).orElseThrow();
         });
     return sale.isPresent();
   }

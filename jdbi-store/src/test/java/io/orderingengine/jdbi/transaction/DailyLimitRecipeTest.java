@@ -31,19 +31,19 @@ class DailyLimitRecipeTest {
 
   // tag::dailyLimit[]
   /** Tops up a balance, or rolls back if the day's top-ups exceed the limit. */
-  void topUp(UserId user, Money amount, LocalDate today, Money limit, String key) {
+  void topUp(UserId userId, Money amount, LocalDate today, Money limit, String key) {
     String add =
         "UPDATE customer SET day_sum = CASE WHEN sum_date < :today THEN 0 ELSE day_sum END + :more,"
             + " sum_date = GREATEST(sum_date, :today) WHERE user_id = :id";
     String sum = "SELECT day_sum FROM customer WHERE user_id = ?";
     jdbi.useTransaction(
         handle -> {
-          Outcome<Balance> outcome = engine.balances().topUp(user, amount, key);
+          Outcome<Balance> outcome = engine.balances().topUp(userId, amount, key);
           outcome.orElseThrow();
           if (!outcome.wasReplayed()) {
-            var update = handle.createUpdate(add).bind("id", user.value());
+            var update = handle.createUpdate(add).bind("id", userId.value());
             update.bind("today", today).bind("more", amount.amount()).execute();
-            if (handle.select(sum, user.value()).mapTo(long.class).one() > limit.amount()) {
+            if (handle.select(sum, userId.value()).mapTo(long.class).one() > limit.amount()) {
               throw new IllegalArgumentException("today's top-ups would exceed " + limit);
             }
           }

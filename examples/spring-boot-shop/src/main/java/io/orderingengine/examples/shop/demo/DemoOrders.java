@@ -5,6 +5,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.examples.shop.storefront.Contact;
 import io.orderingengine.examples.shop.storefront.Pricing;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -12,7 +13,6 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.value.PageRequest;
-import java.util.List;
 import org.springframework.stereotype.Component;
 
 /** Gives a new shop some orders, so that "My orders" and the console have something to show. */
@@ -50,11 +50,11 @@ final class DemoOrders {
         buy("Ada", ADA, "ZIP-HOODIE-M", "WOOL-SOCKS-M", "FIELD-CAP-M", "NOTEBOOK-A5");
     NewShipment parcel = NewShipment.ofRest().reference("1Z999AA10123456784");
     orders.ship(partlyReturned, parcel, partlyReturned + "/parcel-1").orElseThrow();
-    List<ReturnedItem> returned =
-        List.of(
-            ReturnedItem.toStock(option("FIELD-CAP-M"), 1),
-            ReturnedItem.toStock(option("NOTEBOOK-A5"), 1));
-    orders.refundItems(partlyReturned, returned).orElseThrow();
+    NewRefund returned =
+        NewRefund.empty()
+            .item(ReturnedItem.toStock(option("FIELD-CAP-M"), 1))
+            .item(ReturnedItem.toStock(option("NOTEBOOK-A5"), 1));
+    orders.grantRefund(partlyReturned, returned, partlyReturned + "/return-1").orElseThrow();
     orders.ship(buy("Grace", GRACE, "SUMMIT-T-SHIRT-L", "KNIT-BEANIE-M")).orElseThrow();
     orders.cancel(buy("Ada", ADA, "HARBOR-T-SHIRT-S")).orElseThrow();
     buy("Grace", GRACE, "EVERYDAY-HOODIE-L", "TRAIL-SOCKS-L");

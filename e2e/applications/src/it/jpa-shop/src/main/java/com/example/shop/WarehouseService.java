@@ -18,8 +18,8 @@ class WarehouseService {
 
   // tag::readCommitted[]
   @Transactional(isolation = Isolation.READ_COMMITTED)
-  public Shipment ship(OrderId order, NewShipment parcel, String key) {
-    return engine.orders().ship(order, parcel, key).orElseThrow();
+  public Shipment ship(OrderId orderId, NewShipment parcel, String key) {
+    return engine.orders().ship(orderId, parcel, key).orElseThrow();
   }
   // end::readCommitted[]
 }

@@ -26,10 +26,10 @@ class FlashSaleTests {
   @Test
   void sellsOnlyTheStock() {
     ShopFixtures shop = ShopFixtures.over(engine);
-    ProductOptionId mug = shop.product("Mug", 4_000, 5).id();
+    ProductOptionId mugId = shop.product("Mug", 4_000, 5).id();
 
     var race =
-        shop.race(40).run(user -> engine.orders().checkout(Checkout.by(user.id()).item(mug, 1)));
+        shop.race(40).run(user -> engine.orders().checkout(Checkout.by(user.id()).item(mugId, 1)));
 
     assertThat(race.accepted()).isEqualTo(5);
   }

@@ -27,17 +27,17 @@ class MockedOrdersTests {
   @Test
   void equalCartsMatchStubsAndVerifications(TestShop shop) {
     // tag::mockedOrders[]
-    UserId ada = shop.user("Ada", 50_000).id();
-    ProductOptionId mug = shop.product("Mug", 4_000, 5).id();
-    Outcome<Order> paid = shop.engine().orders().checkout(Checkout.by(ada).item(mug, 1));
+    UserId adaId = shop.user("Ada", 50_000).id();
+    ProductOptionId mugId = shop.product("Mug", 4_000, 5).id();
+    Outcome<Order> paid = shop.engine().orders().checkout(Checkout.by(adaId).item(mugId, 1));
 
     Orders orders = mock(Orders.class);
-    when(orders.checkout(Checkout.by(ada).item(mug, 1), "k")).thenReturn(paid);
+    when(orders.checkout(Checkout.by(adaId).item(mugId, 1), "k")).thenReturn(paid);
     // end::mockedOrders[]
 
-    assertThat(orders.checkout(Checkout.by(ada).item(mug, 1), "k")).isSameAs(paid);
-    assertThat(orders.checkout(Checkout.by(ada).item(mug, 2), "k")).isNull();
-    verify(orders).checkout(Checkout.by(ada).item(mug, 1), "k");
+    assertThat(orders.checkout(Checkout.by(adaId).item(mugId, 1), "k")).isSameAs(paid);
+    assertThat(orders.checkout(Checkout.by(adaId).item(mugId, 2), "k")).isNull();
+    verify(orders).checkout(Checkout.by(adaId).item(mugId, 1), "k");
   }
 
   @Test

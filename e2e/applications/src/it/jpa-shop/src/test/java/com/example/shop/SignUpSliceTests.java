@@ -21,9 +21,9 @@ class SignUpSliceTests {
 
   @RepeatedTest(2) // the first run is rolled back
   void signUpRegistersOneUser() {
-    UserId ada = service.signUp("Ada");
+    UserId adaId = service.signUp("Ada");
 
-    assertThat(engine.users().search("Ada", 10)).extracting(User::id).containsExactly(ada);
+    assertThat(engine.users().search("Ada", 10)).extracting(User::id).containsExactly(adaId);
   }
 }
 // end::dataJpaTest[]
