@@ -86,7 +86,10 @@ public final class NewRefund {
     return new NewRefund(items, reductions, amount);
   }
 
-  /** Returns the amount of the fee, or null for {@linkplain #remainingFee all that remains}. */
+  /**
+   * Returns how much of the fee to refund: zero by default, or null for {@linkplain #remainingFee
+   * all that remains}.
+   */
   public @Nullable Money fee() {
     return fee;
   }
