@@ -251,7 +251,8 @@ public interface Payments {
    *
    * <p>A chargeback can make a dashboard refund count as due. Of a payment of 3,000, you refund 300
    * in the dashboard, and 2,000 are charged back. The customer then repays 2,000 by card, or
-   * returns goods worth 2,000. Either way, 300 remain due.
+   * returns goods worth 2,000. Either way, 300 remain due, because the engine cannot tell whether
+   * the refund or the chargeback has caused the gap.
    *
    * <p>If the 300 were goodwill, grant them with {@code orders().refund}, which sends nothing. If
    * that credits the balance, {@link #collect} the credit. On a cancelled or fully refunded order,
