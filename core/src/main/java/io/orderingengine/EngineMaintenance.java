@@ -16,6 +16,7 @@ import io.orderingengine.internal.maintenance.PeriodicTask;
 import io.orderingengine.internal.maintenance.TaskRun;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.support.ConfiguredHandlers;
 import io.orderingengine.support.Require;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -27,13 +28,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Maintenance} implementation. Selects the tasks that the settings enable, and either
  * runs them once or passes them to a {@link MaintenanceRunner}. This class is in the root package
  * because it uses package-private members of the public maintenance types. Thread-safe.
  */
-final class EngineMaintenance implements Maintenance {
+final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
   private static final Map<MaintenanceTask, String> ENABLED_BY =
       Map.of(
           REFUNDS, "refundHandler(...)",
@@ -43,12 +45,14 @@ final class EngineMaintenance implements Maintenance {
 
   private final MaintenanceWork work;
   private final MaintenanceSettings settings;
+  private final MaintenanceSettings fromBuilder;
   private final MaintenanceRunner runner = new MaintenanceRunner();
   private final RunningMaintenance handle = new RunningMaintenance(runner::stop);
 
   EngineMaintenance(MaintenanceWork work, MaintenanceSettings settings) {
     this.work = work;
     this.settings = settings;
+    fromBuilder = settings.copy();
   }
 
   /**
@@ -65,6 +69,16 @@ final class EngineMaintenance implements Maintenance {
 
   MaintenanceSettings settings() {
     return settings;
+  }
+
+  @Override
+  public <T> @Nullable T fromBuilder(Class<T> type) {
+    return fromBuilder.get(type);
+  }
+
+  @Override
+  public <T> @Nullable T current(Class<T> type) {
+    return settings.get(type);
   }
 
   @Override

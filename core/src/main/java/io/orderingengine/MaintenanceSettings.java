@@ -85,6 +85,14 @@ public final class MaintenanceSettings {
     }
   }
 
+  /** Returns the delivery, the refund handler or the payment closer, or null if it is not set. */
+  <T> @Nullable T get(Class<T> type) {
+    if (type == Delivery.class) {
+      return type.cast(delivery);
+    }
+    return type.cast(type == RefundHandler.class ? refundHandler : paymentCloser);
+  }
+
   /** Returns a copy, because one builder can build several engines. */
   MaintenanceSettings copy() {
     var copy = new MaintenanceSettings();

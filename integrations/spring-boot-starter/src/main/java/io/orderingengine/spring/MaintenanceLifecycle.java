@@ -11,18 +11,21 @@ import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spring.console.RepaymentAttempts;
+import io.orderingengine.support.ConfiguredHandlers;
 import java.time.Clock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
 /**
  * Registers the handler beans with the engine's maintenance, and runs the maintenance while the
  * application context is running. The handlers are not looked up until the context starts, because
- * they may depend on the engine.
+ * they may depend on the engine. A handler that the application has set on the builder takes
+ * precedence over the beans.
  */
 @SuppressWarnings("deprecation") // the deprecated RepaymentHandler is still supported
 final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
@@ -33,6 +36,8 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
   private final ObjectProvider<RepaymentHandler> repayments;
   private final ObjectProvider<PaymentCloser> closers;
   private final Clock clock;
+  private final ConfigurableListableBeanFactory beans;
+  private @Nullable Maintenance configured;
   private volatile @Nullable RunningMaintenance running;
 
   private volatile @Nullable RepaymentJob repaymentJob;
@@ -44,7 +49,8 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
       ObjectProvider<RefundHandler> refunds,
       ObjectProvider<RepaymentHandler> repayments,
       ObjectProvider<PaymentCloser> closers,
-      Clock clock) {
+      Clock clock,
+      ConfigurableListableBeanFactory beans) {
     this.engine = engine;
     this.properties = properties;
     this.events = events;
@@ -52,6 +58,7 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
     this.repayments = repayments;
     this.closers = closers;
     this.clock = clock;
+    this.beans = beans;
   }
 
   @Override
@@ -60,10 +67,16 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
     if (maintenance == null || isRunning()) { // a mocked engine returns null
       return;
     }
-    configure(maintenance);
+    if (!maintenance.equals(configured)) { // a restart keeps the settings
+      configure(maintenance);
+      configured = maintenance;
+    }
     if (properties.jobs()) {
       RepaymentHandler repaymentHandler =
           uniqueHandler(repayments, properties.repayments(), "refunds are sent by");
+      if (repaymentHandler != null) {
+        new HandlerBeans<>(RepaymentHandler.class, "refunds", beans).usePrimary(repaymentHandler);
+      }
       repaymentJob =
           repaymentHandler == null
               ? null
@@ -83,21 +96,60 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
     OrderingEventHandler eventHandler =
         uniqueHandler(events, properties.events(), "events are delivered to");
     if (eventHandler != null) {
-      MaintenanceSettings.of(maintenance).eventDelivery(Delivery.to(eventHandler));
+      MaintenanceSettings.of(maintenance).eventDelivery(delivery(eventHandler, maintenance));
     }
     RefundHandler refundHandler =
         uniqueHandler(refunds, properties.repayments(), "refunds are sent by");
     if (refundHandler != null) {
-      MaintenanceSettings.of(maintenance).refundHandler(refundHandler);
+      MaintenanceSettings.of(maintenance).refundHandler(refundHandler(refundHandler, maintenance));
     }
     PaymentCloser closer = closer();
     if (closer != null) {
-      MaintenanceSettings.of(maintenance).paymentCloser(closer);
+      MaintenanceSettings.of(maintenance).paymentCloser(paymentCloser(closer, maintenance));
     }
     Duration age = properties.forgetKeysAfter();
     if (age != null) {
       MaintenanceSettings.of(maintenance).forgetKeysAfter(age);
     }
+  }
+
+  /** Returns a delivery that keeps the application's threads, timeout and attempts. */
+  private Delivery delivery(OrderingEventHandler bean, Maintenance maintenance) {
+    var handlers = new HandlerBeans<>(OrderingEventHandler.class, "events", beans);
+    var set = (ConfiguredHandlers) maintenance;
+    Delivery own = set.current(Delivery.class);
+    if (own == null) {
+      return Delivery.to(handlers.usePrimary(bean));
+    }
+    Delivery built = set.fromBuilder(Delivery.class);
+    return Delivery.to(handlers.choose(bean, built == null ? null : built.handler(), own.handler()))
+        .threads(own.threads())
+        .timeout(own.timeout())
+        .attempts(own.attempts());
+  }
+
+  private RefundHandler refundHandler(RefundHandler bean, Maintenance maintenance) {
+    var handlers = new HandlerBeans<>(RefundHandler.class, "refunds", beans);
+    var set = (ConfiguredHandlers) maintenance;
+    RefundHandler own = set.current(RefundHandler.class);
+    return own instanceof LazyRefundHandler
+        ? handlers.usePrimary(bean)
+        : handlers.choose(bean, set.fromBuilder(RefundHandler.class), own);
+  }
+
+  /**
+   * Returns the builder's closer, or else the bean. A closer that was set later never takes
+   * precedence, because a provider's integration registers itself, even if another closer wraps it.
+   */
+  private PaymentCloser paymentCloser(PaymentCloser bean, Maintenance maintenance) {
+    var closerBeans = new HandlerBeans<>(PaymentCloser.class, "open payments", beans);
+    var set = (ConfiguredHandlers) maintenance;
+    PaymentCloser built = set.fromBuilder(PaymentCloser.class);
+    PaymentCloser current = set.current(PaymentCloser.class);
+    if (current != null && !current.equals(built)) {
+      closerBeans.warnIfNotBean(current);
+    }
+    return closerBeans.choose(bean, built, built);
   }
 
   /**

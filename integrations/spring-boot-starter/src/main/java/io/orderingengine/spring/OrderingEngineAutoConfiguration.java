@@ -186,7 +186,7 @@ class OrderingEngineAutoConfiguration {
       ObjectProvider<RepaymentHandler> repayments,
       ObjectProvider<PaymentCloser> closers,
       ObjectProvider<Clock> clock,
-      ListableBeanFactory beans) {
+      ConfigurableListableBeanFactory beans) {
     if (has(RefundHandler.class, beans) && hasRepaymentHandler(beans)) {
       throw new IllegalStateException(
           "there is both a RefundHandler and a RepaymentHandler bean, which could send a refund"
@@ -199,6 +199,7 @@ class OrderingEngineAutoConfiguration {
         refunds,
         repayments,
         closers,
-        clock.getIfUnique(Clock::systemUTC));
+        clock.getIfUnique(Clock::systemUTC),
+        beans);
   }
 }

@@ -1,0 +1,16 @@
+package io.orderingengine.support;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The handlers that are set on an engine's maintenance. The Spring Boot starter reads them, so that
+ * it does not replace the application's settings. Each {@code type} is {@code Delivery}, {@code
+ * RefundHandler} or {@code PaymentCloser}. Thread-safe.
+ */
+public interface ConfiguredHandlers {
+  /** Returns the value that was set on the engine's builder, or null. */
+  <T> @Nullable T fromBuilder(Class<T> type);
+
+  /** Returns the value that is set now, or null. */
+  <T> @Nullable T current(Class<T> type);
+}

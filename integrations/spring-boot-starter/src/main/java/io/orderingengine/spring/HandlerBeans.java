@@ -1,0 +1,119 @@
+package io.orderingengine.spring;
+
+import io.orderingengine.OrderingEngine;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * The beans of one handler type. Chooses the single handler that the engine calls, and warns of the
+ * beans that this handler cannot call.
+ *
+ * @param work what such a handler receives, such as "events"
+ */
+record HandlerBeans<T>(Class<T> type, String work, ConfigurableListableBeanFactory beans) {
+  private static final Logger LOGGER = System.getLogger("io.orderingengine.spring");
+
+  /**
+   * Returns the handler that the application has set, or else {@code primary}. A bean that was set
+   * after the engine was built may have registered itself, so it does not replace the primary bean.
+   *
+   * @param primary the single or primary bean
+   * @param fromBuilder the handler that was set on the engine's builder, or null
+   * @param current the handler that is set now, or null
+   */
+  T choose(T primary, @Nullable T fromBuilder, @Nullable T current) {
+    if (current == null || (!current.equals(fromBuilder) && isBean(current))) {
+      return usePrimary(primary);
+    }
+    List<String> names = namesOf(current);
+    if (names.isEmpty()) {
+      warnOfUncalled(
+          engineConfigurers(current.equals(fromBuilder)),
+          List.of(),
+          "unless the handler that the application has set on the engine calls it");
+    } else {
+      warnOfUncalled(names);
+    }
+    return current;
+  }
+
+  /** Returns {@code primary}, and warns of the other beans that are not injected into it. */
+  T usePrimary(T primary) {
+    List<String> names = namesOf(primary);
+    warnOfUncalled(names.isEmpty() ? names().stream().filter(this::isPrimary).toList() : names);
+    return primary;
+  }
+
+  /** Warns that a handler which is not a bean is about to be replaced. */
+  void warnIfNotBean(T replaced) {
+    if (!isBean(replaced)) {
+      LOGGER.log(
+          Level.WARNING,
+          ("the %s that was set with MaintenanceSettings gets no %s, unless the %s bean or the"
+                  + " builder's handler calls it")
+              .formatted(replaced.getClass().getName(), work, type.getSimpleName()));
+    }
+  }
+
+  private void warnOfUncalled(List<String> called) {
+    if (!called.isEmpty()) {
+      warnOfUncalled(called, called, "because the engine calls only '" + called.get(0) + "'");
+    }
+  }
+
+  private void warnOfUncalled(List<String> callers, List<String> called, String reason) {
+    List<String> others = names().stream().filter(name -> !called.contains(name)).toList();
+    Set<String> injected = others.isEmpty() ? Set.of() : InjectedBeans.into(callers, beans);
+    for (String name : others) {
+      if (!injected.contains(name)) {
+        LOGGER.log(
+            Level.WARNING,
+            "the %1$s bean '%2$s' gets no %3$s, %4$s: inject '%2$s' there and call it, or remove the bean"
+                .formatted(type.getSimpleName(), name, work, reason));
+      }
+    }
+  }
+
+  /** Returns the beans that can have set a handler: the engine, and later also its dependents. */
+  private List<String> engineConfigurers(boolean wasSetOnBuilder) {
+    List<String> names = new ArrayList<>();
+    for (String engine : InjectedBeans.namesOf(OrderingEngine.class, beans)) {
+      names.add(engine);
+      if (!wasSetOnBuilder) {
+        names.addAll(List.of(beans.getDependentBeans(engine)));
+      }
+    }
+    names.removeAll(InjectedBeans.namesOf(MaintenanceLifecycle.class, beans));
+    return names;
+  }
+
+  private List<String> names() {
+    return InjectedBeans.namesOf(type, beans);
+  }
+
+  private boolean isPrimary(String name) {
+    return beans.containsBeanDefinition(name) && beans.getMergedBeanDefinition(name).isPrimary();
+  }
+
+  private boolean isBean(T handler) {
+    return !namesOf(handler).isEmpty();
+  }
+
+  /** Returns the names of the existing singletons that are {@code handler}, or its proxy. */
+  private List<String> namesOf(T handler) {
+    return names().stream()
+        .filter(beans::containsSingleton)
+        .filter(name -> isOrProxies(beans.getBean(name), handler))
+        .toList();
+  }
+
+  private static boolean isOrProxies(Object bean, Object handler) {
+    return bean == handler || AopProxyUtils.getSingletonTarget(bean) == handler;
+  }
+}
