@@ -44,6 +44,7 @@ class ShopApplicationTests {
   @Autowired private OrderingEngine engine;
   @Autowired private GiftService gifts;
   @Autowired private DataPlatform platform;
+  @Autowired private OrderMails mails;
   @Autowired private JdbcTemplate database;
   @Autowired private TransactionTemplate transaction;
 
@@ -250,11 +251,14 @@ class ShopApplicationTests {
   }
 
   @Test
-  void eventsAreDeliveredToHandlerBean() {
+  void eventsAreDeliveredToBothHandlerBeans() {
     Order order = engine.orders().checkout(Checkout.by(ada).item(mug, 1)).orElseThrow();
     await(
         "the event of the order",
         () -> platform.sent.stream().map(OrderingEvent::orderId).anyMatch(order.id()::equals));
+    await(
+        "the mail of the order",
+        () -> mails.sent.stream().map(OrderingEvent::orderId).anyMatch(order.id()::equals));
   }
 
   @Test
