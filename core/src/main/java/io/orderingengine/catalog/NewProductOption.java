@@ -15,6 +15,13 @@ public final class NewProductOption {
    */
   public static final long MAX_STOCK = 1_000_000_000_000_000L;
 
+  /**
+   * The stock of an option that never sells out, such as a download or a service. It is an ordinary
+   * stock that sales reduce, so test for it with {@link #isUnlimited}. It equals {@link
+   * #MAX_STOCK}, so {@link Catalog#adjustStock} cannot raise the stock above it.
+   */
+  public static final long UNLIMITED = MAX_STOCK;
+
   private final Fields fields;
 
   private NewProductOption(Fields fields) {
@@ -42,7 +49,7 @@ public final class NewProductOption {
    * @param value the text that distinguishes the option, such as {@code red, 43}: 1 to 255
    *     characters, not necessarily unique
    * @param price the price of one unit, zero or more
-   * @param stock the initial stock, 0 to {@link #MAX_STOCK}
+   * @param stock the initial stock, 0 to {@link #MAX_STOCK}; see {@link #UNLIMITED}
    */
   public static NewProductOption of(String value, Money price, long stock) {
     return checked(Require.text("value", value, Require.TEXT), price, stock);
@@ -53,10 +60,20 @@ public final class NewProductOption {
    * orders show only the product name.
    *
    * @param price the price of one unit, zero or more
-   * @param stock the initial stock, 0 to {@link #MAX_STOCK}
+   * @param stock the initial stock, 0 to {@link #MAX_STOCK}; see {@link #UNLIMITED}
    */
   public static NewProductOption only(Money price, long stock) {
     return checked("", price, stock);
+  }
+
+  /**
+   * Returns whether a stock counts as {@link #UNLIMITED}, also after sales and returns. That is the
+   * case from half of that number upward.
+   *
+   * @param stock an option's available units, or its units on hand
+   */
+  public static boolean isUnlimited(long stock) {
+    return stock >= UNLIMITED / 2;
   }
 
   private static NewProductOption checked(String value, Money price, long stock) {

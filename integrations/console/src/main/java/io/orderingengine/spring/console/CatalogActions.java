@@ -124,13 +124,13 @@ record CatalogActions(OrderingEngine engine) {
     return context.parameters().containsKey("stock")
         ? new PreparedAction(
             subject,
-            html.prefilled("stock", Message.AVAILABLE, "" + option.stock()),
+            html.prefilled("stock", Message.AVAILABLE, plain(context, option.stock())),
             () -> setAvailable(context, option))
         : new PreparedAction(
             subject,
             tag(
                 "div",
-                html.prefilled("onHand", Message.NEW_STOCK, "" + level.onHand()),
+                html.prefilled("onHand", Message.NEW_STOCK, plain(context, level.onHand())),
                 html.hint(Message.STOCK_HINT)),
             () -> setOnHand(context, level));
   }
@@ -160,7 +160,7 @@ record CatalogActions(OrderingEngine engine) {
   }
 
   private Outcome<ActionResult> setOnHand(PageContext context, StockLevel level) {
-    long units = context.quantity("onHand");
+    long units = StockFigure.parse(context, "onHand", level.onHand());
     Catalog catalog = engine.catalog().withReason(context.reason());
     return units == level.onHand()
         ? UNCHANGED
@@ -169,7 +169,7 @@ record CatalogActions(OrderingEngine engine) {
   }
 
   private Outcome<ActionResult> setAvailable(PageContext context, ProductOption option) {
-    long units = context.quantity("stock");
+    long units = StockFigure.parse(context, "stock", option.stock());
     return units == option.stock()
         ? UNCHANGED
         : engine
@@ -183,7 +183,12 @@ record CatalogActions(OrderingEngine engine) {
       PageContext context, long before, long after, long shortage) {
     return ActionResult.of(
             shortage > 0 ? ActionResultType.SHORTAGE : ActionResultType.SAVED, shortage)
-        .withDetail(context.translate(Message.FROM_TO, before, after));
+        .withDetail(
+            context.translate(Message.FROM_TO, plain(context, before), plain(context, after)));
+  }
+
+  private static String plain(PageContext context, long stock) {
+    return new StockFigure(stock).plain(context);
   }
 
   private ProductOption option(PageContext context) {

@@ -124,16 +124,20 @@ final class EntityDetails {
 
   static Html stock(LocalizedHtml html, StockLevel level) {
     return html.definitionList(
-        Message.ON_HAND, level.onHand(),
-        Message.RESERVED, level.reserved(),
-        Message.AVAILABLE, level.available(),
-        Message.UNITS_MISSING, level.shortage() == 0 ? null : level.shortage());
+        Message.ON_HAND,
+        new StockFigure(level.onHand()),
+        Message.RESERVED,
+        level.reserved(),
+        Message.AVAILABLE,
+        new StockFigure(level.available()),
+        Message.UNITS_MISSING,
+        level.shortage() == 0 ? null : level.shortage());
   }
 
   private static List<@Nullable Object> row(StockEntry entry) {
     return Arrays.asList(
         entry.createdAt(),
-        entry.units(),
+        new StockFigure(entry.units()),
         entry.orderId() == null
             ? entry.reason()
             : LocalizedHtml.link(EntityType.ORDER, entry.orderId()));
@@ -145,7 +149,7 @@ final class EntityDetails {
         LocalizedHtml.link(EntityType.OPTION, option.id().value()),
         option.externalId(),
         option.price(),
-        option.stock(),
+        new StockFigure(option.stock()),
         limit(option),
         option.forSale(),
         changes(option));

@@ -3,6 +3,7 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.NotExchangeable;
 import io.orderingengine.order.Order;
@@ -106,21 +107,19 @@ record ExchangeAction(OrderForm form) {
         : Review.NONE;
   }
 
+  private String label(ProductOption option, OptionUnits units) {
+    PageContext context = form.context();
+    String name = isOwn(option, units) ? context.translate(Message.SAME_OPTION) : option.value();
+    String price = context.format(option.price());
+    return NewProductOption.isUnlimited(option.stock())
+        ? context.translate(Message.OPTION_WITH_UNLIMITED_STOCK, name, price)
+        : context.translate(Message.OPTION_WITH_STOCK, name, option.stock(), price);
+  }
+
   private Optional<List<Object>> row(OptionUnits units) {
     PageContext context = form.context();
     Map<String, String> options = new LinkedHashMap<>(Map.of("", "–"));
-    offered(units)
-        .forEach(
-            option ->
-                options.put(
-                    "" + option.id(),
-                    context.translate(
-                        Message.OPTION_WITH_STOCK,
-                        isOwn(option, units)
-                            ? context.translate(Message.SAME_OPTION)
-                            : option.value(),
-                        option.stock(),
-                        context.format(option.price()))));
+    offered(units).forEach(option -> options.put("" + option.id(), label(option, units)));
     String field = REPLACEMENT + units.field();
     Html select =
         form.html()

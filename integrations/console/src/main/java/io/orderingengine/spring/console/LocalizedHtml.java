@@ -82,6 +82,8 @@ record LocalizedHtml(PageContext context) {
       return time(time);
     } else if (value instanceof Money money) {
       return context.format(money);
+    } else if (value instanceof StockFigure stock) {
+      return stock.formatted(context);
     } else if (value instanceof Number number) {
       return String.format(Locale.ENGLISH, "%,d", number.longValue());
     }
@@ -138,9 +140,13 @@ record LocalizedHtml(PageContext context) {
       List<? extends List<? extends @Nullable Object>> rows, int column) {
     return rows.stream()
             .filter(row -> column < row.size())
-            .anyMatch(row -> row.get(column) instanceof Number || row.get(column) instanceof Money)
+            .anyMatch(row -> isNumeric(row.get(column)))
         ? "number"
         : "";
+  }
+
+  private static boolean isNumeric(@Nullable Object value) {
+    return value instanceof Number || value instanceof Money || value instanceof StockFigure;
   }
 
   private List<Html> cells(

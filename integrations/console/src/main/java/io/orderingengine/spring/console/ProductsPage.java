@@ -86,7 +86,7 @@ record ProductsPage(OrderingEngine engine, PageReadLimiter reads) implements Con
         status(options.stream().filter(ProductOption::forSale).toList(), context),
         prices(options.stream().map(ProductOption::price).distinct().sorted().toList(), context),
         options.size(),
-        options.stream().mapToLong(ProductOption::stock).sum());
+        StockFigure.total(options));
   }
 
   private static Html status(List<ProductOption> forSale, PageContext context) {

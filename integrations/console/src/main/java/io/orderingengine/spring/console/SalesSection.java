@@ -58,7 +58,7 @@ record SalesSection(
     return List.of(
         LocalizedHtml.link(product),
         seller.units(),
-        options.stream().mapToLong(ProductOption::stock).sum(),
+        StockFigure.total(options),
         soldOut(product, options.stream().filter(option -> option.stock() == 0).toList()));
   }
 
