@@ -29,3 +29,7 @@ shop:
 #      name: Teapot
 #      price: 28.00
 #      stock: 10
+#    - id: tea-guide
+#      name: Tea guide (PDF)
+#      price: 5.00
+#      stock: unlimited

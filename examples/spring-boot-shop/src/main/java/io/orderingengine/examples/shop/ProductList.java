@@ -66,11 +66,8 @@ final class ProductList {
   private NewProductOption option(OptionSettings listed) {
     Assert.isTrue(
         !listed.price().isEmpty() && !listed.stock().isEmpty(), "a price or a stock is missing");
-    Assert.isTrue(
-        listed.stock().matches("\\d{1,15}"),
-        "write the stock '" + listed.stock() + "' with digits only");
     Money price = settings.money("price", listed.price());
-    long stock = Long.parseLong(listed.stock());
+    long stock = stock(listed.stock());
     NewProductOption option =
         listed.value().isEmpty()
             ? NewProductOption.only(price, stock)
@@ -80,6 +77,16 @@ final class ProductList {
     }
     requireNew("the sku '" + listed.sku() + "'");
     return option.externalId(listed.sku());
+  }
+
+  private static long stock(String typed) {
+    if (typed.equalsIgnoreCase("unlimited")) {
+      return NewProductOption.UNLIMITED;
+    }
+    Assert.isTrue(
+        typed.matches("\\d{1,16}"),
+        "write the stock '" + typed + "' with digits only, or write unlimited");
+    return Long.parseLong(typed);
   }
 
   private void requireNew(String what) {

@@ -85,6 +85,18 @@ final class ProductLoaderTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"unlimited", "Unlimited", "1000000000000000"})
+  void unlimitedStockIsLoadedOnce(String stock) throws IOException {
+    String yaml = MUG.replace("stock: 40", "stock: " + stock);
+    start(yaml);
+    ProductOption sand = catalog.findOptionByExternalId("MUG-1").orElseThrow();
+    catalog.adjustStock(sand.id(), -3).orElseThrow();
+
+    assertThat(logOfStart(yaml)).doesNotContain("shop.yml has another");
+    assertThat(options("mug")).containsExactly("Mug/sand/MUG-1/1250/999999999999997");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"00123", "1:43", "1.10", "no", "1e3", "null", "1_000", "찻잔"})
   void textStaysText(String text) throws IOException {
     start(MUG.replaceAll("mug|Mug|sand|MUG-1", text));
@@ -112,6 +124,7 @@ final class ProductLoaderTest {
           12.5          | 1,200             | (Mug): write the price '1,200'
           12.5          | 12.5055           | (Mug): amount
           stock: 40     | stock: 1.000      | (Mug): write the stock '1.000'
+          40            | 1000000000000001  | (Mug): stock must be
           stock: 40     | stock:            | (Mug): a price or a stock is missing
           stock: 40     | stok: 40          | stok
           stock: 40     | price: 40         | duplicate key price

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
@@ -91,6 +92,11 @@ final class ShopInBrowserTest {
           "the data platform knows", () -> Integer.parseInt(visit.find("#sent").getText()) > 50);
 
       assertThat(visit.find("#top").getText()).contains("sold");
+
+      NewProduct book = NewProduct.named("E-book", Money.of(9), NewProductOption.UNLIMITED - 3);
+      visit.engine().catalog().add(book).orElseThrow();
+      visit.until("the book is shown", () -> visit.find("#products").getText().contains("E-book"));
+      assertThat(visit.find("#products").getText()).contains("Unlimited");
       assertThat(visit.engine().audit().drifts()).isEmpty();
     }
   }

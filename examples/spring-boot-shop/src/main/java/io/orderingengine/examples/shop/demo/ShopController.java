@@ -2,7 +2,9 @@ package io.orderingengine.examples.shop.demo;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.BestSeller;
+import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.value.Money;
@@ -42,6 +44,7 @@ final class ShopController {
    * The current state of the storefront.
    *
    * @param shelves the initial stock of each product option
+   * @param unlimited the product options whose stock is unlimited
    * @param delivery the delivery fee per order
    * @param top the best sellers of the last three days
    * @param sent the number of orders that the data platform has received
@@ -49,6 +52,7 @@ final class ShopController {
   record Storefront(
       List<Product> products,
       Map<ProductOptionId, Long> shelves,
+      List<ProductOptionId> unlimited,
       Money delivery,
       Coupon coupon,
       List<BestSeller> top,
@@ -56,13 +60,23 @@ final class ShopController {
 
   @GetMapping
   Storefront storefront() {
+    List<Product> products = engine.catalog().page(ALL).items();
     return new Storefront(
-        engine.catalog().page(ALL).items(),
+        products,
         shelves.initialStock(),
+        unlimited(products),
         CatalogInitializer.DELIVERY,
         engine.coupons().find(shelves.couponId()).orElseThrow(),
         engine.catalog().bestSellers(Duration.ofDays(3), 5),
         platform.orders());
+  }
+
+  private static List<ProductOptionId> unlimited(List<Product> products) {
+    return products.stream()
+        .flatMap(product -> product.options().stream())
+        .filter(option -> NewProductOption.isUnlimited(option.stock()))
+        .map(ProductOption::id)
+        .toList();
   }
 
   @PostMapping("/crowd")
