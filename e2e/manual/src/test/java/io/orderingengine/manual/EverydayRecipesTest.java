@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -99,7 +100,7 @@ final class EverydayRecipesTest {
   void untrackedOptionSurvivesTheLargestOrder() {
     // tag::untracked[]
     NewProduct book =
-        NewProduct.of("Acme", "E-book").option("PDF", Money.of(9), 1_000_000_000_000_000L);
+        NewProduct.of("Acme", "E-book").option("PDF", Money.of(9), NewProductOption.UNLIMITED);
     // end::untracked[]
     ProductOption pdf = engine.catalog().add(book).orElseThrow().option("PDF");
 

@@ -95,6 +95,17 @@ final class LaterReturnTest {
   }
 
   @Test
+  void earlierWaiverIsWithheldFromTheReturn() {
+    OrderId orderId = orders.acceptUnpaid(place(cart)).orElseThrow().id();
+    orders.waive(orderId, Money.of(1_190), "code").orElseThrow();
+    ReturnedItem table = ReturnedItem.toStock(tableId, 1).keep(Money.of(1_190));
+
+    orders.grantRefund(payAndShip(orderId), NewRefund.empty().item(table), "return").orElseThrow();
+
+    assertThat(owedToCard(orderId)).isEqualTo(10_710);
+  }
+
+  @Test
   void waivedCentsAreNeverPaidOut() {
     OrderId orderId = place(cart);
     Money paid = Money.of(TABLE + CHAIRS + DELIVERY - 30);
