@@ -29,6 +29,15 @@ final class MariaDbSyntax extends InnoDbSyntax {
     return isCluster ? "SET STATEMENT " + SYNC + " FOR " + select : select;
   }
 
+  /**
+   * Keeps unique checks on. Without both checks, an insert into an empty table would lock the whole
+   * table for a bulk load.
+   */
+  @Override
+  public String withoutForeignKeyChecks(String insert) {
+    return "SET STATEMENT foreign_key_checks=0, unique_checks=1 FOR " + insert;
+  }
+
   @Override
   public String withLatestRowLocks(String select) {
     return hasSnapshotIsolation ? "SET STATEMENT " + LOCK_LATEST + " FOR " + select : select;

@@ -15,6 +15,11 @@ final class MySqlSyntax extends InnoDbSyntax {
   }
 
   @Override
+  public String withoutForeignKeyChecks(String insert) {
+    return "INSERT /*+ SET_VAR(foreign_key_checks = OFF) */" + insert.substring("INSERT".length());
+  }
+
+  @Override
   public String limitClause() {
     return " LIMIT ?";
   }

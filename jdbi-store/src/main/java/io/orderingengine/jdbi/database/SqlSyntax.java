@@ -144,6 +144,15 @@ public interface SqlSyntax {
     return " FOR UPDATE";
   }
 
+  /**
+   * Returns a form of an {@link #insert} that neither checks nor locks the rows that it references.
+   * Only a database whose {@linkplain Database#insertsLockReferencedRows inserts lock those rows}
+   * has one.
+   */
+  default String withoutForeignKeyChecks(String insert) {
+    throw new UnsupportedOperationException("this database always checks foreign keys");
+  }
+
   /** Returns the suffix of a locking clause, if the database takes its lock timeout from there. */
   default String lockWaitClause(Duration timeout) {
     return "";

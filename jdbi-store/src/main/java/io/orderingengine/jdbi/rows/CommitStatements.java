@@ -6,18 +6,15 @@ import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
-import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Changes.Update;
 import io.orderingengine.spi.Column;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Row;
-import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,8 +80,8 @@ public final class CommitStatements {
   private final StoreTables tables;
 
   /**
-   * One operation (lock, insert, update or delete) on one table: a function that extracts its rows
-   * from the changes, and a function that builds its statement.
+   * One operation (insert, update or delete) on one table: a function that extracts its rows from
+   * the changes, and a function that builds its statement.
    */
   private record Write(
       Table<?> table, Function<Changes, List<?>> rows, Function<Changes, SqlStatement> statement) {
@@ -111,8 +108,7 @@ public final class CommitStatements {
     Predicate<Write> isContested = insert -> CONTESTED.contains(insert.table);
     guardsFirst =
         Stream.of(
-                Stream.concat(updates.stream(), Stream.of(couponLocks(tables)))
-                    .sorted(Comparator.comparing(Write::table, LockOrder.USER_LAST)),
+                updates.stream().sorted(Comparator.comparing(Write::table, LockOrder.USER_LAST)),
                 inserts.stream().filter(isContested),
                 inserts.stream()
                     .filter(isContested.negate())
@@ -150,30 +146,6 @@ public final class CommitStatements {
             .toList();
   }
 
-  /**
-   * Locks the issued coupons that new balance entries reference. InnoDB's foreign key would lock
-   * them only after the order, and so deadlock with its cancellation.
-   */
-  private static Write couponLocks(StoreTables tables) {
-    var locks = new LockStatements(tables);
-    return new Write(
-        Table.ISSUED_COUPONS,
-        CommitStatements::unwrittenCoupons,
-        all ->
-            locks.shared(Table.ISSUED_COUPONS, RowIds.of(unwrittenCoupons(all), Long::longValue)));
-  }
-
-  private static List<Long> unwrittenCoupons(Changes changes) {
-    Set<Long> ids = new HashSet<>();
-    changes.inserts(Table.BALANCE_HISTORIES).stream()
-        .map(BalanceHistoryRow::issuedCouponId)
-        .filter(Objects::nonNull)
-        .forEach(ids::add);
-    changes.inserts(Table.ISSUED_COUPONS).forEach(row -> ids.remove(row.id()));
-    changes.updates(Table.ISSUED_COUPONS).forEach(update -> ids.remove(update.before().id()));
-    return List.copyOf(ids);
-  }
-
   private static Write writeOf(Table<?> table, List<Write> writes) {
     return writes.stream().filter(write -> write.table == table).findFirst().orElseThrow();
   }
@@ -203,6 +175,7 @@ public final class CommitStatements {
   private static <R> Function<Changes, SqlStatement> inserts(Table<R> table, StoreTables tables) {
     SqlSyntax syntax = tables.syntax();
     var rows = new TableMapping<>(table, tables);
+    boolean locksReferences = tables.database().insertsLockReferencedRows();
     Map<List<SqlColumn<R>>, String> texts = new ConcurrentHashMap<>();
     return changes -> {
       List<R> items = rows.sortedByKey(changes.inserts(table));
@@ -213,7 +186,9 @@ public final class CommitStatements {
         }
       }
       String sql = texts.computeIfAbsent(used, columns -> syntax.insert(rows.name, columns));
-      return new SqlStatement.Insert<>(sql, used, items);
+      boolean isChecked = !locksReferences || !UnlockedReferences.existIn(table, changes);
+      return new SqlStatement.Insert<>(
+          isChecked ? sql : syntax.withoutForeignKeyChecks(sql), used, items);
     };
   }
 

@@ -26,10 +26,7 @@ import java.util.Comparator;
  *       orders that order's option in a transaction.
  * </ul>
  *
- * <p>A customer's first purchase under a shared limit inserts a counter, whose foreign key locks
- * the limit's first option after the cart's options. That can deadlock with a cart that has both
- * the first option and one of those options. Locking it earlier would let even carts with one item
- * deadlock, and let a locked option delay the others.
+ * <p>No other foreign key takes a lock that the commit lacks; see {@link UnlockedReferences}.
  *
  * <p>Joined commands insert idempotency keys and counters after all updates, and lock a missing key
  * last, because that takes a gap lock. A shop's first refund of a fee or reduction inserts a

@@ -86,10 +86,6 @@ public final class LockStatements {
         .toList();
   }
 
-  Select<?> shared(Table<?> table, RowIds ids) {
-    return select(table, ids, syntax.sharedLockOfTarget(), id -> {});
-  }
-
   private String lockOf(Table<?> table) {
     return sharesUsers && table == Table.USERS ? syntax.sharedLockOfTarget() : syntax.lockClause();
   }

@@ -4,15 +4,17 @@ import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL_PLAIN_URL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.transaction.TransactionDefinition.ISOLATION_READ_COMMITTED;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.CustomerLimitRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -144,17 +146,95 @@ class InnoDbLockOrderTest {
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_PLAIN_URL})
   void paymentMeetsCancellationOfAnOrderWithACoupon(DatabaseKind kind) {
     open(kind);
-    var coupons = shop.engine.coupons();
-    var coupon = coupons.create(NewCoupon.of(Money.of(10), 1)).orElseThrow().id();
-    Checkout cart = cart(mug).coupon(coupons.issue(coupon, ada).orElseThrow().id());
-    OrderId id = shop.engine.orders().place(cart).orElseThrow().id();
+    definition.setIsolationLevel(ISOLATION_READ_COMMITTED);
+    OrderId id = placeWithCoupon();
 
     begin().run(restock(mug));
     begin().run(() -> shop.engine.orders().cancel(id).orElseThrow());
-    begin().run(() -> assertThat(shop.engine.orders().pay(id).isAccepted()).isFalse());
+    begin().run(() -> shop.engine.orders().pay(id).orElseThrow());
     commitAll();
 
     assertThat(shop.engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(1_000));
+  }
+
+  /** A payment that waits for the order must not hold the coupon. */
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void paymentMeetsChangeAndCancellationOfAnOrderWithACoupon(DatabaseKind kind) {
+    open(kind);
+    OrderId id = placeWithCoupon();
+    Transaction operator = begin();
+
+    operator.run(() -> shop.engine.orders().changeMetadata(id, Map.of("a", "b")).orElseThrow());
+    begin().run(() -> assertThat(shop.engine.orders().pay(id).isAccepted()).isFalse());
+    operator.run(() -> shop.engine.orders().cancel(id).orElseThrow());
+    commitAll();
+
+    assertThat(shop.engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(1_000));
+  }
+
+  private OrderId placeWithCoupon() {
+    IssuedCouponId coupon = shop.engine.coupons().issue(shop.coupon(1), ada).orElseThrow().id();
+    return shop.engine.orders().place(cart(mug).coupon(coupon)).orElseThrow().id();
+  }
+
+  /** The first cart's counter references the mug, which the second cart holds while it waits. */
+  @OnEachDatabase({MARIADB, MYSQL, MYSQL_PLAIN_URL})
+  void cartMeetsCartWithTwoOptionsOfASharedLimit(DatabaseKind kind) {
+    open(kind);
+    ProductOptionId cup = shop.option(10).id();
+    shop.engine.catalog().limitPerCustomer(List.of(mug, cup), 2).orElseThrow();
+    Checkout both = Checkout.by(shop.user(0)).item(mug, 1).item(cup, 1);
+    Transaction first = begin();
+
+    first.run(restock(cup));
+    begin().run(place(both, "a"));
+    first.run(place(cart(cup), "b"));
+    commitAll();
+
+    assertThat(shop.rows(Table.CUSTOMER_LIMITS)).hasSize(2);
+  }
+
+  /** The stock history of discarded units references their option, which stays unchanged. */
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void discardedParcelDoesNotWaitForItsOption(DatabaseKind kind) {
+    open(kind);
+    OrderId id = shop.engine.orders().place(cart(mug)).orElseThrow().id();
+    shop.engine.orders().acceptUnpaid(id).orElseThrow();
+    shop.engine.orders().ship(id).orElseThrow();
+    Transaction discard = begin();
+
+    begin().run(restock(mug));
+    discard.run(() -> shop.engine.orders().withoutRestocking().returnUnpaid(id).orElseThrow());
+    boolean hasWaited = !discard.steps.isDone();
+    commitAll();
+
+    assertThat(hasWaited).isFalse();
+  }
+
+  /** The second transaction's snapshot lacks the counter, so its unchecked insert fails first. */
+  @OnEachDatabase({MARIADB, MYSQL, MYSQL_PLAIN_URL})
+  void orphanRowIsRefusedAfterAnUncheckedInsert(DatabaseKind kind) {
+    open(kind);
+    ProductOptionId cup = shop.option(10).id();
+    shop.engine.catalog().limitPerCustomer(List.of(mug, cup), 2).orElseThrow();
+    String orphan =
+        "INSERT INTO %scustomer_limit (id, user_id, product_detail_id, most_units, units_left,"
+                .formatted(shop.tables.prefix())
+            + " created_at, modified_at) VALUES (-1, %s, -1, 1, 1, NOW(), NOW())".formatted(ada);
+    Runnable placeAndInsert =
+        () -> {
+          shop.engine.orders().place(cart(cup)).orElseThrow();
+          assertThatThrownBy(() -> shop.jdbc.update(orphan))
+              .hasMessageContaining("a foreign key constraint fails");
+        };
+
+    List<Transaction> both = List.of(begin(), begin());
+    both.forEach(each -> each.run(placeAndInsert));
+    commitAll();
+
+    assertThat(shop.rows(Table.CUSTOMER_LIMITS))
+        .map(CustomerLimitRow::unitsLeft)
+        .containsExactly(0L);
   }
 
   /** A new counter references the limit's first option, which a waiting cart must not lock. */
