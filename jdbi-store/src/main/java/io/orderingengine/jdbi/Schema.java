@@ -86,6 +86,10 @@ public final class Schema {
    * Returns a copy that creates and validates the tables without foreign keys. Foreign keys protect
    * against bugs in other programs that write to the tables, and cost about a third of the
    * database's work for a checkout.
+   *
+   * <p>{@link #migrate} then creates the indexes on {@code refund.order_id} and {@code
+   * order.issued_coupon_id} that foreign keys would provide, or logs a warning if it cannot. If
+   * your own scripts omit the foreign keys, add those indexes too.
    */
   public Schema withoutForeignKeys() {
     return new Schema(dataSource, dialect, prefix, scripts, false);

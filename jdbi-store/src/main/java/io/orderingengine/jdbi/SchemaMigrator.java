@@ -79,8 +79,15 @@ final class SchemaMigrator {
     log = new UpgradeLog(tables.prefix());
   }
 
-  /** Runs the pending migration scripts. */
+  /** Runs the pending migration scripts, and adds the indexes that they leave to foreign keys. */
   void run() {
+    runScripts();
+    if (!foreignKeys) {
+      ReferenceIndex.all(tables).forEach(this::addIfMissing);
+    }
+  }
+
+  private void runScripts() {
     if (withRetries(attempt -> recordedVersion()) >= versions.newest()) {
       return;
     }
@@ -95,6 +102,31 @@ final class SchemaMigrator {
       }
     }
     log.finished();
+  }
+
+  /**
+   * Only warns of a failure, because the tables are usable without the index. The database user may
+   * have no right to create it, or a long transaction may hold the table.
+   */
+  private void addIfMissing(ReferenceIndex index) {
+    Step create =
+        (handle, undo) -> {
+          undo.add(tables.database().limitDdlLockWait(handle));
+          if (!index.isMissing(handle)) {
+            return 0;
+          }
+          log.addingIndex(index.sql());
+          return execute(handle, index.sql());
+        };
+    try {
+      withRetries(
+          attempt ->
+              sessions.apply(Schema.LOCK_TIMEOUT).inAutoCommit(index::isMissing)
+                  ? withMigrationLock(ONLINE_LOCK_TIMEOUT, create)
+                  : 0);
+    } catch (StoreException failure) {
+      index.warnOfFailure(failure);
+    }
   }
 
   private int recordedVersion() {

@@ -70,6 +70,18 @@ record TableCatalog(SortedMap<String, String> entries) {
             .anyMatch(tables.name(name)::equals);
   }
 
+  /** Returns whether a table exists, but has no index that starts with a column. */
+  static boolean lacksIndex(Handle handle, StoreTables tables, String name, String column)
+      throws SQLException {
+    var reader = new MetadataReader(handle, tables);
+    reader.tables(tables.name(name)).stream()
+        .filter(table -> reader.name(table).equals(name))
+        .forEach(reader::indexes);
+    return !reader.entries.isEmpty()
+        && reader.entries.keySet().stream()
+            .noneMatch(index -> index.matches(".*index \\(" + column + "[,)].*"));
+  }
+
   /** Returns the existing columns of the named tables in the connection's schema. */
   static Set<QualifiedColumn> columns(Handle handle, StoreTables tables, Set<String> names)
       throws SQLException {

@@ -50,6 +50,11 @@ final class UpgradeLog {
     }
   }
 
+  /** Logs at INFO level, because the index of a large table delays the startup. */
+  void addingIndex(String sql) {
+    LOG.log(Level.INFO, "Adding an index for tables without foreign keys: " + sql);
+  }
+
   void retrying(StoreException failure) {
     log("retrying after: " + failure.getMessage());
   }

@@ -49,10 +49,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -248,6 +251,7 @@ class IndexUsageTest {
     queries.dueOpenPayments(START, 3);
     queries.shipmentItems(id);
     queries.refunds(RowIds.of(id));
+    queries.orderSnapshot(RowIds.of(id), List.of(Table.REFUNDS, Table.REFUND_ITEMS));
     queries.orderChanges(RowIds.of(id, id + 1));
     queries.balanceHistory(id, id, START, START);
     queries.balanceEntriesOf(queries.chunk(Table.ORDERS, id, 3), order -> START);
@@ -418,14 +422,16 @@ class IndexUsageTest {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
   @Tag("soak")
-  void statementsUseIndexesOnH2() throws SQLException {
-    Connection connection = H2Databases.dataSource("mem:indexes").getConnection();
+  void statementsUseIndexesOnH2(boolean hasForeignKeys) throws SQLException {
+    Connection connection = H2Databases.dataSource("mem:indexes" + hasForeignKeys).getConnection();
     var plans = new H2Plans(connection);
     try (var recorder = new StatementRecorder(connection, plans)) {
       var setup = new StatementRecorder(connection);
-      Schema.in(setup.dataSource()).createIfMissing();
+      Schema schema = Schema.in(setup.dataSource());
+      (hasForeignKeys ? schema : schema.withoutForeignKeys()).migrate();
       TestSql.execute(setup.dataSource(), "SET REFERENTIAL_INTEGRITY FALSE");
       fill(connection, "ordering_", FillSyntax.standard(ROWS));
       JdbiStore store = SchemaTestSupport.store(recorder.dataSource(), "ordering_");
@@ -571,6 +577,18 @@ class IndexUsageTest {
       value = {DatabaseKind.MARIADB, DatabaseKind.MYSQL},
       soakOnly = DatabaseKind.MARIADB)
   void statementsUseIndexesOnInnoDb(DatabaseKind kind) throws SQLException {
+    assertIndexesAreUsed(kind, Schema::withoutForeignKeys);
+  }
+
+  /** Foreign keys only add indexes, which the planner might prefer. */
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  @Tag("soak")
+  void statementsUseIndexesOnInnoDbWithForeignKeys(DatabaseKind kind) throws SQLException {
+    assertIndexesAreUsed(kind, UnaryOperator.identity());
+  }
+
+  private static void assertIndexesAreUsed(DatabaseKind kind, UnaryOperator<Schema> settings)
+      throws SQLException {
     DataSource database = kind.newDatabase();
     Connection connection = database.getConnection();
     var plans = new InnoDbPlans(connection);
@@ -579,7 +597,7 @@ class IndexUsageTest {
       if (kind == DatabaseKind.MYSQL) {
         statement.execute("SET explain_format = 'TRADITIONAL'");
       }
-      Schema.in(database).tablePrefix("indexes_").createIfMissing();
+      settings.apply(Schema.in(database)).tablePrefix("indexes_").migrate();
       JdbiStore store = SchemaTestSupport.store(recorder.dataSource(), "indexes_");
       plans.plans.clear();
       runCommands(store, "few");
