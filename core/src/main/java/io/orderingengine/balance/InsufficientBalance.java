@@ -25,8 +25,7 @@ public record InsufficientBalance(UserId userId, Money required, Money available
 
   @Override
   public String message() {
-    return ("User %s has a balance of %s, but %s is needed; top it up first."
-            + " For an order that a card pays, call place instead of checkout.")
+    return "User %s has a balance of %s, but %s is needed; top it up first."
         .formatted(userId, available, required);
   }
 }

@@ -344,7 +344,8 @@ public interface StoreQueries {
    * <p>The engine asks only for tables that the store {@linkplain #presenceOf declares}. It reads
    * each table that the result omits with that table's own query, and only for the orders that may
    * have rows in it. The default implementation omits all tables, so that an older store scans none
-   * needlessly.
+   * needlessly. The engine does not call this method on a dynamic proxy, whose filters it could
+   * bypass.
    */
   default OrderSnapshot orderSnapshot(RowIds ids, List<Table<? extends Row>> tables) {
     return new OrderSnapshot(orders(ids), Map.of(), RowIds.none());

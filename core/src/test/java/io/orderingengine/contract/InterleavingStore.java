@@ -64,9 +64,7 @@ final class InterleavingStore extends SeededBugStore {
         (proxy, method, arguments) -> {
           runPendingCommand(method.getName());
           try {
-            return method.getName().equals("orderSnapshot")
-                ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                : method.invoke(store().queries(), arguments);
+            return method.invoke(store().queries(), arguments);
           } catch (InvocationTargetException failure) {
             throw failure.getCause();
           }

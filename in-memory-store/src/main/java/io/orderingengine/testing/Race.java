@@ -107,8 +107,8 @@ public final class Race {
   }
 
   private static boolean mayHideRejection(Object value) {
-    return value.equals(false)
-        || value.equals(Optional.empty())
+    return Boolean.FALSE.equals(value)
+        || Optional.empty().equals(value)
         || value instanceof Future
         || value instanceof CompletionStage
         || value instanceof Rejection

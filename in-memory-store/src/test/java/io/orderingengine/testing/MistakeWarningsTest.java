@@ -88,11 +88,34 @@ final class MistakeWarningsTest {
   }
 
   @Test
-  void checkoutWithoutBalanceNamesPlace() {
+  void customerWithoutBalanceReadsNoAdviceForDevelopers() {
     try (var shop = TestShop.open()) {
       Checkout cart = Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 5, 1).id(), 1);
       assertThat(shop.engine().orders().checkout(cart).rejection().orElseThrow().message())
-          .contains("call place");
+          .endsWith("but 5 is needed; top it up first.");
     }
+  }
+
+  /** An application's result, with the {@code equals} that people write in a hurry. */
+  @SuppressWarnings({"EqualsUnsafeCast", "NullAway"})
+  private record Receipt(long number) {
+    @Override
+    public boolean equals(Object other) {
+      return ((Receipt) other).number == number;
+    }
+
+    @Override
+    public int hashCode() {
+      return Long.hashCode(number);
+    }
+  }
+
+  @Test
+  void raceDoesNotCallEqualsOfResults() {
+    try (var shop = TestShop.open()) {
+      assertThat(shop.race(3).run(buyer -> new Receipt(buyer.id().value())).accepted())
+          .isEqualTo(3);
+    }
+    assertThat(warnings).isEmpty();
   }
 }

@@ -10,8 +10,8 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TablePresence;
 import io.orderingengine.support.SqlStates;
+import io.orderingengine.support.TransparentProxy;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -69,19 +69,18 @@ public record MissingTables(Set<Table<?>> tables) {
   }
 
   static StoreQueries declaring(Predicate<Table<?>> isAbsent, StoreQueries queries) {
-    return (StoreQueries)
-        Proxy.newProxyInstance(
-            StoreQueries.class.getClassLoader(),
-            new Class<?>[] {StoreQueries.class},
-            (self, method, arguments) -> {
-              if (method.getName().equals("presenceOf") && isAbsent.test((Table<?>) arguments[0])) {
-                return TablePresence.ABSENT;
-              }
-              try {
-                return method.invoke(queries, arguments);
-              } catch (InvocationTargetException e) {
-                throw e.getTargetException();
-              }
-            });
+    return TransparentProxy.of(
+        StoreQueries.class,
+        queries,
+        (self, method, arguments) -> {
+          if (method.getName().equals("presenceOf") && isAbsent.test((Table<?>) arguments[0])) {
+            return TablePresence.ABSENT;
+          }
+          try {
+            return method.invoke(queries, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+          }
+        });
   }
 }

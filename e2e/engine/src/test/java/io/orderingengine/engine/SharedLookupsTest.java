@@ -15,10 +15,10 @@ import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.support.TransparentProxy;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.value.Money;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,9 +68,7 @@ class SharedLookupsTest {
             }
             return method.invoke(store().queries(), arguments);
           };
-      return (StoreQueries)
-          Proxy.newProxyInstance(
-              getClass().getClassLoader(), new Class<?>[] {StoreQueries.class}, handler);
+      return TransparentProxy.of(StoreQueries.class, store().queries(), handler);
     }
 
     private void lookUp(RowIds ids) throws InterruptedException {

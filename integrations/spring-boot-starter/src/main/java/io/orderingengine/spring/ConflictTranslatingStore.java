@@ -9,8 +9,8 @@ import io.orderingengine.spi.LockingReads;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.support.TransparentProxy;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,27 +53,25 @@ final class ConflictTranslatingStore extends ForwardingStore {
    * methods can throw one.
    */
   private static <T> T translating(Class<T> type, T target) {
-    Object proxy =
-        Proxy.newProxyInstance(
-            type.getClassLoader(),
-            new Class<?>[] {type},
-            (self, method, arguments) -> {
-              try {
-                Object result = method.invoke(target, arguments);
-                if (result instanceof LockingReads reads) {
-                  return translating(LockingReads.class, reads);
-                }
-                return result instanceof StoreQueries queries
-                    ? translating(StoreQueries.class, queries)
-                    : result;
-              } catch (InvocationTargetException e) {
-                Throwable failure = e.getTargetException();
-                throw failure instanceof StoreException storeFailure
-                    ? retryable(storeFailure)
-                    : failure;
-              }
-            });
-    return type.cast(proxy);
+    return TransparentProxy.of(
+        type,
+        target,
+        (self, method, arguments) -> {
+          try {
+            Object result = method.invoke(target, arguments);
+            if (result instanceof LockingReads reads) {
+              return translating(LockingReads.class, reads);
+            }
+            return result instanceof StoreQueries queries
+                ? translating(StoreQueries.class, queries)
+                : result;
+          } catch (InvocationTargetException e) {
+            Throwable failure = e.getTargetException();
+            throw failure instanceof StoreException storeFailure
+                ? retryable(storeFailure)
+                : failure;
+          }
+        });
   }
 
   /**

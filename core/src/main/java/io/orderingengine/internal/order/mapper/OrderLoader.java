@@ -11,6 +11,7 @@ import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TablePresence;
+import io.orderingengine.support.TransparentProxy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -132,7 +133,7 @@ public final class OrderLoader {
       }
     }
     RowIds ids = RowIds.of(requests, Request::id);
-    if (!tables.isEmpty()) {
+    if (!tables.isEmpty() && !TransparentProxy.mayFilter(queries)) {
       return queries.orderSnapshot(ids, tables);
     }
     if (ids.size() > 1) {

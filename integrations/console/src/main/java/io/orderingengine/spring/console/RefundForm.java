@@ -93,9 +93,9 @@ record RefundForm(OrderForm form, RefundAmounts amounts) {
   }
 
   /**
-   * Runs the command unless the application refuses a plain refund of the entered amounts. A proxy
-   * that guards {@code refund} forwards {@code grantRefund} unchecked, and sees no preview. So it
-   * first gets a {@code refund} for a version that no order has, which the engine rejects.
+   * Runs the command unless the application refuses its parts. A proxy that guards {@code refund}
+   * or {@code refundItems} forwards {@code grantRefund} unchecked, and sees no preview. So it first
+   * gets those calls for a version that no order has, which the engine rejects.
    */
   Outcome<Refund> runIfPermitted(Orders orders) {
     Orders own = form.engine().orders();
@@ -104,11 +104,18 @@ record RefundForm(OrderForm form, RefundAmounts amounts) {
     if (!isDecorated || isReplay || !amounts.total().isPositive()) {
       return run(orders);
     }
-    Outcome<Refund> check =
-        form.refundingAsChosen(own.withReason(form.reason()))
-            .ifVersion(Long.MAX_VALUE)
-            .refund(form.order().id(), amounts.total(), UUID.randomUUID().toString());
-    return check.rejection().orElse(null) instanceof OrderChanged ? run(orders) : check;
+    Orders probe = form.refundingAsChosen(own.withReason(form.reason())).ifVersion(Long.MAX_VALUE);
+    String key = UUID.randomUUID().toString();
+    List<ReturnedItem> units = entered().items();
+    Outcome<Refund> check = probe.refund(form.order().id(), amounts.total(), key);
+    if (isPermitted(check) && !units.isEmpty()) {
+      check = probe.refundItems(form.order().id(), units, key);
+    }
+    return isPermitted(check) ? run(orders) : check;
+  }
+
+  private static boolean isPermitted(Outcome<Refund> check) {
+    return check.rejection().orElse(null) instanceof OrderChanged;
   }
 
   /** Describes the total of a previewed refund, with its tax if that is known. */

@@ -167,11 +167,16 @@ final class RefundFormTest {
         .contains("Granted a refund of 2,140.");
   }
 
-  /** Forwards every method, also newer ones, but refuses a plain refund of more than 300. */
+  /**
+   * Forwards every method, also newer ones, but refuses a plain refund of more than 300, and a
+   * refund of several units.
+   */
   private static <T> T limiting(Class<T> type, Object target) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
-          if (method.getName().equals("refund") && ((Money) arguments[1]).amount() > 300) {
+          if ((method.getName().equals("refund") && ((Money) arguments[1]).amount() > 300)
+              || (method.getName().equals("refundItems")
+                  && ((ReturnedItem) ((List<?>) arguments[1]).get(0)).quantity() > 1)) {
             throw new UnsupportedOperationException("ask a manager");
           }
           try {
@@ -198,5 +203,22 @@ final class RefundFormTest {
     limited.submitForm(open(limited, order), offMugs, "200", "fee", "100");
 
     assertThat(refunded()).isEqualTo(300);
+  }
+
+  @Test
+  void proxyThatRefusesUnitsAlsoRefusesThemBesideAnAmount() throws Exception {
+    var limited =
+        new ConsoleFixture(
+            store,
+            builder -> builder.repayments(true),
+            new MoneyFormat(null),
+            engine -> limiting(OrderingEngine.class, engine));
+
+    assertThat(limited.submitForm(open(limited, order), mugs, "2", "fee", "1"))
+        .contains("ask a manager");
+    assertThat(refunded()).isZero();
+    limited.submitForm(open(limited, order), mugs, "1", "fee", "1");
+
+    assertThat(refunded()).isEqualTo(2_141);
   }
 }
