@@ -158,7 +158,7 @@ abstract class AbstractOrders {
     DetailsView view = calls.caller() == null ? DetailsView.FOR_SHOP : DetailsView.FOR_CUSTOMER;
     Map<OrderId, OrderDetails> found = new HashMap<>();
     calls
-        .loadShared(ids, view.selection(), view::of)
+        .loadAs(ids, view.selection(), view::of)
         .forEach(details -> found.put(details.order().id(), details));
     return inSequence(orderIds, found);
   }

@@ -25,7 +25,6 @@ import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
-import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
@@ -65,10 +64,8 @@ public final class CommandGateway {
   private final EngineLifecycle lifecycle;
   private final CompositeListener listeners;
   private final Duration timeout;
-  private final OrderLookupBatcher lookups = new OrderLookupBatcher();
-  private final OrderLookupBatcher pages = new OrderLookupBatcher();
 
-  /** Whether the last shared lookup needed the ledger, so that the next one probably will. */
+  /** Whether the last lookup needed the ledger, so that the next one probably will. */
   private volatile boolean expectsCardOrder;
 
   private final Set<Table<?>> knownTables = ConcurrentHashMap.newKeySet();
@@ -128,37 +125,21 @@ public final class CommandGateway {
   }
 
   /**
-   * Looks up an order for a command, and returns null if it does not exist. With group commit,
-   * concurrent lookups share their requests.
+   * Looks up an order for a command, and returns null if it does not exist. With group commit, it
+   * guesses the order's parts from the previous lookup.
    *
    * @param rare the parts to read with the order only if that request has several tables anyway
    */
   @Nullable LoadedOrder lookUp(
       long orderId, OrderSelection selection, OrderParts rare, StoreQueries queries) {
-    if (!sharesLoads()) {
+    if (!(ownExecution instanceof GroupedExecution) || isJoined()) {
       return OrderLoader.load(orderId, selection, queries);
     }
     OrderParts likely =
         expectsCardOrder ? PrefetchedOrder.OF_CARD_ORDER.and(rare) : OrderParts.NONE;
-    LoadedOrder order =
-        lookups.load(orderId, selection.expecting(likely), timeout.dividedBy(2), queries);
+    LoadedOrder order = OrderLoader.load(orderId, selection.expecting(likely), queries);
     expectsCardOrder = order != null && order.has(Table.OUTSIDE_PAYMENTS);
     return order;
-  }
-
-  /**
-   * Loads orders for a query. Concurrent queries of single orders share requests, but not with
-   * commands, which have priority.
-   */
-  List<LoadedOrder> loadShared(RowIds ids, OrderSelection selection, StoreQueries queries) {
-    return ids.size() == 1 && sharesLoads()
-        ? Stream.ofNullable(pages.load(ids.get(0), selection, timeout.dividedBy(2), queries))
-            .toList()
-        : OrderLoader.load(ids, selection, queries);
-  }
-
-  private boolean sharesLoads() {
-    return ownExecution instanceof GroupedExecution && !isJoined();
   }
 
   /**

@@ -192,15 +192,12 @@ public record OrderGateway(
     return visible(gateway.read(queries -> OrderLoader.load(ids, selection, queries)));
   }
 
-  /**
-   * Loads the visible orders in requests that concurrent callers share, and converts each with its
-   * public form.
-   */
-  public <R> List<R> loadShared(
+  /** Loads the visible orders, and converts each with its public form. */
+  public <R> List<R> loadAs(
       RowIds ids, OrderSelection selection, BiFunction<LoadedOrder, Order, R> view) {
     return gateway.read(
         queries -> {
-          List<LoadedOrder> loaded = visible(gateway.loadShared(ids, selection, queries));
+          List<LoadedOrder> loaded = visible(OrderLoader.load(ids, selection, queries));
           List<Order> orders =
               OrderConverter.orders(
                   loaded.stream().map(StoredOrder::of).toList(), tracking(), queries);

@@ -18,6 +18,10 @@ public enum PoolShare {
     this.label = label;
   }
 
+  static int orDefault(int poolSize) {
+    return poolSize > 0 ? poolSize : DEFAULT_POOL_SIZE;
+  }
+
   /**
    * Returns the number of connections. A wait for a lock needs a pool whose reserve has a second
    * connection for other commands.
@@ -25,7 +29,7 @@ public enum PoolShare {
    * @param poolSize the pool's current maximum size, or 0 if unknown
    */
   int of(int poolSize) {
-    int size = poolSize > 0 ? poolSize : DEFAULT_POOL_SIZE;
+    int size = orDefault(poolSize);
     return switch (this) {
       case SEARCHES -> Math.max(1, size / 3);
       case SUMS -> Math.max(1, (size + 1) / 3);

@@ -47,14 +47,15 @@ final class PoolTurns {
    * Waits uninterruptibly for a turn, and runs the work.
    *
    * @param poolSize the pool's current maximum size, or 0 if unknown
+   * @param waited the part of the timeout that has already passed
    */
   <R extends @Nullable Object> R run(
-      PoolShare kind, int poolSize, Duration timeout, Supplier<R> work) {
+      PoolShare kind, int poolSize, Duration timeout, Duration waited, Supplier<R> work) {
     Turns turns = queues.computeIfAbsent(kind, none -> new Turns());
     int share = kind.of(poolSize);
     turns.resize(share);
     if (!TimedWait.uninterruptibly(
-        timeout, nanos -> turns.tryAcquire(nanos, TimeUnit.NANOSECONDS))) {
+        timeout.minus(waited), nanos -> turns.tryAcquire(nanos, TimeUnit.NANOSECONDS))) {
       throw new StoreTimeoutException(
           ("the query did not start within %s s, because at most %s %s run at once on this pool:"
                   + " cache frequent results, limit the rate, or enlarge the pool")

@@ -52,10 +52,18 @@ public final class StoreConnections implements AutoCloseable {
     return reserve == null ? this::borrow : new ReserveConnectionFactory(reserve, purpose, timeout);
   }
 
-  /** Runs work within its share of the pool, and waits at most {@code timeout} for a turn. */
+  /**
+   * Runs work within its share of the pool, and waits for a turn until {@code timeout} has passed,
+   * including the time already {@code waited}.
+   */
   public <R extends @Nullable Object> R inTurn(
-      PoolShare share, Duration timeout, Supplier<R> work) {
-    return turns.run(share, monitor.limits().size(), timeout, work);
+      PoolShare share, Duration timeout, Duration waited, Supplier<R> work) {
+    return turns.run(share, monitor.limits().size(), timeout, waited, work);
+  }
+
+  /** Returns the pool's current maximum size, or a usual size if that is unknown. */
+  public int poolSize() {
+    return PoolShare.orDefault(monitor.limits().size());
   }
 
   /** Returns whether the pool is large enough for this kind of work. */

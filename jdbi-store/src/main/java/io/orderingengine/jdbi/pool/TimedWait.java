@@ -4,7 +4,8 @@ import java.time.Duration;
 
 /** A wait that returns false if it times out. */
 @FunctionalInterface
-interface TimedWait {
+public interface TimedWait {
+  /** Waits at most this long, and returns whether the condition holds. */
   boolean await(long nanos) throws InterruptedException;
 
   /** Keeps waiting after an interrupt, and restores the interrupt flag. */

@@ -2,6 +2,10 @@ package io.orderingengine.jdbi.rows;
 
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.jdbi.database.SqlSyntax;
+import io.orderingengine.jdbi.sql.SqlColumn;
+import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
+import io.orderingengine.jdbi.sql.SqlType;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -11,13 +15,19 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jdbi.v3.core.mapper.RowMapper;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.jspecify.annotations.Nullable;
 
 /** The queries for products {@code p} with their options {@code d}. Thread-safe. */
 final class ProductQueries {
+  private static final List<SqlColumn<Long>> ID =
+      List.of(new SqlColumn<>("id", SqlType.BIGINT, id -> id));
+
   private final SelectRunner runner;
   private final SqlSyntax syntax;
   private final TableMapping<ProductRow> products;
@@ -27,6 +37,8 @@ final class ProductQueries {
 
   /** Has no LIMIT parameter, with which PostgreSQL might replan each call. */
   private final String selectById;
+
+  private final String selectByIds;
 
   /** Joins the rows to a page {@code m}. Outer joins force every planner to start at the page. */
   private final String joinPage;
@@ -41,6 +53,16 @@ final class ProductQueries {
     selectById =
         "%s FROM %s AS p%s WHERE p.id = ?%s"
             .formatted(columns, products.name, joinOptions, syntax.noCacheCondition());
+    selectByIds =
+        "SELECT %s, %s%s%s"
+            .formatted(
+                products.select("t"),
+                options.select("o"),
+                syntax.fromClause(
+                    products.name,
+                    runner.join(Table.PRODUCT_OPTIONS, "o", "product_id", "t.id"),
+                    ID),
+                syntax.noCacheCondition());
     joinPage =
         syntax.outerJoinClause(products.name, "p", "p.id = m.id", /* isById= */ true)
             + syntax.outerJoinClause(options.name, "d", "d.product_id = m.id", /* isById= */ false);
@@ -51,6 +73,23 @@ final class ProductQueries {
       return SelectRunner.first(list(RowSelection.byId(id)));
     }
     return SelectRunner.first(completed(runner.list(selectById, List.of(id), new Grouper())));
+  }
+
+  /** Returns the products that exist, by their ids. */
+  Map<Long, ProductRows> find(Set<Long> ids) {
+    Map<Long, ProductRows> found = new HashMap<>();
+    RowHandler collect =
+        line -> {
+          ProductRows rows = found.get(line.getLong(1));
+          if (rows == null) {
+            rows = new ProductRows(products.read(line, 1), new ArrayList<>());
+            found.put(rows.product().id(), rows);
+          }
+          rows.options().add(options.read(line, 1 + products.columns.size()));
+        };
+    runner.select(new Select<>(selectByIds, ID, ids.stream().sorted().toList(), collect));
+    found.replaceAll((id, rows) -> completed(rows));
+    return found;
   }
 
   List<ProductRows> list(RowSelection selection) {
@@ -104,11 +143,14 @@ final class ProductQueries {
   private static List<ProductRows> completed(List<ProductRows> perOption) {
     List<ProductRows> found = new ArrayList<>();
     for (int i = 0; i < perOption.size(); i += perOption.get(i).options().size()) {
-      ProductRows rows = perOption.get(i);
-      rows.options().sort(Comparator.comparingLong(ProductOptionRow::id));
-      found.add(new ProductRows(rows.product(), List.copyOf(rows.options())));
+      found.add(completed(perOption.get(i)));
     }
-    return found;
+    return List.copyOf(found);
+  }
+
+  private static ProductRows completed(ProductRows rows) {
+    rows.options().sort(Comparator.comparingLong(ProductOptionRow::id));
+    return new ProductRows(rows.product(), List.copyOf(rows.options()));
   }
 
   /**

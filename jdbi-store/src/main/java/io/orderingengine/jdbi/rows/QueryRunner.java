@@ -15,11 +15,24 @@ public interface QueryRunner {
   void select(List<Select<?>> selects);
 
   /**
-   * Runs a search for products or customers. In an open transaction it runs at once: waiting for a
-   * turn would only keep its connection and its locks for longer.
+   * Returns where the calling thread would wait for a connection, or null if its reads must not be
+   * shared, as in an open transaction.
    */
-  default <R extends @Nullable Object> R asSearch(Supplier<R> queries) {
-    return queries.get();
+  default @Nullable ReadQueue connectionQueue() {
+    return null;
+  }
+
+  /**
+   * Returns where a search for products or customers waits for its turn, or null if it runs at
+   * once. In an open transaction, waiting would only keep its connection and its locks for longer.
+   */
+  default @Nullable ReadQueue searchQueue() {
+    return null;
+  }
+
+  /** Returns whether the calling thread reads for a command that a commit thread will run. */
+  default boolean isInCommand() {
+    return false;
   }
 
   /** Runs a query over a period, which takes turns like a search, but in a separate queue. */

@@ -2,10 +2,11 @@ package io.orderingengine.jdbi.rows;
 
 import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.spi.FoundRows;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.UniqueKey;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.time.Instant;
@@ -67,20 +68,21 @@ final class SelectRunner {
         (results, context) -> mapping(table).read(results, 1));
   }
 
-  /**
-   * Finds a row as a command's read does: in one round trip, with the statements that begin the
-   * store's transactions.
-   */
-  <R> @Nullable R findInTransaction(UniqueKey<R> key) {
+  /** Finds rows in one round trip, with the statements that begin the store's transactions. */
+  Rows read(RowKeys keys) {
     ReadStatements statements = reads;
     if (statements == null) {
       statements = ReadStatements.inSnapshot(tables);
       reads = statements;
     }
-    RowKeys keys = RowKeys.builder().row(key).build();
     var found = new FoundRows(keys);
     runner.select(statements.of(keys, found));
-    return found.find(key);
+    return found;
+  }
+
+  /** Runs a key lookup; see {@link QueryRunner#select}. */
+  void select(Select<?> select) {
+    runner.select(List.of(select));
   }
 
   <R> List<R> list(String sql, List<?> arguments, RowMapper<R> mapper) {

@@ -42,7 +42,6 @@ import io.orderingengine.spi.StockMovements;
 import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.TableColumn;
 import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spi.TaxSums;
 import io.orderingengine.spi.UniqueKey;
@@ -51,7 +50,6 @@ import io.orderingengine.spi.WriteOffRow;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,13 +64,19 @@ public final class SqlStoreQueries implements StoreQueries {
   private final StoreTables tables;
   private final SqlSyntax syntax;
   private final EventQueries events;
-  private final boolean probesStandbys;
+  private final RowLookups lookups;
+  private final OrderLookups orderLookups;
   private final OrderBatchReader batches;
   private final ProductQueries products;
   private final OrderQueries orders;
   private final StockQueries stock;
   private final ReportQueries reports;
   private final SearchQueries searches;
+  private final SharedReads<Long, @Nullable ProductRows> productLookups;
+  private final SharedReads<ProductQuery, ProductSearchRows> productSearches;
+  private final SharedReads<UserSearch, List<UserRow>> userSearches;
+
+  private record UserSearch(String text, int limit) {}
 
   public SqlStoreQueries(QueryRunner runner, StoreTables tables) {
     this(runner, tables, "");
@@ -88,7 +92,7 @@ public final class SqlStoreQueries implements StoreQueries {
     this.runner = new SelectRunner(runner, tables, lock);
     this.tables = tables;
     syntax = tables.syntax();
-    probesStandbys = tables.database().probesStandbys();
+    lookups = new RowLookups(runner, this.runner, tables.database().probesStandbys());
     batches = new OrderBatchReader(runner, this.runner);
     products = new ProductQueries(this.runner);
     orders = new OrderQueries(this.runner);
@@ -96,6 +100,13 @@ public final class SqlStoreQueries implements StoreQueries {
     stock = new StockQueries(this.runner);
     reports = new ReportQueries(this.runner);
     searches = new SearchQueries(this.runner);
+    orderLookups = new OrderLookups(runner, orders, batches);
+    productLookups =
+        SharedReads.<Long, @Nullable ProductRows>ofAnyKeys(
+            products::find, ids -> products.find(ids)::get);
+    productSearches = SharedReads.ofEqualKeys(products::search);
+    userSearches =
+        SharedReads.ofEqualKeys(search -> List.copyOf(searches.users(search.text, search.limit)));
   }
 
   private <R> List<R> rows(Table<R> table, RowSelection selection) {
@@ -114,20 +125,12 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public <R extends Row> @Nullable R find(Table<R> table, long id) {
-    return first(rows(table, RowSelection.byId(id)));
+    return first(lookups.find(table, RowIds.of(id)));
   }
 
   @Override
   public <R> @Nullable R find(UniqueKey<R> key) {
-    if (probesStandbys && key.table().equals(Table.COMMAND_KEYS)) {
-      return runner.findInTransaction(key); // the caller then needs a current replication barrier
-    }
-    String where =
-        key.table().keyColumns().stream()
-            .map(column -> "t." + column.name() + " = " + parameter(column))
-            .collect(Collectors.joining(" AND ", " WHERE ", syntax.noCacheCondition()));
-    return first(
-        runner.rows(key.table(), where, key.values().stream().map(this::keyValue).toList()));
+    return lookups.find(key);
   }
 
   @Override
@@ -135,8 +138,9 @@ public final class SqlStoreQueries implements StoreQueries {
     if (ids.isEmpty()) {
       return List.of();
     }
-    RowSelection byIds = RowSelection.byIds(ids);
-    return rows(table, table.equals(Table.EVENTS) ? byIds.and(EventQueries.isKnown("t")) : byIds);
+    return table.equals(Table.EVENTS)
+        ? rows(table, RowSelection.byIds(ids).and(EventQueries.isKnown("t")))
+        : lookups.find(table, ids);
   }
 
   @Override
@@ -146,22 +150,14 @@ public final class SqlStoreQueries implements StoreQueries {
         : StoreQueries.super.findByKeys(table, keys);
   }
 
-  private String parameter(TableColumn<?> column) {
-    return column.type() == String.class ? syntax.stringPlaceholder() : "?";
-  }
-
-  private Object keyValue(Object value) {
-    return value instanceof String text ? syntax.toParameter(text) : value;
-  }
-
   @Override
   public @Nullable ProductRows product(long id) {
-    return products.find(id);
+    return productLookups.read(id, connections.connectionQueue());
   }
 
   @Override
   public @Nullable OrderRows order(long id) {
-    return first(orders.list(RowSelection.byId(id)));
+    return first(orderLookups.find(id, List.of()).orders());
   }
 
   @Override
@@ -174,9 +170,13 @@ public final class SqlStoreQueries implements StoreQueries {
   /** Locking reads skip the tables, because they would lock a gap in each table without a row. */
   @Override
   public OrderSnapshot orderSnapshot(RowIds ids, List<Table<? extends Row>> wanted) {
-    return runner.lock.isEmpty() && !ids.isEmpty()
-        ? batches.snapshot(ids, wanted.stream().filter(tables::has).toList())
-        : StoreQueries.super.orderSnapshot(ids, wanted);
+    if (!runner.lock.isEmpty() || ids.isEmpty()) {
+      return StoreQueries.super.orderSnapshot(ids, wanted);
+    }
+    List<Table<? extends Row>> present = wanted.stream().filter(tables::has).toList();
+    return ids.size() == 1
+        ? orderLookups.find(ids.get(0), present)
+        : batches.snapshot(ids, present);
   }
 
   private boolean isBatch(RowIds ids) {
@@ -185,7 +185,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<UserRow> users(String text, int limit) {
-    return connections.asSearch(() -> searches.users(text, limit));
+    return userSearches.read(new UserSearch(text, limit), connections.searchQueue());
   }
 
   @Override
@@ -207,7 +207,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public ProductSearchRows searchProducts(ProductQuery query) {
-    return connections.asSearch(() -> products.search(query));
+    return productSearches.read(query, connections.searchQueue());
   }
 
   @Override

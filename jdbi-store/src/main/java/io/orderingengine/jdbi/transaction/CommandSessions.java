@@ -40,6 +40,11 @@ final class CommandSessions {
     }
   }
 
+  boolean holdsLocks() {
+    StoreSession session = locking.get();
+    return session != null && session.holdsLocks();
+  }
+
   boolean whileLocking(RowKeys rows, Duration timeout, Runnable calls) {
     return sessions.run(
         session -> {

@@ -13,7 +13,9 @@ import io.orderingengine.jdbi.pool.PoolShare;
 import io.orderingengine.jdbi.pool.StoreConnections;
 import io.orderingengine.jdbi.rows.CommitStatements;
 import io.orderingengine.jdbi.rows.QueryRunner;
+import io.orderingengine.jdbi.rows.ReadQueue;
 import io.orderingengine.jdbi.rows.ReadStatements;
+import io.orderingengine.jdbi.rows.SharedRows;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.transaction.CommitMarkers.CommitMarker;
@@ -53,6 +55,7 @@ public final class StoreManagedTransactions implements TransactionStrategy {
   private final Timeouts timeouts;
   private final ReadStatements reads;
   private final ReadStatements readsWithoutSnapshot;
+  private final SharedRows quotes = new SharedRows(this::query);
   private final CommitStatements writes;
   private final CommitMarkers markers;
 
@@ -89,6 +92,19 @@ public final class StoreManagedTransactions implements TransactionStrategy {
 
   @Override
   public Rows read(RowKeys keys) {
+    boolean isQuote = !queries.isInCommand() && !commands.holdsLocks();
+    return isQuote && SharedRows.canShare(keys)
+        ? quotes.read(keys, queries.commandQueue())
+        : readAlone(keys);
+  }
+
+  private Rows query(RowKeys keys) {
+    var rows = new FoundRows(keys);
+    queries.select(reads.of(keys, rows));
+    return rows;
+  }
+
+  private Rows readAlone(RowKeys keys) {
     var rows = new FoundRows(keys);
     return commands.run(
         session -> {
@@ -153,7 +169,10 @@ public final class StoreManagedTransactions implements TransactionStrategy {
     return database.writeLock() == WriteLock.NONE
         && connections.hasRoomFor(PoolShare.LOCK_WAITS)
         && connections.inTurn(
-            PoolShare.LOCK_WAITS, wait, () -> commands.whileLocking(rows, wait, calls));
+            PoolShare.LOCK_WAITS,
+            wait,
+            Duration.ZERO,
+            () -> commands.whileLocking(rows, wait, calls));
   }
 
   @Override
@@ -272,13 +291,24 @@ public final class StoreManagedTransactions implements TransactionStrategy {
   }
 
   @Override
-  public <R extends @Nullable Object> R asSearch(Supplier<R> search) {
-    return queries.inTurn(PoolShare.SEARCHES, search);
+  public ReadQueue connectionQueue() {
+    commands.unlock();
+    return queries.connectionQueue();
+  }
+
+  @Override
+  public boolean isInCommand() {
+    return queries.isInCommand();
+  }
+
+  @Override
+  public @Nullable ReadQueue searchQueue() {
+    return queries.searchQueue();
   }
 
   @Override
   public <R extends @Nullable Object> R asSum(Supplier<R> sum) {
-    return queries.inTurn(PoolShare.SUMS, sum);
+    return queries.inTurn(PoolShare.SUMS, Duration.ZERO, sum);
   }
 
   @Override

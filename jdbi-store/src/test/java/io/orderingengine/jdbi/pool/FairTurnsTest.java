@@ -22,6 +22,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that no kind of call starves another. While one kind floods the pool or a row, every other
@@ -79,7 +81,8 @@ class FairTurnsTest {
     for (int poolSize : List.of(5, 10)) {
       try (var shop = new FloodedShop(database, poolSize, SLOW)) {
         for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.AUDIT))) {
-          try (var flood = new Flood(CALLERS, i -> kind.call(shop, i, i, SLOW))) {
+          boolean shares = kind == Kind.QUERY_BY_ID || kind == Kind.SEARCH;
+          try (var flood = new Flood(CALLERS, shares, i -> kind.call(shop, i, i, SLOW))) {
             flood
                 .starved(kind.others(shop, CALLERS), POOL_BOUND)
                 .forEach(
@@ -104,6 +107,34 @@ class FairTurnsTest {
       }
     }
     assertThat(starved).isEmpty();
+  }
+
+  /** With open-in-view, each reader of the flood holds a connection while she calls the engine. */
+  @ParameterizedTest
+  @CsvSource({"2, false", "2, true", "5, true"})
+  void sharedReadsStarveNobody(int poolSize, boolean isOpenInView) {
+    try (var shop = new FloodedShop(DatabaseKind.POSTGRESQL, poolSize, SLOW)) {
+      Orders orders = shop.engine.orders();
+      OrderId order = shop.buy(0, COLD).id();
+      List<Callable<?>> reads =
+          List.of(
+              Kind.QUERY_BY_ID.call(shop, 0, COLD, SLOW),
+              Kind.SEARCH.call(shop, 0, COLD, SLOW),
+              () -> orders.quote(shop.cart(1, COLD)),
+              () -> orders.details(order).orElseThrow());
+      Map<Kind, Callable<?>> others = Kind.AUDIT.others(shop, CALLERS);
+
+      try (var flood =
+          new Flood(
+              CALLERS,
+              true,
+              i ->
+                  isOpenInView
+                      ? () -> shop.holdingAConnection(reads.get(i % 4))
+                      : reads.get(i % 4))) {
+        assertThat(flood.starved(others, POOL_BOUND)).isEmpty();
+      }
+    }
   }
 
   @OnEachDatabase(soakOnly = {DatabaseKind.H2, DatabaseKind.MARIADB})
@@ -139,7 +170,7 @@ class FairTurnsTest {
   @Test
   void applicationGetsAConnectionAfterQueriesHaveTakenAll() {
     try (var shop = new FloodedShop(DatabaseKind.POSTGRESQL, 10, SLOW.multipliedBy(4));
-        var flood = new Flood(CALLERS, i -> Kind.QUERY_BY_ID.call(shop, i, i, SLOW))) {
+        var flood = new Flood(CALLERS, true, i -> Kind.QUERY_BY_ID.call(shop, i, i, SLOW))) {
       Waits.await("the flood has filled the pool").until(() -> flood.completed() > 3 * CALLERS);
       Callable<?> own = Kind.OWN_TRANSACTION.call(shop, 0, COLD, Duration.ZERO);
 

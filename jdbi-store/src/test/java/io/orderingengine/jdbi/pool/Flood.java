@@ -33,6 +33,7 @@ final class Flood implements AutoCloseable {
 
   private static final class Caller extends Thread {
     private final Flood flood;
+    private boolean hasWorked;
 
     Caller(Flood flood, Runnable work) {
       super(work);
@@ -42,14 +43,25 @@ final class Flood implements AutoCloseable {
 
   /** Starts the threads. {@code calls} supplies the call of each thread, by its index. */
   Flood(int threads, IntFunction<Callable<?>> calls) {
+    this(threads, false, calls);
+  }
+
+  /**
+   * Starts the threads.
+   *
+   * @param sharesRequests whether a call counts only if it has sent a request of its own
+   */
+  Flood(int threads, boolean sharesRequests, IntFunction<Callable<?>> calls) {
     for (int i = 0; i < threads; i++) {
       Callable<?> call = calls.apply(i);
       var task =
           new FutureTask<>(
               () -> {
                 while (!isClosed) {
+                  var caller = (Caller) Thread.currentThread();
+                  caller.hasWorked = false;
                   call.call();
-                  completed.incrementAndGet();
+                  completed.addAndGet(sharesRequests && !caller.hasWorked ? 0 : 1);
                   work(PAUSE);
                 }
                 return null;
@@ -68,6 +80,7 @@ final class Flood implements AutoCloseable {
     while (Thread.currentThread() instanceof Caller caller
         && !caller.flood.isClosed
         && end - System.nanoTime() > 0) {
+      caller.hasWorked = true;
       LockSupport.parkNanos(end - System.nanoTime());
     }
   }

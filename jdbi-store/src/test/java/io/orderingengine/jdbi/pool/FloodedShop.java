@@ -104,6 +104,14 @@ final class FloodedShop implements AutoCloseable {
     }
   }
 
+  /** Runs a call outside a transaction, as a web request does with Spring's open-in-view. */
+  @SuppressWarnings("try") // the connection is only held
+  Object holdingAConnection(Callable<?> call) throws Exception {
+    try (Connection unused = pool.getConnection()) {
+      return call.call();
+    }
+  }
+
   /** Locks an option in the open transaction, without changing it. */
   boolean lock(int option) throws SQLException {
     try (Statement statement = transaction.get().createStatement()) {

@@ -13,15 +13,13 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TablePresence;
 import io.orderingengine.support.TransparentProxy;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,42 +39,32 @@ public final class OrderLoader {
 
   private OrderLoader() {}
 
-  /** One order, and what to read of it. */
-  public record Request(long id, OrderSelection selection) {}
-
   /** Returns an order, or null if it does not exist. */
   public static @Nullable LoadedOrder load(
       long id, OrderSelection selection, StoreQueries queries) {
-    var request = new Request(id, selection);
-    return load(List.of(request), queries).get(request);
+    List<LoadedOrder> found = load(RowIds.of(id), selection, queries);
+    return found.isEmpty() ? null : found.get(0);
   }
 
-  /** Returns the orders that exist, in any order. */
+  /**
+   * Returns the orders that exist, in any order. Only those that change during the read are read
+   * again.
+   */
   public static List<LoadedOrder> load(RowIds ids, OrderSelection selection, StoreQueries queries) {
-    return List.copyOf(
-        load(
-                LongStream.of(ids.toArray()).mapToObj(id -> new Request(id, selection)).toList(),
-                queries)
-            .values());
-  }
-
-  /** Returns the orders that exist. Only those that change during the read are read again. */
-  public static Map<Request, LoadedOrder> load(List<Request> requests, StoreQueries queries) {
-    Map<Request, LoadedOrder> loaded = new LinkedHashMap<>();
-    List<Request> open = requests;
+    Map<Long, LoadedOrder> loaded = new TreeMap<>();
+    RowIds open = ids;
     for (int reads = 0; !open.isEmpty(); reads++) {
       if (reads == MAX_READS) {
-        throw conflict(open.get(0).id());
+        throw conflict(open.get(0));
       }
-      RowIds changed = readOnce(open, loaded, queries);
-      open =
-          changed.isEmpty()
-              ? List.of()
-              : open.stream()
-                  .filter(each -> each.selection.isVerified() && changed.indexOf(each.id) >= 0)
-                  .toList();
+      OrderSnapshot snapshot = snapshot(open, selection, queries);
+      List<LoadedOrder> orders =
+          snapshot.orders().stream().map(rows -> new LoadedOrder(rows, selection)).toList();
+      orders.forEach(order -> loaded.put(order.id(), order));
+      RowIds changed = addParts(orders, snapshot, queries).and(snapshot.changed());
+      open = selection.isVerified() ? changed : RowIds.none();
     }
-    return loaded;
+    return List.copyOf(loaded.values());
   }
 
   /**
@@ -103,36 +91,15 @@ public final class OrderLoader {
         .collect(Collectors.groupingBy(OrderFactRow::orderId));
   }
 
-  private static RowIds readOnce(
-      List<Request> requests, Map<Request, LoadedOrder> loaded, StoreQueries queries) {
-    OrderSnapshot snapshot = snapshot(requests, queries);
-    Map<Long, OrderRows> byId = new HashMap<>();
-    snapshot.orders().forEach(rows -> byId.put(rows.order().id(), rows));
-    List<LoadedOrder> orders = new ArrayList<>();
-    for (Request request : requests) {
-      OrderRows rows = byId.get(request.id);
-      if (rows != null) {
-        var order = new LoadedOrder(rows, request.selection);
-        orders.add(order);
-        loaded.put(request, order);
-      }
-    }
-    return addParts(orders, snapshot, queries).and(snapshot.changed());
-  }
-
-  private static OrderSnapshot snapshot(List<Request> requests, StoreQueries queries) {
-    OrderParts likely = OrderParts.NONE;
-    for (Request request : requests) {
-      likely = likely.and(request.selection.likely());
-    }
+  private static OrderSnapshot snapshot(
+      RowIds ids, OrderSelection selection, StoreQueries queries) {
     List<Table<? extends Row>> tables = new ArrayList<>();
-    for (OrderPart part : likely.list()) {
+    for (OrderPart part : selection.likely().list()) {
       if (part.source.orderId() != null
           && OptionalTables.presenceOf(part.source.table(), queries) == TablePresence.PRESENT) {
         tables.add(part.source.table());
       }
     }
-    RowIds ids = RowIds.of(requests, Request::id);
     if (!tables.isEmpty() && !TransparentProxy.mayFilter(queries)) {
       return queries.orderSnapshot(ids, tables);
     }

@@ -1,0 +1,312 @@
+package io.orderingengine.jdbi.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.Waits;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.OrderSnapshot;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.support.TransparentProxy;
+import io.orderingengine.testing.ShopFixtures;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.User;
+import io.orderingengine.value.Money;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+
+/** Tests reads that share requests, on a pool with one connection. */
+@Tag("everything")
+class SharedRequestsTest {
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final int CUSTOMERS = 6;
+
+  private final HikariDataSource pool = new HikariDataSource();
+  private final AtomicInteger borrowed = new AtomicInteger();
+  private final List<Customer> customers = new ArrayList<>();
+  private volatile JdbcProxy.Interceptor statements = (sql, proceed) -> proceed.call();
+  private TestDatabase database;
+  private OrderingEngine engine;
+  private OrderingEngine otherProcess;
+
+  private record Customer(User user, Product product, IssuedCouponId coupon, OrderId order) {
+    ProductOptionId option() {
+      return product.options().get(0).id();
+    }
+
+    Checkout cart() {
+      return Checkout.by(user.id()).item(option(), 1);
+    }
+  }
+
+  private void open(DatabaseKind kind, UnaryOperator<OrderingStore> decorator) {
+    database = kind.take();
+    pool.setMaximumPoolSize(1);
+    pool.setConnectionTimeout(LIMIT.toMillis());
+    pool.setDataSource(
+        JdbcProxy.statements(database.unpooled(), (sql, proceed) -> statements.call(sql, proceed)));
+    var counting =
+        JdbcProxy.of(
+            DataSource.class,
+            pool,
+            (method, proceed) -> {
+              borrowed.addAndGet(method.equals("getConnection") ? 1 : 0);
+              return proceed.call();
+            });
+    OrderingStore store = database.store(counting).reserveConnections(false).build();
+    engine = OrderingEngine.builder().store(decorator.apply(store)).commandTimeout(LIMIT).build();
+    otherProcess = OrderingEngine.builder().store(database.open()).build();
+    IntStream.range(0, CUSTOMERS).forEach(this::addCustomer);
+  }
+
+  private void addCustomer(int number) {
+    NewUser named = NewUser.named("Ada").externalId("user-" + number);
+    User user = otherProcess.users().register(named.openingBalance(Money.of(99))).orElseThrow();
+    NewProduct mug =
+        NewProduct.named("Mug").option("S", Money.of(10 + number), 9).option("L", Money.of(20), 9);
+    Product product = otherProcess.catalog().add(mug).orElseThrow();
+    Checkout cart = Checkout.by(user.id()).item(product.option("S").id(), 1);
+    OrderId order =
+        otherProcess
+            .orders()
+            .checkout(cart.metadata("name", "no. " + number), "key")
+            .orElseThrow()
+            .id();
+    IssuedCouponId coupon = ShopFixtures.over(otherProcess).coupon(user, 1 + number).id();
+    customers.add(new Customer(user, product, coupon, order));
+  }
+
+  @AfterEach
+  void close() {
+    engine.close();
+    otherProcess.close();
+    pool.close();
+    database.close();
+  }
+
+  private Map<String, Function<Customer, Object>> reads() {
+    Map<String, Function<Customer, Object>> reads = new LinkedHashMap<>();
+    reads.put("product", each -> engine.catalog().find(each.product.id()));
+    reads.put("one product", each -> engine.catalog().find(customers.get(0).product.id()));
+    reads.put("missing product", each -> engine.catalog().find(ProductId.of(each.order.value())));
+    reads.put("option", each -> engine.catalog().findOption(each.option()));
+    reads.put(
+        "options",
+        each -> engine.catalog().findOptions(List.of(each.option(), customers.get(0).option())));
+    reads.put("user", each -> engine.users().find(each.user.id()));
+    reads.put("user by key", each -> engine.users().findByExternalId(each.user.externalId()));
+    reads.put("balance", each -> engine.balances().find(each.user.id()));
+    reads.put("quote", each -> engine.orders().quote(each.cart().coupon(each.coupon)));
+    reads.put("order", each -> engine.orders().find(each.order));
+    reads.put("details", each -> engine.orders().details(each.order));
+    reads.put("unused key", each -> engine.orders().forUser(each.user.id()).findByKey("other"));
+    reads.put("search", each -> engine.catalog().search(ProductQuery.all()));
+    return reads;
+  }
+
+  /** Starts a call, and returns when it waits or has ended. */
+  private static <T> Future<T> start(String threadName, Callable<T> call) {
+    var task = new FutureTask<>(call);
+    var caller = new Thread(task, threadName);
+    caller.start();
+    Waits.await("the caller waits")
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> task.isDone() || caller.getState().name().endsWith("WAITING"));
+    return task;
+  }
+
+  /** Starts each customer's call while the connection is taken, and returns the results. */
+  @SuppressWarnings("try") // the connection is only held
+  private List<Object> together(Function<Customer, Object> read) throws SQLException {
+    List<Future<Object>> calls;
+    try (Connection unused = pool.getConnection()) {
+      calls =
+          customers.stream()
+              .map(each -> start("order " + each.order, () -> read.apply(each)))
+              .toList();
+    }
+    return calls.stream()
+        .<Object>map(call -> assertThat(call).succeedsWithin(LIMIT).actual())
+        .toList();
+  }
+
+  @OnEachDatabase
+  void waitingReadsShareAConnectionAndGetTheirOwnResults(DatabaseKind kind) throws SQLException {
+    open(kind, UnaryOperator.identity());
+    for (Map.Entry<String, Function<Customer, Object>> read : reads().entrySet()) {
+      List<Object> alone = customers.stream().map(read.getValue()).toList();
+      borrowed.set(0);
+
+      assertThat(together(read.getValue())).as(read.getKey()).isEqualTo(alone);
+      // The first search has its turn at once, and then waits for the connection.
+      assertThat(borrowed)
+          .as(read.getKey())
+          .hasValueLessThanOrEqualTo(read.getKey().equals("search") ? 4 : 1);
+    }
+  }
+
+  @OnEachDatabase
+  void keyFindsItsOwnOrder(DatabaseKind kind) throws SQLException {
+    open(kind, UnaryOperator.identity());
+
+    assertThat(
+            together(
+                each ->
+                    engine.orders().forUser(each.user.id()).findByKey("key").orElseThrow().id()))
+        .isEqualTo(customers.stream().map(Customer::order).toList());
+  }
+
+  /** The first reader's request has run, but she has not yet received its rows. */
+  @OnEachDatabase
+  void readerSeesACommitThatFollowsARunningRequest(DatabaseKind kind) {
+    open(kind, UnaryOperator.identity());
+    Customer ada = customers.get(0);
+    for (String name :
+        List.of("product", "option", "balance", "quote", "order", "details", "search")) {
+      Function<Customer, Object> read = reads().get(name);
+      var resume = new CompletableFuture<Boolean>();
+      var hasRun = new AtomicBoolean();
+      statements =
+          (sql, proceed) -> {
+            Object result = proceed.call();
+            if (sql.contains(database.prefix()) && !hasRun.getAndSet(true)) {
+              resume.join();
+            }
+            return result;
+          };
+      Future<Object> first = start("first", () -> read.apply(ada));
+      Waits.await("the request has run").untilTrue(hasRun);
+      otherProcess
+          .catalog()
+          .changePrice(ada.option(), Money.of(30 + name.length() + borrowed.get()))
+          .orElseThrow();
+      otherProcess.orders().refund(ada.order, Money.of(1)).orElseThrow();
+
+      Future<Object> second = start("second", () -> read.apply(ada));
+      resume.complete(true);
+
+      assertThat(first).succeedsWithin(LIMIT);
+      assertThat(second).as(name).succeedsWithin(LIMIT).isEqualTo(read.apply(ada));
+    }
+  }
+
+  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void connectionThatIsCutDuringASharedReadFailsNobody(DatabaseKind kind) throws SQLException {
+    open(kind, UnaryOperator.identity());
+    for (String name : List.of("product", "quote", "details")) {
+      Function<Customer, Object> read = reads().get(name);
+      List<Object> alone = customers.stream().map(read).toList();
+      Connection physical;
+      try (Connection pooled = pool.getConnection()) {
+        physical = pooled.unwrap(Connection.class);
+      }
+      var isCut = new AtomicBoolean();
+      statements =
+          (sql, proceed) -> {
+            if (sql.contains(database.prefix()) && !isCut.getAndSet(true)) {
+              kind.kill(physical, database.unpooled());
+            }
+            return proceed.call();
+          };
+
+      assertThat(together(read)).as(name).isEqualTo(alone);
+      assertThat(isCut).isTrue();
+    }
+  }
+
+  @OnEachDatabase
+  void oddKeysDoNotJoinTheOthers(DatabaseKind kind) throws SQLException {
+    open(kind, UnaryOperator.identity());
+    List<String> keys =
+        List.of("user-0", "user-1\0", "x".repeat(100_000), "\ud800", "USER-4", "user-5");
+    Function<Customer, Object> find =
+        each -> {
+          try {
+            return engine.users().findByExternalId(keys.get(customers.indexOf(each)));
+          } catch (RuntimeException refused) {
+            return refused.getClass();
+          }
+        };
+    List<Object> alone = customers.stream().map(find).toList();
+    borrowed.set(0);
+
+    assertThat(together(find)).isEqualTo(alone).contains(Optional.of(customers.get(5).user));
+    assertThat(borrowed).hasValueLessThanOrEqualTo(3);
+  }
+
+  /** Hides each order from all threads but the one that is named after it. */
+  private static final class OwnOrdersOnly extends ForwardingStore {
+    OwnOrdersOnly(OrderingStore store) {
+      super(store);
+    }
+
+    @Override
+    public StoreQueries queries() {
+      StoreQueries all = super.queries();
+      return TransparentProxy.of(
+          StoreQueries.class,
+          all,
+          (proxy, method, arguments) -> {
+            Object result = method.invoke(all, arguments);
+            return result instanceof OrderSnapshot found
+                ? new OrderSnapshot(
+                    found.orders().stream()
+                        .filter(
+                            rows ->
+                                Thread.currentThread()
+                                    .getName()
+                                    .equals("order " + rows.order().id()))
+                        .toList(),
+                    found.rows(),
+                    RowIds.none())
+                : result;
+          });
+    }
+  }
+
+  @OnEachDatabase(DatabaseKind.POSTGRESQL)
+  void decoratorAnswersEachCallerOnHerOwnThread(DatabaseKind kind) throws SQLException {
+    open(kind, OwnOrdersOnly::new);
+    borrowed.set(0);
+
+    assertThat(together(each -> engine.orders().details(each.order).isPresent()))
+        .containsOnly(true);
+    assertThat(borrowed).hasValue(1);
+    assertThat(together(each -> engine.orders().details(customers.get(0).order).isPresent()))
+        .containsExactly(true, false, false, false, false, false);
+  }
+}
