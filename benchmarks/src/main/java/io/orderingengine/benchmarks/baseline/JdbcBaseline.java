@@ -3,6 +3,7 @@ package io.orderingengine.benchmarks.baseline;
 import io.orderingengine.benchmarks.shop.Address;
 import io.orderingengine.benchmarks.shop.BusinessRuleException;
 import io.orderingengine.benchmarks.shop.Cart;
+import io.orderingengine.benchmarks.shop.ProductView;
 import io.orderingengine.benchmarks.shop.SimulatedApplicationTransaction;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -45,6 +46,12 @@ abstract class JdbcBaseline extends RetryingBaseline {
       WHERE d.id IN (%s) AND d.on_sale
       ORDER BY d.id""";
 
+  private static final String PRODUCT =
+      """
+      SELECT d.id, d.option_value, d.price, d.stock, d.on_sale, p.brand, p.name
+      FROM ordering_product p JOIN ordering_product_details d ON d.product_id = p.id
+      WHERE p.id = ? ORDER BY d.id""";
+
   final DataSource pool;
   private final SimulatedApplicationTransaction transaction;
 
@@ -58,8 +65,36 @@ abstract class JdbcBaseline extends RetryingBaseline {
 
   @Override
   public final void viewCart(Cart cart) throws SQLException {
+    quote(cart);
+  }
+
+  @Override
+  public final long quote(Cart cart) throws SQLException {
     try (Connection connection = pool.getConnection()) {
-      read(connection, cart);
+      return read(connection, cart).paid;
+    }
+  }
+
+  @Override
+  public final ProductView viewProduct(long product) throws SQLException {
+    try (Connection connection = pool.getConnection();
+        PreparedStatement query = connection.prepareStatement(PRODUCT)) {
+      query.setLong(1, product);
+      try (ResultSet row = query.executeQuery()) {
+        BusinessRuleException.unless(row.next(), "no such product");
+        var view = new ProductView(row.getString(6), row.getString(7), new ArrayList<>());
+        do {
+          view.options()
+              .add(
+                  new ProductView.Option(
+                      row.getLong(1),
+                      row.getString(2),
+                      row.getLong(3),
+                      row.getLong(4),
+                      row.getBoolean(5)));
+        } while (row.next());
+        return view;
+      }
     }
   }
 

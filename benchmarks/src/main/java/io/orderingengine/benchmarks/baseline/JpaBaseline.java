@@ -16,6 +16,7 @@ import io.orderingengine.benchmarks.baseline.JpaEntities.Shipment;
 import io.orderingengine.benchmarks.shop.BusinessRuleException;
 import io.orderingengine.benchmarks.shop.Cart;
 import io.orderingengine.benchmarks.shop.OrderPage;
+import io.orderingengine.benchmarks.shop.ProductView;
 import io.orderingengine.benchmarks.shop.SimulatedApplicationTransaction;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -148,6 +149,16 @@ public final class JpaBaseline extends RetryingBaseline {
     payment.paidAt = order.modifiedAt;
     payment.reference = "card-" + order.id;
     entities.persist(JpaEntities.providerPayment(payment));
+  }
+
+  @Override
+  public ProductView viewProduct(long product) {
+    return factory.callInTransaction(entities -> JpaStorefront.product(entities, product));
+  }
+
+  @Override
+  public long quote(Cart cart) {
+    return factory.callInTransaction(entities -> JpaStorefront.quote(entities, cart));
   }
 
   @Override

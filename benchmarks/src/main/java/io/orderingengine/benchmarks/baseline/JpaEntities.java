@@ -10,6 +10,7 @@ import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.MappedSuperclass;
+import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -196,6 +197,23 @@ final class JpaEntities {
     @Nullable Long issuedCouponId;
     long amount;
     String transactionType = "USE";
+  }
+
+  @Entity(name = "ordering_product")
+  static class Product extends Row {
+    String brand;
+    String name;
+  }
+
+  /** The columns of an option that only a product's page needs. */
+  @Entity(name = "ShownOption")
+  @Table(name = "ordering_product_details")
+  static class ShownOption extends Row {
+    long productId;
+    String optionValue;
+    long price;
+    long stock;
+    boolean onSale;
   }
 
   @Entity(name = "ordering_product_details")

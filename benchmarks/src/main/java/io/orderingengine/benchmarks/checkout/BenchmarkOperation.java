@@ -11,6 +11,9 @@ public enum BenchmarkOperation {
   /** A whole card purchase: place, open the payment, record it, read the page, and ship. */
   PURCHASE,
 
+  /** A visit during a flash sale: ten views of the product, a quote, and a checkout. */
+  VISIT,
+
   /** A checkout followed by its cancellation. */
   CANCELLATION,
 

@@ -22,6 +22,8 @@ import java.util.concurrent.atomic.LongAdder;
  * rows can be verified afterwards. Thread-safe, except for {@code prepare} and {@code check}.
  */
 final class BenchmarkTrial {
+  private static final int VIEWS_PER_VISIT = 10;
+
   private final StoreKind store;
   private final Implementation kind;
   private final SeedData rows;
@@ -103,6 +105,7 @@ final class BenchmarkTrial {
         yield operations.placeAndPay(nextCart());
       }
       case PURCHASE -> purchase(nextCart());
+      case VISIT -> visit(nextCart());
       case CANCELLATION -> {
         laterEvents.increment();
         yield operations.cancel(operations.checkout(nextCart()));
@@ -135,6 +138,20 @@ final class BenchmarkTrial {
     }
     operations.ship(order, "parcel-" + order);
     return order;
+  }
+
+  /** Views the product of the cart's last line, which is the contended SKU of a hot workload. */
+  private long visit(Cart cart) throws SQLException {
+    long sku = cart.lines().get(cart.lines().size() - 1).sku();
+    for (int i = 0; i < VIEWS_PER_VISIT; i++) {
+      if (!operations.viewProduct(SeedData.productOf(sku)).offers(sku)) {
+        throw new IllegalStateException("the product's page does not offer SKU " + sku);
+      }
+    }
+    if (operations.quote(cart) != cart.total() - SeedData.DISCOUNT) {
+      throw new IllegalStateException("the quote does not match " + cart);
+    }
+    return operations.checkout(cart);
   }
 
   Cart nextCart() {

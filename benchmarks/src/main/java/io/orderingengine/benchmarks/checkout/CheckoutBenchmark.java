@@ -177,6 +177,11 @@ public class CheckoutBenchmark {
   }
 
   @Benchmark
+  public long visit(Caller caller) throws SQLException {
+    return trial.run();
+  }
+
+  @Benchmark
   public long cancellation(Caller caller) throws SQLException {
     return trial.run();
   }

@@ -65,6 +65,7 @@ record BenchmarkScenario(String name, Setup setup, Work work, int callers) {
     SPREAD("spread", BenchmarkOperation.CHECKOUT),
     CARD("card order", BenchmarkOperation.CARD_ORDER),
     PURCHASE("whole card purchase, hot SKU", BenchmarkOperation.PURCHASE),
+    VISIT("visit, hot SKU", BenchmarkOperation.VISIT),
     CANCEL("checkout and cancel", BenchmarkOperation.CANCELLATION),
     COUPON("first-come coupon", BenchmarkOperation.COUPON_ISSUE),
     SOLD_OUT("sold-out rejection", BenchmarkOperation.SOLD_OUT),

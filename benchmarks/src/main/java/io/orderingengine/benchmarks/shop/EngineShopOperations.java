@@ -3,6 +3,9 @@ package io.orderingengine.benchmarks.shop;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.OutOfStock;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
@@ -14,6 +17,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderLine;
+import io.orderingengine.order.Quote;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.UserId;
@@ -84,6 +88,31 @@ public record EngineShopOperations(
   private long pay(Order order) {
     PaymentEvent received = PaymentEvent.received("card-" + order.id(), order.toPay());
     return engine.payments().record(order.id(), received).orElseThrow().id().value();
+  }
+
+  @Override
+  public ProductView viewProduct(long id) {
+    Product product = engine.catalog().find(ProductId.of(id)).orElseThrow();
+    return new ProductView(
+        product.brand(),
+        product.name(),
+        product.options().stream().map(EngineShopOperations::viewed).toList());
+  }
+
+  private static ProductView.Option viewed(ProductOption option) {
+    return new ProductView.Option(
+        option.id().value(),
+        option.value(),
+        option.price().amount(),
+        option.stock(),
+        option.forSale());
+  }
+
+  @Override
+  public long quote(Cart cart) {
+    Quote quote = engine.orders().quote(checkoutOf(cart));
+    BusinessRuleException.unless(quote.problems().isEmpty(), "the cart has a problem");
+    return quote.paymentAmount().amount();
   }
 
   @Override

@@ -83,6 +83,11 @@ public record SeedData(int users, int skus, int issued, int orders) {
     return id((int) (issuedCoupon * STRIDE % users));
   }
 
+  /** Returns the id of a SKU's product. */
+  public static long productOf(long sku) {
+    return id((int) (sku - id(0)) / SKUS_PER_PRODUCT);
+  }
+
   private int products() {
     return skus / SKUS_PER_PRODUCT;
   }

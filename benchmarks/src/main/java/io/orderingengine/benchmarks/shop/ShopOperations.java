@@ -28,6 +28,16 @@ public interface ShopOperations extends AutoCloseable {
     throw unsupported();
   }
 
+  /** Reads a product with its options, without a cache. */
+  default ProductView viewProduct(long product) throws SQLException {
+    throw unsupported();
+  }
+
+  /** Checks a cart's prices, stock, coupon and balance, and returns the amount to pay. */
+  default long quote(Cart cart) throws SQLException {
+    throw unsupported();
+  }
+
   /** Reads the page of one of the user's orders. */
   default OrderPage orderPage(long user, long order) throws SQLException {
     throw unsupported();
