@@ -105,8 +105,8 @@ final class SchemaMigrator {
   }
 
   /**
-   * Only warns of a failure, because the tables are usable without the index. The database user may
-   * have no right to create it, or a long transaction may hold the table.
+   * Adds an index, and only warns of a failure, because the tables are usable without it. The
+   * database user may have no right to create it, or a long transaction may hold the table.
    */
   private void addIfMissing(ReferenceIndex index) {
     Step create =

@@ -23,6 +23,14 @@ public interface QueryRunner {
   }
 
   /**
+   * Returns the {@link #connectionQueue} outside commands. A command looks rows up alone, because
+   * only {@link #query} is cancelled at its deadline.
+   */
+  default @Nullable ReadQueue lookupQueue() {
+    return isInCommand() ? null : connectionQueue();
+  }
+
+  /**
    * Returns where a search for products or customers waits for its turn, or null if it runs at
    * once. In an open transaction, waiting would only keep its connection and its locks for longer.
    */

@@ -61,7 +61,7 @@ final class RowLookups {
   }
 
   private @Nullable ReadQueue queueIf(boolean canShare) {
-    return canShare ? connections.connectionQueue() : null;
+    return canShare ? connections.lookupQueue() : null;
   }
 
   private List<? extends Row> alone(Ids wanted) {

@@ -161,10 +161,12 @@ final class SharedReads<K, V extends @Nullable Object> {
   /** Returns the semaphore to release, or null after a timeout. */
   private @Nullable Semaphore awaitLane(ReadQueue queue) {
     Semaphore free = lanes.computeIfAbsent(queue, none -> new Semaphore(LANES, /* fair= */ true));
-    return TimedWait.uninterruptibly(
-            LANE_TIMEOUT, nanos -> free.tryAcquire(nanos, TimeUnit.NANOSECONDS))
-        ? free
-        : null;
+    if (TimedWait.uninterruptibly(
+        LANE_TIMEOUT, nanos -> free.tryAcquire(nanos, TimeUnit.NANOSECONDS))) {
+      return free;
+    }
+    lanes.remove(queue, free); // later leaders get new lanes, which no stuck request holds
+    return null;
   }
 
   private Function<K, V> request(Set<K> keys, K own) {

@@ -152,7 +152,7 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public @Nullable ProductRows product(long id) {
-    return productLookups.read(id, connections.connectionQueue());
+    return productLookups.read(id, connections.lookupQueue());
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -188,6 +190,32 @@ class SharedRequestsTest {
                 each ->
                     engine.orders().forUser(each.user.id()).findByKey("key").orElseThrow().id()))
         .isEqualTo(customers.stream().map(Customer::order).toList());
+  }
+
+  /** Only a request of its own is cancelled at the command's deadline. */
+  @OnEachDatabase(DatabaseKind.POSTGRESQL)
+  void commandLooksUpItsProductAlone(DatabaseKind kind) throws SQLException {
+    open(kind, UnaryOperator.identity());
+    List<String> sent = new CopyOnWriteArrayList<>();
+    statements =
+        (sql, proceed) -> {
+          if (sql.contains(database.prefix())) {
+            sent.add(sql);
+          }
+          return proceed.call();
+        };
+    Function<Customer, Object> add =
+        each ->
+            engine
+                .catalog()
+                .addOption(
+                    ProductId.of(each.order.value()), NewProductOption.of("XL", Money.of(1), 1));
+    Object rejected = add.apply(customers.get(0));
+    String lookup = sent.get(0);
+    sent.clear();
+
+    assertThat(together(add)).contains(rejected);
+    assertThat(sent).filteredOn(lookup::equals).hasSize(CUSTOMERS);
   }
 
   /** The first reader's request has run, but she has not yet received its rows. */

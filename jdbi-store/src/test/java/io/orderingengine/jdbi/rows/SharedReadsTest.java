@@ -3,6 +3,8 @@ package io.orderingengine.jdbi.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.jdbi.fixture.Waits;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -189,6 +192,12 @@ class SharedReadsTest {
     }
 
     assertThat(start(() -> slow.read(0, queue))).succeedsWithin(LIMIT).isEqualTo(0);
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    LongSupplier waits =
+        () -> threads.getThreadInfo(Thread.currentThread().getId()).getWaitedCount();
+    long before = waits.getAsLong();
+    assertThat(slow.read(0, queue)).isZero();
+    assertThat(waits.getAsLong()).as("the waits of the next caller").isEqualTo(before);
     resume.complete(0);
     Waits.await("all callers have left").until(() -> readers.get() == 0);
   }
