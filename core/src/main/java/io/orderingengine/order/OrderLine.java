@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param unitPrice the price before discounts. A replacement has that of the units that it replaced
  * @param taxPercent the tax rate, or null if the order has no rates
  * @param refundable what is left to refund for the remaining units, by their return or as a
- *     reduction. After a refund of a plain amount, the lines and the fee together can exceed what
- *     is left of the order
+ *     reduction. It is at most what is left of the order. After a refund of a plain amount, the
+ *     lines and the fee together can exceed that
  */
 public record OrderLine(
     long itemId,

@@ -124,6 +124,22 @@ final class ExchangeRecipeTest {
     assertEnd(1_000, price, balance);
   }
 
+  /** A reduction would be shared with the cup that she already has. */
+  @Test
+  void cheaperOptionThatIsAlreadyInTheOrderKeepsItsPrice() {
+    ProductOption cup = shop.product("Cup", 200, 2);
+    OrderId old = orders.place(cart(mug, 1).item(cup.id(), 1)).orElseThrow().id();
+    orders.ship(shop.payByCard(old).id()).orElseThrow();
+    OrderId next = exchangeAtNewPrice(old, oneMug, cart(cup, 1), "swap").id();
+    orders.ship(next).orElseThrow();
+
+    NewRefund oneCup = NewRefund.empty().item(ReturnedItem.toStock(cup.id(), 1));
+    assertThat(shop.balance(ada)).isEqualTo(800);
+    assertThat(List.of(old, next))
+        .map(id -> orders.grantRefund(id, oneCup, id + "/cup").orElseThrow().amount())
+        .containsOnly(Money.of(200));
+  }
+
   @Test
   void returnOfTheNewOrderRefundsTheCreditToTheBalance() {
     OrderId next = shop.payByCard(exchangeForPot(shipped(1, 1_000), 1_500).id()).id();

@@ -15,6 +15,7 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
+import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.testing.ShopFixtures;
@@ -130,6 +131,40 @@ final class LaterReturnTest {
     orders.refund(orderId, Money.of(2_000), "goodwill").orElseThrow();
 
     assertThat(giveBack(orderId, tableId, 1)).isEqualTo(TABLE);
+  }
+
+  @Test
+  void reductionAfterGoodwillIsCalculatedFromThePrice() {
+    OrderId orderId = payAndShip(place(onlyTable));
+    orders.refund(orderId, Money.of(2_000), "goodwill").orElseThrow();
+    Money limited = orders.details(orderId).orElseThrow().lines().get(0).refundable();
+    assertThat(limited).isEqualTo(Money.of(TABLE + DELIVERY - 2_000));
+    ProductOptionId deskId = shop.product("Desk", 9_520, 1).id();
+
+    NewRefund code = NewRefund.empty().addReduction(tableId, Money.of(TABLE / 10));
+    orders.grantRefund(orderId, code, "code").orElseThrow();
+    Money difference = Money.of(10_710 - 9_520);
+    exchangeForLess(orderId, ReturnedItem.toStock(tableId, 1), deskId, difference, "swap");
+
+    assertThat(owedToCard(orderId)).isEqualTo(2_000 + TABLE - 9_520);
+  }
+
+  @Test
+  void dashboardGoodwillIsRepeatedUpToWhatIsLeft() {
+    OrderId orderId = place(onlyTable);
+    Money paid = find(orderId).toPay();
+    engine.payments().record(orderId, PaymentEvent.received("pi", paid)).orElseThrow();
+    orders.ship(orderId).orElseThrow();
+    PaymentEvent goodwill = PaymentEvent.refunded("pi", "re", Money.of(600));
+    engine.payments().record(orderId, goodwill).orElseThrow();
+    giveBack(orderId, tableId, 1);
+
+    assertThatThrownBy(() -> orders.refund(orderId, Money.of(600), "again").orElseThrow())
+        .isInstanceOfSatisfying(
+            RejectedException.class,
+            e -> orders.refund(orderId, ((TooMuchRefunded) e.reason()).refundable()).orElseThrow());
+
+    assertThat(owedToCard(orderId)).isEqualTo(paid.amount() - 600);
   }
 
   @Test
