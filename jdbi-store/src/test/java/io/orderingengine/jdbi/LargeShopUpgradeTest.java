@@ -112,8 +112,13 @@ class LargeShopUpgradeTest {
     Observer explain = (sql, session) -> plans.addAll(query(session, "EXPLAIN " + sql));
     Schema.in(observed(database, REFUNDS, explain)).withoutForeignKeys().migrate();
     assertThat(plans).singleElement().asString().doesNotContain("ORDERING_REFUND.tableScan");
-    assertThat(SchemaTestSupport.catalog(database).entries())
-        .doesNotContainKey("refund: index (order_id)");
+    assertThat(
+            query(
+                database,
+                "SELECT LOWER(INDEX_NAME) FROM INFORMATION_SCHEMA.INDEX_COLUMNS WHERE TABLE_NAME ="
+                    + " 'ORDERING_REFUND' AND COLUMN_NAME = 'ORDER_ID' AND ORDINAL_POSITION = 1"))
+        .as("the script's temporary index is gone")
+        .containsExactly("ordering_refund_order_id");
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
