@@ -70,6 +70,7 @@ record AgedShop(DatabaseKind kind, int orders, int ordersPerDay) {
     DataSource database = kind.newDatabase();
     OlderSchemaFixture.create(Schema.in(database), 7);
     OlderSchemaFixture.createNumbers(database, orders);
+    stopAutovacuum(database);
     String placed =
         kind == DatabaseKind.POSTGRESQL
             ? "TIMESTAMPTZ '2026-12-01 00:00:00+00' - %s * n * INTERVAL '1 second'"
@@ -82,6 +83,18 @@ record AgedShop(DatabaseKind kind, int orders, int ordersPerDay) {
             .replace("$daily", String.valueOf(ordersPerDay)));
     analyze(database);
     return database;
+  }
+
+  /**
+   * Keeps PostgreSQL from changing the plans during a measurement. Once it has analyzed a table of
+   * one page, such as the write-offs, it scans that page instead of using an index.
+   */
+  void stopAutovacuum(DataSource database) {
+    if (kind == DatabaseKind.POSTGRESQL) {
+      String commands =
+          "SELECT format('ALTER TABLE %I SET (autovacuum_enabled = false)', tablename) FROM pg_tables WHERE schemaname = current_schema()";
+      TestSql.execute(database, String.join("; ", TestSql.query(database, commands)));
+    }
   }
 
   void analyze(DataSource database) {

@@ -37,6 +37,7 @@ final class DailyWorkMeter implements AutoCloseable {
   /** Opens the shop on one connection, and writes off all lost chargebacks except the newest. */
   DailyWorkMeter(AgedShop shop, DataSource database) {
     this.shop = shop;
+    shop.stopAutovacuum(database);
     pool.setDataSource(database);
     pool.setMaximumPoolSize(1);
     if (shop.kind() != DatabaseKind.POSTGRESQL) { // a pushed condition hides the rows that it skips
