@@ -170,7 +170,7 @@ public final class Schema {
     }
   }
 
-  /** MySQL hides a denied table, so only the schema version shows that the table exists. */
+  /** Compares the tables. MySQL hides a denied table, so only the version shows that it exists. */
   private List<String> differences(Handle handle, StoreTables tables) throws SQLException {
     TableCatalog expected = TableCatalog.expected(tables.database(), foreignKeys);
     TableCatalog actual = TableCatalog.read(handle, tables);

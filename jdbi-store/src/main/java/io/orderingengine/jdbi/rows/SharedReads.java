@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * kind end. She would have waited that long anyway, and the larger batch saves CPU time. A server
  * with more cores runs more such requests at once.
  *
- * <p>If the leader fails or takes too long, each follower reads alone. So nobody gets another
- * caller's exception.
+ * <p>If the leader fails or takes too long, each follower reads alone. So no caller gets another's
+ * exception.
  *
  * @param <K> a caller's key; equal keys are read once
  * @param <V> a caller's result, which must be immutable if keys can be equal
@@ -150,10 +150,10 @@ final class SharedReads<K, V extends @Nullable Object> {
       if (!batch.hasBegun) {
         open.remove(slot, batch);
       }
+      batch.results.complete(results); // first, so that quick followers can join the next batch
       if (lane != null) {
         lane.release();
       }
-      batch.results.complete(results);
     }
     return results;
   }

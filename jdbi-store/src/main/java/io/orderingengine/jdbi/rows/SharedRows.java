@@ -16,7 +16,7 @@ import java.util.function.Function;
  * Thread-safe.
  */
 public final class SharedRows {
-  /** A larger read runs alone, so that it delays nobody else. */
+  /** A larger read runs alone, so that it delays no other caller. */
   static final int MAX_ROWS = 32;
 
   private final SharedReads<RowKeys, Rows> reads;

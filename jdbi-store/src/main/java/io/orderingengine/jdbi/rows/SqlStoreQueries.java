@@ -167,7 +167,7 @@ public final class SqlStoreQueries implements StoreQueries {
         : StoreQueries.super.orders(ids);
   }
 
-  /** Locking reads skip the tables, because they would lock a gap in each table without a row. */
+  /** Skips the tables in a locking read, which would lock a gap in each table without a row. */
   @Override
   public OrderSnapshot orderSnapshot(RowIds ids, List<Table<? extends Row>> wanted) {
     if (!runner.lock.isEmpty() || ids.isEmpty()) {
