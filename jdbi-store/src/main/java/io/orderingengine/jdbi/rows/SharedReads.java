@@ -24,13 +24,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Each request begins after all of its callers arrived, so no result is stale.
- *   <li>With a free connection, a caller reads at once, so the whole pool can be in use.
+ *   <li>With a free connection, a caller reads at once, so the whole pool can be in use. While
+ *       there is a connection for each reader, she opens no batch, because a batch of two costs
+ *       more than it saves.
  *   <li>The queue alone decides which kind of call comes next.
  * </ul>
  *
- * <p>On a {@linkplain ReadQueue#enter crowded} pool, a leader first lets the running request of her
- * kind end. She would have waited that long anyway, and the larger batch saves CPU time. A server
- * with more cores runs more such requests at once.
+ * <p>On a {@linkplain ReadQueue.Load#CROWDED crowded} pool, a leader first lets the running request
+ * of her kind end. She would have waited that long anyway, and the larger batch saves CPU time. A
+ * server with more cores runs more such requests at once.
  *
  * <p>If the leader fails or takes too long, each follower reads alone. So no caller gets another's
  * exception.
@@ -101,9 +103,11 @@ final class SharedReads<K, V extends @Nullable Object> {
     if (queue == null) {
       return one.apply(key);
     }
-    boolean isCrowded = queue.enter();
+    ReadQueue.Load load = queue.enter();
     try {
-      return share(key, queue, isCrowded || prefersBatches);
+      return load == ReadQueue.Load.QUIET && !prefersBatches
+          ? queue.inTurn(Duration.ZERO, () -> one.apply(key))
+          : share(key, queue, load == ReadQueue.Load.CROWDED || prefersBatches);
     } finally {
       queue.leave();
     }

@@ -87,8 +87,13 @@ final class PooledQueries implements QueryRunner {
     }
 
     @Override
-    public boolean enter() {
-      return readers.incrementAndGet() > 2 * connections.poolSize();
+    public Load enter() {
+      int count = readers.incrementAndGet();
+      int size = connections.poolSize();
+      if (count < size) {
+        return Load.QUIET;
+      }
+      return count <= 2 * size ? Load.BUSY : Load.CROWDED;
     }
 
     @Override

@@ -34,6 +34,7 @@ class SharedReadsTest {
       SharedReads.ofAnyKeys(key -> send(Set.of(key)).apply(key), this::send);
   private volatile Duration followerTimeout = LIMIT.multipliedBy(2);
   private final AtomicInteger readers = new AtomicInteger();
+  private volatile ReadQueue.Load usualLoad = ReadQueue.Load.BUSY;
   private volatile int capacity = Integer.MAX_VALUE;
   private volatile Thread lastCaller = Thread.currentThread();
 
@@ -54,8 +55,8 @@ class SharedReadsTest {
         }
 
         @Override
-        public boolean enter() {
-          return readers.incrementAndGet() > capacity;
+        public Load enter() {
+          return readers.incrementAndGet() > capacity ? Load.CROWDED : usualLoad;
         }
 
         @Override
@@ -103,6 +104,16 @@ class SharedReadsTest {
     assertResults(calls, 2, 4, 4, 6);
     assertThat(reads.read(2, queue)).isEqualTo(4);
     assertThat(requests).containsExactly(Set.of(1, 2, 3), Set.of(2));
+  }
+
+  @Test
+  void callersOnAQuietPoolReadAlone() {
+    usualLoad = ReadQueue.Load.QUIET;
+    List<Future<Integer>> calls = read(1, 2);
+
+    assertResults(calls.subList(1, 2), 4);
+    assertThat(calls.get(0)).isNotDone();
+    firstTurn.complete(true);
   }
 
   @Test
