@@ -123,7 +123,7 @@ record BulkAction(
                     order ->
                         List.of(
                             link(order.id()),
-                            OrderDetails.customer(engine, order),
+                            OrderView.customer(engine, order),
                             ShippingList.items(order)))
                 .toList())
         : html.table(
@@ -133,7 +133,7 @@ record BulkAction(
                     order ->
                         List.of(
                             link(order.id()),
-                            OrderDetails.customer(engine, order),
+                            OrderView.customer(engine, order),
                             order.state(),
                             DisplayedItems.remaining(order),
                             command.toDisplayed(order).refund()))
@@ -236,7 +236,7 @@ record BulkAction(
                 Message.TOTAL_REFUND,
                 refund(run.refunded),
                 Message.ALREADY_RETURNED,
-                OrderDetails.nullIfZero(run.alreadyReturned),
+                OrderView.nullIfZero(run.alreadyReturned),
                 Message.DONE_BEFORE,
                 run.doneBefore == 0 ? null : run.doneBefore,
                 Message.SKIPPED,

@@ -120,7 +120,7 @@ record CatalogActions(OrderingEngine engine) {
         isCountValid(context, level)
             ? context.parameter(ActionForm.SEEN)
             : option.stock() + "@" + option.modifiedAt() + "@" + level.onHand();
-    ActionTarget subject = target(context, option, seen, EntityDetails.stock(html, level));
+    ActionTarget subject = target(context, option, seen, EntityView.stock(html, level));
     return context.parameters().containsKey("stock")
         ? new PreparedAction(
             subject,
@@ -197,7 +197,7 @@ record CatalogActions(OrderingEngine engine) {
 
   private ActionTarget target(
       PageContext context, ProductOption option, Object seen, Html... more) {
-    String name = EntityDetails.name(engine, option);
+    String name = EntityView.name(engine, option);
     Html facts =
         new LocalizedHtml(context)
             .definitionList(
@@ -212,11 +212,11 @@ record CatalogActions(OrderingEngine engine) {
     Html facts =
         new LocalizedHtml(context)
             .definitionList(
-                Message.COUPON, EntityDetails.name(coupon),
+                Message.COUPON, EntityView.name(coupon),
                 Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
-                Message.LEFT, CouponDetails.remainingQuantity(coupon),
-                Message.EXPIRES, CouponDetails.endDate(coupon));
+                Message.LEFT, CouponView.remainingQuantity(coupon),
+                Message.EXPIRES, CouponView.endDate(coupon));
     String address = EntityType.COUPON.url(coupon.id().value());
-    return new ActionTarget(address, EntityDetails.name(coupon), coupon.id(), facts, Html.NOTHING);
+    return new ActionTarget(address, EntityView.name(coupon), coupon.id(), facts, Html.NOTHING);
   }
 }

@@ -53,8 +53,8 @@ record CouponsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     String query = SearchText.foldName(context.parameter("name"));
     Collator alphabet = Collator.getInstance(context.language());
     return all.stream()
-        .filter(each -> SearchText.foldName(EntityDetails.name(each)).contains(query))
-        .map(each -> Map.entry(alphabet.getCollationKey(EntityDetails.name(each)), each))
+        .filter(each -> SearchText.foldName(EntityView.name(each)).contains(query))
+        .map(each -> Map.entry(alphabet.getCollationKey(EntityView.name(each)), each))
         .sorted(Map.Entry.comparingByKey())
         .map(Map.Entry::getValue)
         .toList();
@@ -64,9 +64,9 @@ record CouponsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     CouponTerms terms = coupon.terms();
     return Arrays.asList(
         LocalizedHtml.link(coupon),
-        new CouponDetails(engine, new LocalizedHtml(context), clock).status(coupon),
+        new CouponView(engine, new LocalizedHtml(context), clock).status(coupon),
         terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
-        CouponDetails.remainingQuantity(coupon),
-        CouponDetails.endDate(coupon));
+        CouponView.remainingQuantity(coupon),
+        CouponView.endDate(coupon));
   }
 }

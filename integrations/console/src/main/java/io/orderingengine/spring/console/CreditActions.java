@@ -83,7 +83,7 @@ record CreditActions(OrderingEngine engine) {
         state(user.id(), balance),
         html.definitionList(
             Message.CUSTOMER, user.name(), Message.EMAIL, user.email(), Message.BALANCE, balance),
-        new CustomerDetails(engine, html).statement(user, address + "&history="));
+        new CustomerView(engine, html).statement(user, address + "&history="));
   }
 
   private Outcome<ActionResult> change(PageContext context, UserId user, ActionResultType type) {

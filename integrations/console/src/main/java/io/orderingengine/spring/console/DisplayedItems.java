@@ -30,7 +30,7 @@ record DisplayedItems(Order order, List<Exchange> exchanges) {
   String summary() {
     return order.items().stream()
         .filter(item -> item.quantity() > exchangedUnits(item))
-        .map(item -> (item.quantity() - exchangedUnits(item)) + " × " + OrderDetails.name(item))
+        .map(item -> (item.quantity() - exchangedUnits(item)) + " × " + OrderView.name(item))
         .collect(Collectors.joining(", "));
   }
 
@@ -38,7 +38,7 @@ record DisplayedItems(Order order, List<Exchange> exchanges) {
   static String remaining(Order order) {
     return order.items().stream()
         .filter(item -> item.quantity() > item.refunded())
-        .map(item -> (item.quantity() - item.refunded()) + " × " + OrderDetails.name(item))
+        .map(item -> (item.quantity() - item.refunded()) + " × " + OrderView.name(item))
         .collect(Collectors.joining(", "));
   }
 
@@ -51,7 +51,7 @@ record DisplayedItems(Order order, List<Exchange> exchanges) {
   }
 
   String nameOf(long itemId) {
-    return item(itemId).map(OrderDetails::name).orElse("");
+    return item(itemId).map(OrderView::name).orElse("");
   }
 
   private Optional<OrderItem> item(long id) {

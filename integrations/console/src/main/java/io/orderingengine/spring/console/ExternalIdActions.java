@@ -32,7 +32,7 @@ record ExternalIdActions(OrderingEngine engine) {
     return prepare(
         context,
         EntityType.PRODUCT,
-        EntityDetails.name(product),
+        EntityView.name(product),
         product.externalId(),
         next -> engine.catalog().changeExternalId(product.id(), next));
   }
@@ -43,7 +43,7 @@ record ExternalIdActions(OrderingEngine engine) {
     return prepare(
         context,
         EntityType.OPTION,
-        EntityDetails.name(engine, option),
+        EntityView.name(engine, option),
         option.externalId(),
         next -> engine.catalog().changeOptionExternalId(option.id(), next));
   }
@@ -53,7 +53,7 @@ record ExternalIdActions(OrderingEngine engine) {
     return prepare(
         context,
         EntityType.COUPON,
-        EntityDetails.name(coupon),
+        EntityView.name(coupon),
         coupon.externalId(),
         next -> engine.coupons().changeExternalId(coupon.id(), next));
   }

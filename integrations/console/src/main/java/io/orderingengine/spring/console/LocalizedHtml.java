@@ -416,11 +416,11 @@ record LocalizedHtml(PageContext context) {
   }
 
   static Html link(Product product) {
-    return link(EntityType.PRODUCT, product.id().value(), EntityDetails.name(product));
+    return link(EntityType.PRODUCT, product.id().value(), EntityView.name(product));
   }
 
   static Html link(Coupon coupon) {
-    return link(EntityType.COUPON, coupon.id().value(), EntityDetails.name(coupon));
+    return link(EntityType.COUPON, coupon.id().value(), EntityView.name(coupon));
   }
 
   /** Renders a link that searches all entity types for an id. */

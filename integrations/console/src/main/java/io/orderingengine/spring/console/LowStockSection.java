@@ -77,7 +77,7 @@ record LowStockSection(
     String estimate = lasts.containsKey(option.id()) ? context.describe(duration(row)) : "";
     return List.of(
         LocalizedHtml.link(
-            EntityType.OPTION, option.id().value(), EntityDetails.name(row.product, option)),
+            EntityType.OPTION, option.id().value(), EntityView.name(row.product, option)),
         option.stock(),
         option.stock() == 0 ? StatusBadge.PROBLEM.of(Message.SOLD_OUT, context) : estimate);
   }

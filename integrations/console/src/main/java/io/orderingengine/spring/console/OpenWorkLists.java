@@ -114,7 +114,7 @@ record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         time,
-        OrderDetails.customer(engine, order),
+        OrderView.customer(engine, order),
         order.state(),
         DisplayedItems.of(engine, order).summary(),
         order.toPay(),

@@ -55,7 +55,7 @@ record OptionUnits(List<OrderItem> items, Origin origin) {
   }
 
   String name() {
-    return OrderDetails.name(first());
+    return OrderView.name(first());
   }
 
   String label(PageContext context) {

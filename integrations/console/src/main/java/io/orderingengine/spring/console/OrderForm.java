@@ -80,7 +80,7 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
    * operator sees earlier payments and refunds.
    */
   ActionTarget target(String address) {
-    var details = OrderDetails.of(engine, html(), order);
+    var details = OrderView.of(engine, html(), order);
     return new ActionTarget(address, name(), order.version(), details.facts(), details.history());
   }
 

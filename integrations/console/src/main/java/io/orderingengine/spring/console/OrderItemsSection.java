@@ -54,7 +54,7 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
     Optional<OrderItem> replaced = items.replacedBy(item);
     String price =
         replaced
-            .map(old -> translate(Message.REPLACEMENT_FOR, OrderDetails.name(old)))
+            .map(old -> translate(Message.REPLACEMENT_FOR, OrderView.name(old)))
             .orElseGet(() -> translate(Message.EACH, context.format(item.unitPrice())));
     String rate = tax == null ? null : " · " + tax.rateOf(item);
     String worth =
@@ -70,7 +70,7 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
                 "b",
                 item.quantity() + " × ",
                 LocalizedHtml.link(
-                    EntityType.OPTION, item.optionId().value(), OrderDetails.name(item))),
+                    EntityType.OPTION, item.optionId().value(), OrderView.name(item))),
             tag(
                 "small",
                 sku == null ? null : translate(Message.SKU, sku) + " · ",

@@ -89,7 +89,7 @@ record OrderReceipt(
   private @Nullable Html coupon() {
     return Optional.ofNullable(form.order().issuedCouponId())
         .flatMap(form.engine().coupons()::findIssued)
-        .map(issued -> EntityDetails.link(form.engine(), issued.couponId()))
+        .map(issued -> EntityView.link(form.engine(), issued.couponId()))
         .orElse(null);
   }
 

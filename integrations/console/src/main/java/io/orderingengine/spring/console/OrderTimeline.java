@@ -204,7 +204,7 @@ final class OrderTimeline {
             .filter(item -> item.refunded() > items.exchangedUnits(item))
             .toList();
     return returned.size() == 1
-        ? refund.units() + " × " + OrderDetails.name(returned.get(0))
+        ? refund.units() + " × " + OrderView.name(returned.get(0))
         : units(refund);
   }
 

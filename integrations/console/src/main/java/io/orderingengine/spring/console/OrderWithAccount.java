@@ -34,7 +34,7 @@ record OrderWithAccount(Order order, OrderAccount account) {
 
   /** Returns an amount of the account, or null if it is zero. */
   @Nullable Money nonZero(Function<OrderAccount, Money> figure) {
-    return OrderDetails.nullIfZero(figure.apply(account));
+    return OrderView.nullIfZero(figure.apply(account));
   }
 
   boolean isWrittenOff() {

@@ -128,17 +128,17 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
                     engine
                         .catalog()
                         .findOption(ProductOptionId.of(id))
-                        .map(option -> EntityDetails.name(engine, option))),
+                        .map(option -> EntityView.name(engine, option))),
         Message.PRODUCT,
             filterEntity(
                 EntityType.PRODUCT,
                 context,
-                id -> engine.catalog().find(ProductId.of(id)).map(EntityDetails::name)),
+                id -> engine.catalog().find(ProductId.of(id)).map(EntityView::name)),
         Message.COUPON,
             filterEntity(
                 EntityType.COUPON,
                 context,
-                id -> engine.coupons().find(CouponId.of(id)).map(EntityDetails::name)));
+                id -> engine.coupons().find(CouponId.of(id)).map(EntityView::name)));
   }
 
   private static @Nullable Html filterEntity(
@@ -152,7 +152,7 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     return List.of(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         order.createdAt(),
-        OrderDetails.customer(engine, order),
+        OrderView.customer(engine, order),
         replaced.status(context, listed),
         DisplayedItems.of(engine, order).summary(),
         order.paymentAmount());

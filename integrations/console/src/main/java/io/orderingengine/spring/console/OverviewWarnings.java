@@ -73,11 +73,11 @@ record OverviewWarnings(
   private Html surge(PageContext context, Surge surge, int orders) {
     Optional<String> name =
         surge.type() == EntityType.COUPON
-            ? engine.coupons().find(CouponId.of(surge.id())).map(EntityDetails::name)
+            ? engine.coupons().find(CouponId.of(surge.id())).map(EntityView::name)
             : engine
                 .catalog()
                 .findOption(ProductOptionId.of(surge.id()))
-                .map(option -> EntityDetails.name(engine, option));
+                .map(option -> EntityView.name(engine, option));
     return Html.note(
         "problem",
         LocalizedHtml.link(

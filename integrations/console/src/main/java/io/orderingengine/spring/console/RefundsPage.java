@@ -88,7 +88,7 @@ record RefundsPage(
         tag(
             "div",
             LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-            tag("div", OrderDetails.customer(engine, order))),
+            tag("div", OrderView.customer(engine, order))),
         refund.amount(),
         refund.reason(),
         refund.paymentId(),

@@ -40,6 +40,6 @@ record ReplacedOrders(Set<OrderId> ids) {
   }
 
   Object status(PageContext context, OrderWithAccount listed) {
-    return contains(listed.order()) ? badge(context) : OrderDetails.status(context, listed);
+    return contains(listed.order()) ? badge(context) : OrderView.status(context, listed);
   }
 }

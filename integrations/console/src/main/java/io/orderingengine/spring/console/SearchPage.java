@@ -62,7 +62,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         || query.chars().anyMatch(Character::isISOControl)) {
       return tag("p", context.translate(Message.SEARCHABLE));
     }
-    var details = new EntityDetails(engine, context, clock);
+    var details = new EntityView(engine, context, clock);
     String only = input.equals(query) ? context.parameter("of") : EntityType.ORDER.code;
     if (only.equals(NAME)) {
       return byName(query, context, details);
@@ -90,7 +90,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     return new LocalizedHtml(context).link(address, Message.NAMES_TOO);
   }
 
-  private Html byName(String query, PageContext context, EntityDetails details) {
+  private Html byName(String query, PageContext context, EntityView details) {
     int limit = context.parameter("all").isEmpty() ? DEFAULT_LIMIT : EXTENDED_LIMIT;
     List<User> users = NameSearch.of(query).customers(engine.users(), limit);
     List<Product> products =
@@ -127,7 +127,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     var search = NameSearch.of(query);
     return Page.stream(PageRequest.newestFirst(PageRequest.MAX_SIZE), engine.coupons()::page)
         .limit(MAX_SCANNED)
-        .filter(each -> search.matches(EntityDetails.name(each)))
+        .filter(each -> search.matches(EntityView.name(each)))
         .limit(DEFAULT_LIMIT)
         .toList();
   }
@@ -168,7 +168,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
    * search text matches the id of one entity and the external id of another.
    */
   private Stream<Html> search(
-      EntityType type, String query, boolean byAnyId, PageContext context, EntityDetails details) {
+      EntityType type, String query, boolean byAnyId, PageContext context, EntityView details) {
     Optional<Html> own = id(query).flatMap(id -> byId(type, id, details));
     return Stream.concat(
         own.stream(), byAnyId ? byExternalId(type, query, context, details) : Stream.empty());
@@ -182,7 +182,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     }
   }
 
-  private Optional<Html> byId(EntityType type, long id, EntityDetails details) {
+  private Optional<Html> byId(EntityType type, long id, EntityView details) {
     return switch (type) {
       case ORDER -> engine.orders().find(OrderId.of(id)).map(details::of);
       case CUSTOMER -> engine.users().find(UserId.of(id)).map(details::of);
@@ -194,7 +194,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   }
 
   private Stream<Html> byExternalId(
-      EntityType type, String id, PageContext context, EntityDetails details) {
+      EntityType type, String id, PageContext context, EntityView details) {
     return switch (type) {
       case ORDER ->
           Stream.concat(
@@ -228,7 +228,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         .or(() -> DeprecatedPayments.byRejectedPayment(engine, id));
   }
 
-  private Stream<Html> byTracking(String number, PageContext context, EntityDetails details) {
+  private Stream<Html> byTracking(String number, PageContext context, EntityView details) {
     try {
       List<Order> orders = engine.orders().searchByShipmentReference(number, DEFAULT_LIMIT + 1);
       Stream<Html> shown = orders.stream().limit(DEFAULT_LIMIT).map(details::of);

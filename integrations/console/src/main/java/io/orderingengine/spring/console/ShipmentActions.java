@@ -187,7 +187,7 @@ record ShipmentActions(OrderingEngine engine) {
 
   static Stream<String> lines(Order order, Shipment shipment) {
     Map<ProductOptionId, String> names = new HashMap<>();
-    order.items().forEach(item -> names.put(item.optionId(), OrderDetails.name(item)));
+    order.items().forEach(item -> names.put(item.optionId(), OrderView.name(item)));
     return shipment.items().stream()
         .map(item -> item.quantity() + " × " + names.get(item.optionId()));
   }

@@ -108,7 +108,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
             html.context().mayTake(BulkCommand.SHIP.code) ? box : null,
             LocalizedHtml.link(EntityType.ORDER, order.id().value())),
         order.createdAt(),
-        OrderDetails.customer(engine, order),
+        OrderView.customer(engine, order),
         items(order),
         html.actionLink("ship", Message.SHIP, order, Map.of("list", true)));
   }

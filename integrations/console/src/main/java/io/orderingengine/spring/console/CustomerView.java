@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Renders a customer with their orders, balance history and coupons. */
-record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
+record CustomerView(OrderingEngine engine, LocalizedHtml html) {
   /**
    * The request for the first page of a list. The page is short, so that a phone user can easily
    * scroll past the orders to the balance history.
@@ -83,7 +83,7 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
     Order order = debt.order();
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-        OrderDetails.status(html.context(), debt),
+        OrderView.status(html.context(), debt),
         order.toPay(),
         hasMoney ? html.actionLink("collect", Message.COLLECT, order, Map.of()) : null);
   }
@@ -172,7 +172,7 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
 
   private List<@Nullable Object> couponRow(IssuedCoupon coupon) {
     return Arrays.asList(
-        EntityDetails.link(engine, coupon.couponId()),
+        EntityView.link(engine, coupon.couponId()),
         coupon.status(),
         coupon.expiresAt(),
         coupon.createdAt());

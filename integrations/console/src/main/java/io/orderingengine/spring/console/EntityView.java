@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Renders the details of one entity, such as an order, a customer or a product. */
-final class EntityDetails {
+final class EntityView {
   private static final PageRequest NEWEST = PageRequest.newestFirst(20);
 
   private final OrderingEngine engine;
   private final LocalizedHtml html;
   private final Clock clock;
 
-  EntityDetails(OrderingEngine engine, PageContext context, Clock clock) {
+  EntityView(OrderingEngine engine, PageContext context, Clock clock) {
     this.clock = clock;
     this.engine = engine;
     html = new LocalizedHtml(context);
@@ -71,11 +71,11 @@ final class EntityDetails {
   }
 
   Html of(Order order) {
-    return OrderDetails.of(engine, html, order).page();
+    return OrderView.of(engine, html, order).page();
   }
 
   Html of(User user) {
-    return new CustomerDetails(engine, html).of(user);
+    return new CustomerView(engine, html).of(user);
   }
 
   Html of(Product product) {
@@ -118,7 +118,7 @@ final class EntityDetails {
             engine.catalog().stockLevel(option.id()).map(level -> stock(html, level)).orElse(null),
             html.table(
                 List.of(Message.CREATED, Message.AVAILABLE_CHANGE, Message.REASON),
-                history.items().stream().map(EntityDetails::row).toList()),
+                history.items().stream().map(EntityView::row).toList()),
             html.nextPageLink(EntityType.OPTION.url(option.id().value()) + "&history=", history)));
   }
 
@@ -194,6 +194,6 @@ final class EntityDetails {
   }
 
   Html of(Coupon coupon) {
-    return new CouponDetails(engine, html, clock).of(coupon);
+    return new CouponView(engine, html, clock).of(coupon);
   }
 }

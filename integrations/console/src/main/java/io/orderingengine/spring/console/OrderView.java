@@ -19,7 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an order's page: its heading and actions, then items, metadata, receipt and history. */
-record OrderDetails(
+record OrderView(
     OrderingEngine engine,
     LocalizedHtml html,
     OrderWithAccount books,
@@ -27,8 +27,8 @@ record OrderDetails(
     List<OrderHistoryEntry> steps,
     List<String> openPayments) {
 
-  static OrderDetails of(OrderingEngine engine, LocalizedHtml html, Order order) {
-    return new OrderDetails(
+  static OrderView of(OrderingEngine engine, LocalizedHtml html, Order order) {
+    return new OrderView(
         engine,
         html,
         OrderWithAccount.read(engine, List.of(order)).findAny().orElseThrow(),

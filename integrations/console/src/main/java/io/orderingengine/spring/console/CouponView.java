@@ -21,7 +21,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Renders a coupon with its state, its actions and its products. */
-record CouponDetails(OrderingEngine engine, LocalizedHtml html, Clock clock) {
+record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock) {
   private static final int PRODUCTS_PER_PAGE = 100;
   private static final String PAGE = "products";
 
@@ -80,7 +80,7 @@ record CouponDetails(OrderingEngine engine, LocalizedHtml html, Clock clock) {
         Message.DISCOUNT, terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
         Message.MAX_DISCOUNT, terms.atMost(),
         Message.APPLIES_TO, products == null ? null : scope(products),
-        Message.MINIMUM_ORDER, OrderDetails.nullIfZero(terms.minimumOrder()),
+        Message.MINIMUM_ORDER, OrderView.nullIfZero(terms.minimumOrder()),
         Message.LEFT, remainingQuantity(coupon),
         Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
         Message.EXPIRES, endDate(coupon),
@@ -114,7 +114,7 @@ record CouponDetails(OrderingEngine engine, LocalizedHtml html, Clock clock) {
         products.excluded() ? Message.EXCLUDED_PRODUCTS : Message.DISCOUNTED_PRODUCTS,
         html.table(
             List.of(Message.PRODUCT, Message.EXTERNAL_ID),
-            page.products().stream().map(CouponDetails::row).toList()),
+            page.products().stream().map(CouponView::row).toList()),
         page.number() < page.pageCount()
             ? html.link(address + (page.number() + 1), Message.MORE)
             : null);
