@@ -72,7 +72,7 @@ final class AccountFallback {
     Money sales = isPaid ? order.paymentAmount().minus(deducted) : Money.ZERO;
     boolean isOpen =
         (order.status() == OrderStatus.PLACED && order.shippedAt() == null)
-            || ShipmentActions.hasUnitsToShip(order);
+            || order.items().stream().anyMatch(item -> item.toShip() > 0);
     return new OrderAccount(
         order.id(),
         sales,

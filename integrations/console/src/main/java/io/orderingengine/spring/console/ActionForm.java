@@ -11,7 +11,6 @@ import java.util.TreeMap;
 /** Renders the pages of a {@link SingleAction} for one request. */
 record ActionForm(Message title, PageContext context) {
 
-  static final String SEEN = "seen";
   private static final String REVIEWED = "reviewed";
   private static final String ENTERED = "entered";
   private static final String PREVIEW = "preview";
@@ -19,7 +18,7 @@ record ActionForm(Message title, PageContext context) {
   /** The fields that the operator does not edit. */
   private static final Set<String> CONTROL_FIELDS =
       Set.of(
-          SEEN,
+          PageContext.SEEN,
           REVIEWED,
           ENTERED,
           PREVIEW,
@@ -37,7 +36,7 @@ record ActionForm(Message title, PageContext context) {
    * the request omits trailing parts, as a script might, only the leading parts are compared.
    */
   boolean isStale(PreparedAction action) {
-    String seen = context.parameter(SEEN);
+    String seen = context.parameter(PageContext.SEEN);
     return !seen.isEmpty() && !(action.target().seen() + "@").startsWith(seen + "@");
   }
 
@@ -46,7 +45,8 @@ record ActionForm(Message title, PageContext context) {
    * without one.
    */
   boolean isMissingButtonClick() {
-    return !context.parameter(SEEN).isEmpty() && !LocalizedHtml.isConfirmed(title, context);
+    return !context.parameter(PageContext.SEEN).isEmpty()
+        && !LocalizedHtml.isConfirmed(title, context);
   }
 
   /**
@@ -59,7 +59,8 @@ record ActionForm(Message title, PageContext context) {
       return true;
     }
     String shown = context.parameter(REVIEWED);
-    if (context.parameter(SEEN).isEmpty() || (shown.isEmpty() && !action.review().isRequired())) {
+    if (context.parameter(PageContext.SEEN).isEmpty()
+        || (shown.isEmpty() && !action.review().isRequired())) {
       return false;
     }
     boolean isPressed = context.isFromBrowser() || LocalizedHtml.needsButton(title);
@@ -94,7 +95,7 @@ record ActionForm(Message title, PageContext context) {
         new TreeMap<>(
             context.parameters("id", "on", "repayment", "subject", "event", "shipment", "list"));
     fields.put("do", postedCode());
-    fields.put(SEEN, subject.seen());
+    fields.put(PageContext.SEEN, subject.seen());
     fields.put(REVIEWED, action.review().text());
     fields.put(ENTERED, digestOfInputs());
     Html preview =

@@ -91,6 +91,6 @@ record AffectedEntity(EntityType type, Message title, long id) {
   }
 
   Html link(PageContext context) {
-    return LocalizedHtml.link(type, id, context.translate(title) + " " + id);
+    return Links.to(type, id, context.translate(title) + " " + id);
   }
 }

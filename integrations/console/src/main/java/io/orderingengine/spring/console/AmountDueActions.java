@@ -10,16 +10,12 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Prepares the actions that end an order's amount due without a payment from the customer. */
 record AmountDueActions(OrderForm form) {
   private static final String AMOUNT = "amount";
-
-  /** Returns whether the order is a debt, unlike a checkout that the customer may still abandon. */
-  static boolean isDebt(Order order) {
-    return order.toPay().isPositive()
-        && (order.status() != OrderStatus.PLACED || order.expiresAt() == null);
-  }
 
   private Money balance() {
     return form.engine()
@@ -30,7 +26,7 @@ record AmountDueActions(OrderForm form) {
   }
 
   boolean offersCollection() {
-    return isDebt(form.order()) && collection(Money.of(1)).isOffered();
+    return OrderStates.isDebt(form.order()) && collection(Money.of(1)).isOffered();
   }
 
   private Preview<Order> collection(Money amount) {
@@ -51,7 +47,7 @@ record AmountDueActions(OrderForm form) {
             form.html().note());
     PreparedAction action =
         new PreparedAction(form.target(), inputs, this::takeFromBalance).withEngineReplay();
-    return isDebt(form.order())
+    return OrderStates.isDebt(form.order())
         ? action.offeredIf(collection(Money.of(1)), context)
         : action.refused(context.translate(Message.NO_DEBT));
   }
@@ -98,8 +94,23 @@ record AmountDueActions(OrderForm form) {
       requireWithinLimit(amount == null ? most : amount);
     }
     return ActionResult.from(
-        WaiverFallback.waive(form, amount),
+        runWaiver(amount),
         waiver -> ActionResult.of(ActionResultType.WAIVED, waiver.deducted().amount()));
+  }
+
+  /** Waives an amount, or all that is due if it is null. The fallback waives only all of it. */
+  private Outcome<Refund> runWaiver(@Nullable Money amount) {
+    Order order = form.order();
+    String key = form.context().keyOrNew();
+    Supplier<Outcome<Refund>> waiver =
+        () ->
+            amount == null
+                ? form.keyedOrders().waive(order.id(), key)
+                : form.keyedOrders().waive(order.id(), amount, key);
+    return WaiverFallback.appliesTo(order) && (amount == null || amount.equals(order.toPay()))
+        ? TolerantReads.orElse(
+            waiver, () -> WaiverFallback.waive(order, form.version(), form::atVersion))
+        : waiver.get();
   }
 
   /** An outdated form can only be replayed, and its own waiver must not count against it. */
@@ -115,7 +126,7 @@ record AmountDueActions(OrderForm form) {
       return;
     }
     Order order = form.order();
-    Money earlier = WaivedAmounts.of(form.engine(), order);
+    Money earlier = form.reads().waived(order);
     if (amount.compareTo(limit.minus(earlier)) > 0) {
       throw new InvalidInputException(
           AMOUNT,

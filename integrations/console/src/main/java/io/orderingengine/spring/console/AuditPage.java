@@ -123,7 +123,6 @@ final class AuditPage implements FormPage {
   }
 
   private static List<Object> row(Drift drift) {
-    return List.of(
-        drift.subject(), LocalizedHtml.link(drift.id()), drift.actual(), drift.expected());
+    return List.of(drift.subject(), Links.to(drift.id()), drift.actual(), drift.expected());
   }
 }

@@ -4,7 +4,6 @@ import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderId;
 import io.orderingengine.spring.console.OrderListFilter.OrderSearchResult;
 import io.orderingengine.value.Money;
 import java.time.Clock;
@@ -76,7 +75,7 @@ record BulkAction(
                 context.translate(Message.MORE_ORDERS),
                 " ",
                 html.link(
-                    LocalizedHtml.url(
+                    Addresses.of(
                             "act", context.parameters(OrderListFilter.FIELDS), "do", command.code)
                         + "&from="
                         + found.next().token(),
@@ -122,8 +121,8 @@ record BulkAction(
                 .map(
                     order ->
                         List.of(
-                            link(order.id()),
-                            OrderView.customer(engine, order),
+                            Links.to(order.id()),
+                            Links.toCustomer(engine, order),
                             ShippingList.items(order)))
                 .toList())
         : html.table(
@@ -132,8 +131,8 @@ record BulkAction(
                 .map(
                     order ->
                         List.of(
-                            link(order.id()),
-                            OrderView.customer(engine, order),
+                            Links.to(order.id()),
+                            Links.toCustomer(engine, order),
                             order.state(),
                             DisplayedItems.remaining(order),
                             command.toDisplayed(order).refund()))
@@ -175,14 +174,9 @@ record BulkAction(
   private Html back(LocalizedHtml html) {
     return html.link(
         command == BulkCommand.SHIP
-            ? ShippingList.URL
-            : LocalizedHtml.url(
-                "orders", html.context().parameters(OrderListFilter.FIELDS), "from", ""),
+            ? Addresses.TO_SHIP
+            : Addresses.of("orders", html.context().parameters(OrderListFilter.FIELDS), "from", ""),
         Message.BACK);
-  }
-
-  private static Html link(OrderId id) {
-    return LocalizedHtml.link(EntityType.ORDER, id.value());
   }
 
   @Override
@@ -236,7 +230,7 @@ record BulkAction(
                 Message.TOTAL_REFUND,
                 refund(run.refunded),
                 Message.ALREADY_RETURNED,
-                OrderView.nullIfZero(run.alreadyReturned),
+                MoneyFormat.nullIfZero(run.alreadyReturned),
                 Message.DONE_BEFORE,
                 run.doneBefore == 0 ? null : run.doneBefore,
                 Message.SKIPPED,
@@ -254,7 +248,7 @@ record BulkAction(
                 html.table(
                     List.of(Message.ORDER, Message.AMOUNT),
                     run.untracked.stream()
-                        .map(order -> List.of(link(order.id()), order.refund()))
+                        .map(order -> List.of(Links.to(order.id()), order.refund()))
                         .toList())),
         run.skipped.isEmpty() ? null : skipped(html, run));
   }
@@ -271,7 +265,7 @@ record BulkAction(
               ? engine.orders().find(order.id())
               : Optional.empty();
       rows.add(
-          List.of(link(order.id()), now.map(found -> state(found, html.context())).orElse("")));
+          List.of(Links.to(order.id()), now.map(found -> state(found, html.context())).orElse("")));
     }
     return html.section(
         Message.SKIPPED,

@@ -154,7 +154,7 @@ final class BulkActionProgress {
   private boolean isRestrictedWaiver(DisplayedOrder order) {
     return command == BulkCommand.REFUND
         && context.rules().restrictsWaivers()
-        && engine.orders().find(order.id()).filter(RefundActions::wouldWaive).isPresent();
+        && engine.orders().find(order.id()).filter(OrderStates::wouldWaive).isPresent();
   }
 
   private synchronized void skip(DisplayedOrder order) {

@@ -35,12 +35,7 @@ enum BulkCommand {
    */
   Set<OrderState> states() {
     return switch (this) {
-      case CANCEL ->
-          EnumSet.of(
-              OrderState.AWAITING_PAYMENT,
-              OrderState.AWAITING_SHIPMENT,
-              OrderState.PAYMENT_REVERSED,
-              OrderState.REFUNDED);
+      case CANCEL -> OrderStates.CANCELLABLE;
       case REFUND ->
           EnumSet.of(OrderState.AWAITING_SHIPMENT, OrderState.SHIPPED, OrderState.REFUNDED);
       case SHIP -> EnumSet.of(OrderState.AWAITING_SHIPMENT);
@@ -50,9 +45,9 @@ enum BulkCommand {
   boolean appliesTo(Order order) {
     return states().contains(order.state())
         && switch (this) {
-          case CANCEL -> !ShipmentActions.hasShippedUnits(order);
-          case REFUND -> RefundActions.offersRefund(order);
-          case SHIP -> ShipmentActions.canShip(order);
+          case CANCEL -> OrderStates.canCancel(order);
+          case REFUND -> OrderStates.offersRefund(order);
+          case SHIP -> OrderStates.canShip(order);
         };
   }
 

@@ -118,9 +118,9 @@ record CatalogActions(OrderingEngine engine) {
     var html = new LocalizedHtml(context);
     String seen =
         isCountValid(context, level)
-            ? context.parameter(ActionForm.SEEN)
+            ? context.parameter(PageContext.SEEN)
             : option.stock() + "@" + option.modifiedAt() + "@" + level.onHand();
-    ActionTarget subject = target(context, option, seen, EntityView.stock(html, level));
+    ActionTarget subject = target(context, option, seen, ProductView.stock(html, level));
     return context.parameters().containsKey("stock")
         ? new PreparedAction(
             subject,
@@ -140,7 +140,7 @@ record CatalogActions(OrderingEngine engine) {
    * on hand do not prove that, because a shipment can cancel out an earlier submission.
    */
   private boolean isCountValid(PageContext context, StockLevel level) {
-    String[] seen = context.parameter(ActionForm.SEEN).split("@", -1);
+    String[] seen = context.parameter(PageContext.SEEN).split("@", -1);
     if (context.parameters().containsKey("stock")
         || seen.length != 3
         || !seen[2].equals("" + level.onHand())) {
@@ -151,7 +151,7 @@ record CatalogActions(OrderingEngine engine) {
       return Page.stream(
               PageRequest.newestFirst(PageRequest.MAX_SIZE),
               page -> engine.catalog().stockHistory(level.optionId(), page))
-          .limit(SearchPage.MAX_SCANNED)
+          .limit(PageReadLimiter.MAX_SCANNED)
           .takeWhile(entry -> entry.createdAt().isAfter(shown))
           .allMatch(entry -> entry.orderId() != null);
     } catch (DateTimeParseException damaged) {
@@ -197,7 +197,7 @@ record CatalogActions(OrderingEngine engine) {
 
   private ActionTarget target(
       PageContext context, ProductOption option, Object seen, Html... more) {
-    String name = EntityView.name(engine, option);
+    String name = Names.of(engine, option);
     Html facts =
         new LocalizedHtml(context)
             .definitionList(
@@ -212,11 +212,11 @@ record CatalogActions(OrderingEngine engine) {
     Html facts =
         new LocalizedHtml(context)
             .definitionList(
-                Message.COUPON, EntityView.name(coupon),
+                Message.COUPON, Names.of(coupon),
                 Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
                 Message.LEFT, CouponView.remainingQuantity(coupon),
                 Message.EXPIRES, CouponView.endDate(coupon));
     String address = EntityType.COUPON.url(coupon.id().value());
-    return new ActionTarget(address, EntityView.name(coupon), coupon.id(), facts, Html.NOTHING);
+    return new ActionTarget(address, Names.of(coupon), coupon.id(), facts, Html.NOTHING);
   }
 }

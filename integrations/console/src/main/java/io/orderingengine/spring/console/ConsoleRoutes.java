@@ -28,7 +28,6 @@ import org.springframework.web.servlet.function.ServerResponse;
 
 /** Maps the console's URLs to its pages, and checks access to them. */
 final class ConsoleRoutes {
-  static final String PATH = "/ordering-engine";
 
   /** The Content Security Policy: load only the console's own files, and forbid framing. */
   private static final String CONTENT_SECURITY_POLICY =
@@ -89,7 +88,7 @@ final class ConsoleRoutes {
 
     pages.put("/find", new SearchPage(engine, reads, clock));
     pages.put("/orders", new OrdersPage(engine, reads, clock));
-    pages.put("/" + PackingSlipsPage.PATH, new PackingSlipsPage(engine, reads, clock));
+    pages.put("/" + Addresses.PACKING_SLIPS, new PackingSlipsPage(engine, reads, clock));
     pages.put("/events", new EventsPage(engine, reads, actionLog));
     pages.put("/repayments", new RefundsPage(engine, reads, attempts, actionLog));
     pages.put("/audit", new AuditPage(engine, reads, nightly));
@@ -102,17 +101,17 @@ final class ConsoleRoutes {
     RouterFunctions.Builder routes = RouterFunctions.route();
     pages.forEach(
         (path, page) -> {
-          routes.GET(PATH + path, show(page));
+          routes.GET(Addresses.CONSOLE + path, show(page));
           if (page instanceof FormPage form) {
-            routes.POST(PATH + path, submit(form));
+            routes.POST(Addresses.CONSOLE + path, submit(form));
           }
         });
-    exports.forEach((path, export) -> routes.GET(PATH + path, download(export)));
+    exports.forEach((path, export) -> routes.GET(Addresses.CONSOLE + path, download(export)));
     return routes
-        .GET(PATH + "/", show(Objects.requireNonNull(pages.get(""))))
-        .GET(PATH + "/console.css", file("console.css", "text/css;charset=UTF-8"))
-        .GET(PATH + "/order.css", file("order.css", "text/css;charset=UTF-8"))
-        .GET(PATH + "/console.js", file("console.js", "text/javascript;charset=UTF-8"))
+        .GET(Addresses.CONSOLE + "/", show(Objects.requireNonNull(pages.get(""))))
+        .GET(Addresses.CONSOLE + "/console.css", file("console.css", "text/css;charset=UTF-8"))
+        .GET(Addresses.CONSOLE + "/order.css", file("order.css", "text/css;charset=UTF-8"))
+        .GET(Addresses.CONSOLE + "/console.js", file("console.js", "text/javascript;charset=UTF-8"))
         .build();
   }
 

@@ -11,6 +11,7 @@ import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponProducts;
 import io.orderingengine.coupon.CouponTerms;
+import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.value.PageRequest;
 import java.time.Clock;
@@ -40,7 +41,7 @@ record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock) {
   }
 
   Html of(Coupon coupon) {
-    CouponProducts products = products(coupon);
+    CouponProducts products = new TolerantReads(engine).products(coupon.id()).orElse(null);
     Html details = html.section(Message.COUPON, facts(coupon, products), links(coupon, products));
     return products == null || products.ids().isEmpty()
         ? details
@@ -61,15 +62,6 @@ record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock) {
         : StatusBadge.OPEN.of(Message.COUPON_SCHEDULED, context);
   }
 
-  /** Returns the coupon's products, or null if a decorator does not forward that query. */
-  private @Nullable CouponProducts products(Coupon coupon) {
-    try {
-      return engine.coupons().products(coupon.id()).orElse(null);
-    } catch (UnsupportedOperationException olderDecorator) {
-      return null;
-    }
-  }
-
   private Html facts(Coupon coupon, @Nullable CouponProducts products) {
     CouponTerms terms = coupon.terms();
     return html.definitionList(
@@ -80,7 +72,7 @@ record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock) {
         Message.DISCOUNT, terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
         Message.MAX_DISCOUNT, terms.atMost(),
         Message.APPLIES_TO, products == null ? null : scope(products),
-        Message.MINIMUM_ORDER, OrderView.nullIfZero(terms.minimumOrder()),
+        Message.MINIMUM_ORDER, MoneyFormat.nullIfZero(terms.minimumOrder()),
         Message.LEFT, remainingQuantity(coupon),
         Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
         Message.EXPIRES, endDate(coupon),
@@ -128,7 +120,7 @@ record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock) {
   }
 
   private static List<@Nullable Object> row(Product product) {
-    return Arrays.asList(LocalizedHtml.link(product), product.externalId());
+    return Arrays.asList(Links.to(product), product.externalId());
   }
 
   /** Returns whether the coupon has ended. Its newest holders reveal a stop that failed halfway. */
@@ -144,5 +136,18 @@ record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock) {
 
   private boolean hasPassed(@Nullable Instant time) {
     return time != null && !time.isAfter(clock.instant());
+  }
+
+  Html of(IssuedCoupon coupon) {
+    return html.section(
+        Message.ISSUED_COUPON,
+        html.definitionList(
+            Message.ID, "" + coupon.id(),
+            Message.COUPON, Links.to(engine, coupon.couponId()),
+            Message.CUSTOMER, Links.to(EntityType.CUSTOMER, coupon.userId().value()),
+            Message.STATUS, coupon.status(),
+            Message.USED, coupon.usedAt(),
+            Message.EXPIRES, coupon.expiresAt(),
+            Message.CREATED, coupon.createdAt()));
   }
 }

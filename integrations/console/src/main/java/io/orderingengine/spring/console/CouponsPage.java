@@ -31,18 +31,19 @@ record CouponsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     var html = new LocalizedHtml(context);
     List<Coupon> all =
         Page.stream(PageRequest.newestFirst(PageRequest.MAX_SIZE), engine.coupons()::page)
-            .limit(SearchPage.MAX_SCANNED)
+            .limit(PageReadLimiter.MAX_SCANNED)
             .toList();
     List<Coupon> found = sorted(all, context);
     long start = Math.min(Math.max(0, context.number("start")), found.size());
     String next =
-        LocalizedHtml.url("coupons", context.parameters("name"), "start", "" + (start + PAGE_SIZE));
+        Addresses.of("coupons", context.parameters("name"), "start", "" + (start + PAGE_SIZE));
     return html.section(
         Message.COUPONS,
         html.filter("coupons", html.field("name", Message.NAME, "")),
-        all.size() < SearchPage.MAX_SCANNED
+        all.size() < PageReadLimiter.MAX_SCANNED
             ? null
-            : Html.note("notice", context.translate(Message.NEWEST_ONLY, SearchPage.MAX_SCANNED)),
+            : Html.note(
+                "notice", context.translate(Message.NEWEST_ONLY, PageReadLimiter.MAX_SCANNED)),
         html.table(
             COLUMNS,
             found.stream().skip(start).limit(PAGE_SIZE).map(each -> row(each, context)).toList()),
@@ -53,8 +54,8 @@ record CouponsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     String query = SearchText.foldName(context.parameter("name"));
     Collator alphabet = Collator.getInstance(context.language());
     return all.stream()
-        .filter(each -> SearchText.foldName(EntityView.name(each)).contains(query))
-        .map(each -> Map.entry(alphabet.getCollationKey(EntityView.name(each)), each))
+        .filter(each -> SearchText.foldName(Names.of(each)).contains(query))
+        .map(each -> Map.entry(alphabet.getCollationKey(Names.of(each)), each))
         .sorted(Map.Entry.comparingByKey())
         .map(Map.Entry::getValue)
         .toList();
@@ -63,7 +64,7 @@ record CouponsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   private List<@Nullable Object> row(Coupon coupon, PageContext context) {
     CouponTerms terms = coupon.terms();
     return Arrays.asList(
-        LocalizedHtml.link(coupon),
+        Links.to(coupon),
         new CouponView(engine, new LocalizedHtml(context), clock).status(coupon),
         terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
         CouponView.remainingQuantity(coupon),

@@ -38,11 +38,11 @@ record CreditActions(OrderingEngine engine) {
       return null;
     }
     Money balance = balance(user);
-    Map<String, Object> fields = Map.of("id", user, ActionForm.SEEN, state(user, balance));
+    Map<String, Object> fields = Map.of("id", user, PageContext.SEEN, state(user, balance));
     return tag(
         "p",
         Map.of("class", "actions"),
-        isErased(customer) ? null : html.actionLink("add-credit", Message.ADD_CREDIT, fields),
+        Names.isErased(customer) ? null : html.actionLink("add-credit", Message.ADD_CREDIT, fields),
         balance.isPositive() ? html.actionLink("take-credit", Message.TAKE_CREDIT, fields) : null);
   }
 
@@ -70,7 +70,7 @@ record CreditActions(OrderingEngine engine) {
             html.requiredNote());
     return new PreparedAction(target(html, user), inputs, () -> change(context, user.id(), type))
         .offeredIf(
-            type == ActionResultType.CREDIT_TAKEN || !isErased(user),
+            type == ActionResultType.CREDIT_TAKEN || !Names.isErased(user),
             context.translate(Message.CUSTOMER_ERASED));
   }
 
@@ -95,7 +95,7 @@ record CreditActions(OrderingEngine engine) {
               Message.ABOVE_CREDIT_LIMIT, context.format(context.rules().creditLimit())));
     }
     context.requireNote();
-    String seen = context.parameter(ActionForm.SEEN);
+    String seen = context.parameter(PageContext.SEEN);
     String key = seen.isEmpty() ? context.keyOrNew() : "console-credit-" + seen;
     Balances balances = engine.balances().withReason(context.reason(context.note()));
     return ActionResult.from(
@@ -103,10 +103,5 @@ record CreditActions(OrderingEngine engine) {
             ? balances.topUp(user, amount, key)
             : balances.withdraw(user, amount, key),
         balance -> ActionResult.of(type, amount.amount()));
-  }
-
-  /** Returns whether the customer was erased. Only an erasure leaves a user without a name. */
-  static boolean isErased(User customer) {
-    return customer.name().isEmpty();
   }
 }

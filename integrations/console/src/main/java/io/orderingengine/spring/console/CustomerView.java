@@ -66,7 +66,7 @@ record CustomerView(OrderingEngine engine, LocalizedHtml html) {
             .limit(MAX_SCANNED + 1)
             .toList();
     List<Order> debts =
-        all.stream().filter(AmountDueActions::isDebt).limit(PageRequest.MAX_SIZE).toList();
+        all.stream().filter(OrderStates::isDebt).limit(PageRequest.MAX_SIZE).toList();
     if (debts.isEmpty() && all.size() <= MAX_SCANNED) {
       return null;
     }
@@ -82,8 +82,8 @@ record CustomerView(OrderingEngine engine, LocalizedHtml html) {
   private List<@Nullable Object> debtRow(OrderWithAccount debt, boolean hasMoney) {
     Order order = debt.order();
     return Arrays.asList(
-        LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-        OrderView.status(html.context(), debt),
+        Links.to(order.id()),
+        OrderSummary.status(html.context(), debt),
         order.toPay(),
         hasMoney ? html.actionLink("collect", Message.COLLECT, order, Map.of()) : null);
   }
@@ -112,13 +112,14 @@ record CustomerView(OrderingEngine engine, LocalizedHtml html) {
   private List<@Nullable Object> row(OrderWithAccount listed, ReplacedOrders replaced) {
     Order order = listed.order();
     return Arrays.asList(
-        LocalizedHtml.link(EntityType.ORDER, order.id().value()),
+        Links.to(order.id()),
         replaced.status(html.context(), listed),
         order.paymentAmount(),
         listed.nonZero(OrderAccount::refunds),
-        RefundsPage.pending(engine, order).stream()
-            .map(refund -> html.context().format(refund.amount()))
-            .collect(Collectors.joining(" + ")),
+        new TolerantReads(engine)
+            .pendingRefunds(order).stream()
+                .map(refund -> html.context().format(refund.amount()))
+                .collect(Collectors.joining(" + ")),
         order.createdAt());
   }
 
@@ -149,7 +150,7 @@ record CustomerView(OrderingEngine engine, LocalizedHtml html) {
         Objects.requireNonNullElse(entry.reason(), "")
             .split(Pattern.quote(PageContext.BY_CONSOLE + ": "), 2);
     if (entry.orderId() != null) {
-      details = LocalizedHtml.link(EntityType.ORDER, entry.orderId().value());
+      details = Links.to(entry.orderId());
     } else if (operatorAndNote.length == 2) {
       Message label =
           entry.amount().isPositive() ? Message.CREDIT_GIVEN_BY : Message.CREDIT_TAKEN_BY;
@@ -172,7 +173,7 @@ record CustomerView(OrderingEngine engine, LocalizedHtml html) {
 
   private List<@Nullable Object> couponRow(IssuedCoupon coupon) {
     return Arrays.asList(
-        EntityView.link(engine, coupon.couponId()),
+        Links.to(engine, coupon.couponId()),
         coupon.status(),
         coupon.expiresAt(),
         coupon.createdAt());

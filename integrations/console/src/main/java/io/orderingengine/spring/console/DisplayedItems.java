@@ -13,24 +13,15 @@ import java.util.stream.Collectors;
 
 /** Describes an order's items, so that an exchange looks like neither a refund nor a free item. */
 record DisplayedItems(Order order, List<Exchange> exchanges) {
-  /** Reads the exchanges only if the order can have any, because lists show many orders. */
   static DisplayedItems of(OrderingEngine engine, Order order) {
-    boolean mayBeExchanged =
-        order.items().stream().anyMatch(item -> !item.unitPrice().isPositive())
-            && order.items().stream().anyMatch(item -> item.refunded() > 0);
-    try {
-      return new DisplayedItems(
-          order, mayBeExchanged ? engine.orders().exchanges(order.id()) : List.of());
-    } catch (UnsupportedOperationException notForwarded) {
-      return new DisplayedItems(order, List.of());
-    }
+    return new DisplayedItems(order, new TolerantReads(engine).exchanges(order));
   }
 
   /** Lists the ordered units, with replacements in place of the exchanged units. */
   String summary() {
     return order.items().stream()
         .filter(item -> item.quantity() > exchangedUnits(item))
-        .map(item -> (item.quantity() - exchangedUnits(item)) + " × " + OrderView.name(item))
+        .map(item -> (item.quantity() - exchangedUnits(item)) + " × " + Names.of(item))
         .collect(Collectors.joining(", "));
   }
 
@@ -38,7 +29,7 @@ record DisplayedItems(Order order, List<Exchange> exchanges) {
   static String remaining(Order order) {
     return order.items().stream()
         .filter(item -> item.quantity() > item.refunded())
-        .map(item -> (item.quantity() - item.refunded()) + " × " + OrderView.name(item))
+        .map(item -> (item.quantity() - item.refunded()) + " × " + Names.of(item))
         .collect(Collectors.joining(", "));
   }
 
@@ -51,7 +42,7 @@ record DisplayedItems(Order order, List<Exchange> exchanges) {
   }
 
   String nameOf(long itemId) {
-    return item(itemId).map(OrderView::name).orElse("");
+    return item(itemId).map(Names::of).orElse("");
   }
 
   private Optional<OrderItem> item(long id) {

@@ -18,7 +18,7 @@ record EventActions(OrderingEngine engine) {
         new DelayedEvents(subject, context.number("event"), 0, null, null, Instant.EPOCH, null);
     return of(
         "" + subject,
-        new LocalizedHtml(context).definitionList(Message.SUBJECT, LocalizedHtml.link(subject)),
+        new LocalizedHtml(context).definitionList(Message.SUBJECT, Links.to(subject)),
         context,
         () -> engine.events().retry(chosen) ? 1 : 0);
   }

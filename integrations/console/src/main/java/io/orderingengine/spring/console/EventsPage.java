@@ -94,7 +94,7 @@ record EventsPage(OrderingEngine engine, PageReadLimiter reads, ActionLog action
                     each ->
                         tag(
                             "span",
-                            LocalizedHtml.link(each.subjectId()),
+                            Links.to(each.subjectId()),
                             " ",
                             html.actionLink(
                                 "retry-event",

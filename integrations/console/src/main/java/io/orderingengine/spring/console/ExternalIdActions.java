@@ -32,7 +32,7 @@ record ExternalIdActions(OrderingEngine engine) {
     return prepare(
         context,
         EntityType.PRODUCT,
-        EntityView.name(product),
+        Names.of(product),
         product.externalId(),
         next -> engine.catalog().changeExternalId(product.id(), next));
   }
@@ -43,7 +43,7 @@ record ExternalIdActions(OrderingEngine engine) {
     return prepare(
         context,
         EntityType.OPTION,
-        EntityView.name(engine, option),
+        Names.of(engine, option),
         option.externalId(),
         next -> engine.catalog().changeOptionExternalId(option.id(), next));
   }
@@ -53,7 +53,7 @@ record ExternalIdActions(OrderingEngine engine) {
     return prepare(
         context,
         EntityType.COUPON,
-        EntityView.name(coupon),
+        Names.of(coupon),
         coupon.externalId(),
         next -> engine.coupons().changeExternalId(coupon.id(), next));
   }

@@ -50,6 +50,14 @@ record Html(String markup) {
     return tag("p", Map.of("class", "banner " + kind, "role", "alert"), text);
   }
 
+  /**
+   * Wraps a table so that it scrolls horizontally on a narrow screen, instead of stacking its
+   * cells.
+   */
+  static Html wide(Html table) {
+    return tag("div", Map.of("class", "wide", "tabindex", 0), table);
+  }
+
   /** Renders hidden form fields. */
   static List<Html> hidden(Map<String, ?> fields) {
     return fields.entrySet().stream()

@@ -2,8 +2,6 @@ package io.orderingengine.spring.console;
 
 import static io.orderingengine.spring.console.Html.tag;
 
-import io.orderingengine.catalog.Product;
-import io.orderingengine.coupon.Coupon;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Order;
 import io.orderingengine.value.Money;
@@ -13,7 +11,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,7 +20,6 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.web.util.UriComponentsBuilder;
 
 /** Renders tables, forms, links and other page components in the language of the request. */
 record LocalizedHtml(PageContext context) {
@@ -305,7 +301,7 @@ record LocalizedHtml(PageContext context) {
   Html styledLink(String style, String code, Message text, Map<String, ?> parameters) {
     return tag(
         "a",
-        Map.of("class", style, "href", url("act", parameters, "do", code)),
+        Map.of("class", style, "href", Addresses.of("act", parameters, "do", code)),
         context.translate(text));
   }
 
@@ -320,7 +316,7 @@ record LocalizedHtml(PageContext context) {
   static Map<String, Object> onOrder(Order order, Map<String, ?> others) {
     Map<String, Object> parameters = new TreeMap<>(others);
     parameters.put("id", order.id());
-    parameters.put(ActionForm.SEEN, order.version());
+    parameters.put(PageContext.SEEN, order.version());
     return parameters;
   }
 
@@ -389,52 +385,14 @@ record LocalizedHtml(PageContext context) {
         List.of(others));
   }
 
-  /**
-   * Builds a URL from the given query parameters, with the parameter {@code name} set to {@code
-   * value}.
-   */
-  static String url(String page, Map<String, ?> parameters, String name, String value) {
-    Map<String, Object> values = new LinkedHashMap<>(Map.of(name, value));
-    parameters.forEach(values::putIfAbsent);
-    return url(page, values);
-  }
-
-  static String url(String page, Map<String, ?> parameters) {
-    var url = UriComponentsBuilder.fromPath(page);
-    parameters.keySet().forEach(each -> url.queryParam(each, "{" + each + "}"));
-    return url.encode().buildAndExpand(parameters).toUriString();
-  }
-
   /** Renders the link to a CSV file. */
   Html export(String file, Map<String, ?> parameters) {
-    String href = url(file, parameters);
+    String href = Addresses.of(file, parameters);
     return tag("a", Map.of("class", "act", "href", href), context.translate(Message.EXPORT));
   }
 
   Html link(String url, Message text) {
     return tag("a", Map.of("href", url), context.translate(text));
-  }
-
-  static Html link(Product product) {
-    return link(EntityType.PRODUCT, product.id().value(), EntityView.name(product));
-  }
-
-  static Html link(Coupon coupon) {
-    return link(EntityType.COUPON, coupon.id().value(), EntityView.name(coupon));
-  }
-
-  /** Renders a link that searches all entity types for an id. */
-  static Html link(long id) {
-    return tag("a", Map.of("href", "find?q=" + id), id);
-  }
-
-  /** Renders a link to an entity's details page. */
-  static Html link(EntityType type, long id) {
-    return link(type, id, "" + id);
-  }
-
-  static Html link(EntityType type, long id, String text) {
-    return tag("a", Map.of("href", type.url(id)), text);
   }
 
   /**

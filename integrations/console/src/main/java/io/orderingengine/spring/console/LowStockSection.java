@@ -20,8 +20,6 @@ import java.util.stream.Stream;
  */
 record LowStockSection(
     OrderingEngine engine, PageContext context, Map<ProductOptionId, Duration> lasts) {
-  /** The most available units that count as low. */
-  static final int LOW = 5;
 
   private static final int ROWS_PER_KIND = 10;
   private static final int MAX_PRODUCTS = 200;
@@ -33,7 +31,8 @@ record LowStockSection(
     var html = new LocalizedHtml(context);
     List<Row> soldOut = search(ProductQuery.all().stockAtMost(0).page(1, ROWS_PER_KIND + 1));
     List<Row> low =
-        search(ProductQuery.all().stockAtLeast(1).stockAtMost(LOW).page(1, MAX_PRODUCTS));
+        search(
+            ProductQuery.all().stockAtLeast(1).stockAtMost(StockFigure.LOW).page(1, MAX_PRODUCTS));
     List<Row> rows =
         Stream.of(soldOut, low, sellingFast(sellers))
             .flatMap(kind -> kind.stream().limit(ROWS_PER_KIND))
@@ -62,7 +61,7 @@ record LowStockSection(
     return sellers.stream()
         .map(BestSeller::product)
         .flatMap(product -> product.options().stream().map(option -> new Row(product, option)))
-        .filter(row -> row.option.forSale() && row.option.stock() > LOW)
+        .filter(row -> row.option.forSale() && row.option.stock() > StockFigure.LOW)
         .filter(row -> duration(row).compareTo(SOON) < 0)
         .sorted(Comparator.comparing(this::duration))
         .toList();
@@ -76,8 +75,7 @@ record LowStockSection(
     ProductOption option = row.option;
     String estimate = lasts.containsKey(option.id()) ? context.describe(duration(row)) : "";
     return List.of(
-        LocalizedHtml.link(
-            EntityType.OPTION, option.id().value(), EntityView.name(row.product, option)),
+        Links.to(EntityType.OPTION, option.id().value(), Names.of(row.product, option)),
         option.stock(),
         option.stock() == 0 ? StatusBadge.PROBLEM.of(Message.SOLD_OUT, context) : estimate);
   }

@@ -4,8 +4,6 @@ import static io.orderingengine.spring.console.Html.tag;
 import static io.orderingengine.spring.console.PrefilledFields.normalized;
 
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderId;
-import io.orderingengine.order.Orders;
 import io.orderingengine.value.Outcome;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -23,19 +21,10 @@ record MetadataAction(OrderForm form) {
 
   /** Returns the metadata, with the address first and in its configured sequence. */
   private Map<String, String> read() {
-    Map<String, String> stored = read(form.engine().orders(), form.order().id());
+    Map<String, String> stored = form.reads().metadata(form.order().id());
     Map<String, String> sorted = address(stored, form.context());
     sorted.putAll(stored);
     return sorted;
-  }
-
-  /** Returns the metadata, which is empty if the application's decorator does not forward it. */
-  static Map<String, String> read(Orders orders, OrderId id) {
-    try {
-      return orders.metadata(id);
-    } catch (UnsupportedOperationException olderApplication) {
-      return Map.of();
-    }
   }
 
   /** Returns the entries with the configured address keys, in their sequence. */

@@ -128,4 +128,12 @@ record MoneyFormat(@Nullable Currency currency) {
             .collect(Collectors.joining("|", "(?i:", ")"));
     return text.replaceFirst("^" + units + " ?| ?" + units + "$", "");
   }
+
+  static String percent(BigDecimal rate) {
+    return rate.toPlainString() + "%";
+  }
+
+  static @Nullable Money nullIfZero(Money money) {
+    return money.equals(Money.ZERO) ? null : money;
+  }
 }

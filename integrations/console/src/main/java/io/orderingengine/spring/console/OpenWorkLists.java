@@ -84,7 +84,7 @@ record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
         List.of(Message.OPTION, Message.LAST_COUNT, Message.MISSING_UNITS, Message.CHANGE),
         shortage ->
             Arrays.asList(
-                LocalizedHtml.link(EntityType.OPTION, shortage.optionId().value(), shortage.name()),
+                Links.to(EntityType.OPTION, shortage.optionId().value(), shortage.name()),
                 shortage.countedAt(),
                 shortage.units(),
                 actions(new LocalizedHtml(context), shortage.optionId())),
@@ -112,9 +112,9 @@ record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
 
   private List<@Nullable Object> row(PageContext context, Order order, @Nullable Instant time) {
     return Arrays.asList(
-        LocalizedHtml.link(EntityType.ORDER, order.id().value()),
+        Links.to(order.id()),
         time,
-        OrderView.customer(engine, order),
+        Links.toCustomer(engine, order),
         order.state(),
         DisplayedItems.of(engine, order).summary(),
         order.toPay(),
@@ -127,18 +127,18 @@ record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
    */
   private static Html nextSteps(LocalizedHtml html, Order order) {
     List<Html> links = new ArrayList<>();
-    if (ShipmentActions.canShip(order)) {
+    if (OrderStates.canShip(order)) {
       links.add(html.actionLink("ship", Message.SHIP, order, Map.of()));
     }
-    if (ShipmentActions.canRecordLeft(order)) {
+    if (OrderStates.canRecordLeft(order)) {
       links.add(html.actionLink("already-left", Message.RECORD_LEFT, order, Map.of()));
     }
     if (order.toPay().isPositive()) {
       links.add(html.actionLink("confirm", Message.RECORD_PAYMENT, order, Map.of()));
     }
-    if (AmountDueActions.isDebt(order) && !ShipmentActions.hasUnitsToShip(order)) {
+    if (OrderStates.isDebt(order) && !OrderStates.hasUnitsToShip(order)) {
       links.add(html.actionLink("write-off", Message.WRITE_OFF, order, Map.of()));
-    } else if (ShipmentActions.hasShippedUnits(order)) {
+    } else if (OrderStates.hasShippedUnits(order)) {
       links.add(html.actionLink("refund-items", Message.REFUND_ITEMS, order, Map.of()));
     } else {
       links.add(html.actionLink("cancel", Message.CANCEL_ORDER, order, Map.of()));

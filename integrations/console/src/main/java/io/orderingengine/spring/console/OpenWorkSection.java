@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Renders the overview's warnings, and the counts of items that need an operator, such as stuck
@@ -22,7 +21,7 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
   private static final int MAX_INVOICES = 100;
 
   Html html(List<Html> warnings, Html lastAudit) {
-    OpenWork work = read();
+    OpenWork work = new TolerantReads(engine).openWork().orElse(null);
     List<Html> tiles = new ArrayList<>(List.of(toShip()));
     if (work != null) {
       unpaidInvoices().ifPresent(tiles::add);
@@ -48,36 +47,22 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
             lastAudit);
   }
 
-  /**
-   * Returns the counts of items that need an operator. Returns null if the application has wrapped
-   * the engine and the wrapper does not implement {@code reports()}.
-   */
-  private @Nullable OpenWork read() {
-    try {
-      return engine.reports().openWork();
-    } catch (UnsupportedOperationException wrapped) {
-      return null;
-    }
-  }
-
   private Html toShip() {
     OrderState state = OrderState.AWAITING_SHIPMENT;
     int count = engine.orders().count(OrderQuery.all().inState(state), MAX_TO_SHIP);
     return DashboardTile.of(context.label(state), count, MAX_TO_SHIP)
-        .link(ShippingList.URL, count == 0 ? "is-closed" : "is-open");
+        .link(Addresses.TO_SHIP, count == 0 ? "is-closed" : "is-open");
   }
 
   /** Returns no tile if the application's own {@code Reports} do not list invoices. */
   private Optional<Html> unpaidInvoices() {
-    try {
-      int count =
-          engine.reports().unpaidInvoices(PageRequest.oldestFirst(MAX_INVOICES)).items().size();
-      return Optional.of(
-          DashboardTile.of(context.translate(Message.UNPAID_INVOICES), count, MAX_INVOICES)
-              .link("unpaid-invoices", count == 0 ? "is-closed" : "is-notice"));
-    } catch (UnsupportedOperationException wrapped) {
-      return Optional.empty();
-    }
+    return new TolerantReads(engine)
+        .unpaidInvoices(PageRequest.oldestFirst(MAX_INVOICES))
+        .map(page -> page.items().size())
+        .map(
+            count ->
+                DashboardTile.of(context.translate(Message.UNPAID_INVOICES), count, MAX_INVOICES)
+                    .link("unpaid-invoices", count == 0 ? "is-closed" : "is-notice"));
   }
 
   private Html problem(Message label, int count, String list) {

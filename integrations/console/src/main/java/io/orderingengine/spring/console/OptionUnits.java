@@ -55,7 +55,7 @@ record OptionUnits(List<OrderItem> items, Origin origin) {
   }
 
   String name() {
-    return OrderView.name(first());
+    return Names.of(first());
   }
 
   String label(PageContext context) {

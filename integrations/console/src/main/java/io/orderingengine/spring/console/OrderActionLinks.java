@@ -62,7 +62,7 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
           ? List.of("confirm")
           : List.of("collect", "confirm");
     }
-    if (ShipmentActions.hasUnitsToShip(order)) {
+    if (OrderStates.hasUnitsToShip(order)) {
       return List.of("cancel", "refund-items");
     }
     return order.state() == OrderState.SHIPPED ? List.of("refund-items", "refund") : List.of();
@@ -75,8 +75,8 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
     boolean canCancel = preview.cancel().isOffered();
     boolean canReturn = !canCancel && preview.returnUnpaid().isOffered();
     Map<String, Message> all = new LinkedHashMap<>();
-    add(all, ShipmentActions.canShip(order), "ship", Message.SHIP);
-    add(all, ShipmentActions.canRecordLeft(order), "already-left", Message.RECORD_LEFT);
+    add(all, OrderStates.canShip(order), "ship", Message.SHIP);
+    add(all, OrderStates.canRecordLeft(order), "already-left", Message.RECORD_LEFT);
     add(
         all,
         order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED,
@@ -89,7 +89,7 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
     // A released script submits the forms in this sequence, and a refund would outdate the
     // cancellation.
     add(all, canCancel, "cancel", Message.CANCEL_ORDER);
-    add(all, RefundActions.offersRefund(order), "refund", Message.REFUND_ORDER);
+    add(all, OrderStates.offersRefund(order), "refund", Message.REFUND_ORDER);
     add(all, new AmountDueActions(form).offersWaiver(), "waive", Message.WAIVE);
     add(
         all,
@@ -116,7 +116,7 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
   }
 
   private @Nullable Html advice(boolean canReturnAll) {
-    if (ShipmentActions.canRecordLeft(form.order())) {
+    if (OrderStates.canRecordLeft(form.order())) {
       return Html.note("review", form.context().translate(Message.REVERSED_ADVICE));
     }
     return canReturnAll ? form.html().hint(Message.RETURN_PARCELS_HINT) : null;

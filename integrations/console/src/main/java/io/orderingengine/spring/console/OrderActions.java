@@ -69,7 +69,7 @@ record OrderActions(OrderingEngine engine) {
             form.items(),
             warning,
             preview.result().map(after -> refundInputs(form, after)).orElse(null),
-            ShipmentActions.canRecordLeft(form.order())
+            OrderStates.canRecordLeft(form.order())
                 ? Html.note("review", context.translate(Message.REVERSED_ADVICE))
                 : null,
             RestockField.render(form.html()),

@@ -62,8 +62,8 @@ record OrderExport(OrderingEngine engine, Clock clock) {
   }
 
   private Stream<List<@Nullable Object>> rows(List<Order> batch, ZoneId zone) {
-    Map<OrderId, Money> waived = WaivedAmounts.of(engine, batch);
-    Map<OrderId, Charges> charges = ChargeColumns.read(engine, batch);
+    Map<OrderId, Money> waived = new TolerantReads(engine).waived(batch);
+    Map<OrderId, Charges> charges = new TolerantReads(engine).charges(batch);
     Map<UserId, String> names = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
         .map(
@@ -102,6 +102,6 @@ record OrderExport(OrderingEngine engine, Clock clock) {
         account.net(),
         account.writtenOff(),
         waived,
-        ShipmentActions.canShip(order) ? String.join(", ", OptionUnits.linesToShip(order)) : null);
+        OrderStates.canShip(order) ? String.join(", ", OptionUnits.linesToShip(order)) : null);
   }
 }

@@ -25,6 +25,10 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
         engine, context, context.require(engine.orders().find(OrderId.of(context.id("id")))));
   }
 
+  TolerantReads reads() {
+    return new TolerantReads(engine);
+  }
+
   OrderPreview preview() {
     return new OrderPreview(engine, order);
   }
@@ -38,11 +42,11 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
    * sent no version.
    */
   long version() {
-    return isScripted() ? order.version() : context.number(ActionForm.SEEN);
+    return isScripted() ? order.version() : context.number(PageContext.SEEN);
   }
 
   private boolean isScripted() {
-    return context.parameter(ActionForm.SEEN).isEmpty();
+    return context.parameter(PageContext.SEEN).isEmpty();
   }
 
   /**
@@ -50,7 +54,11 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
    * form was displayed. Each change is recorded with the operator's name.
    */
   Orders orders() {
-    return engine.orders().ifVersion(version()).withReason(reason());
+    return atVersion(version());
+  }
+
+  Orders atVersion(long version) {
+    return engine.orders().ifVersion(version).withReason(reason());
   }
 
   /**
@@ -80,8 +88,8 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
    * operator sees earlier payments and refunds.
    */
   ActionTarget target(String address) {
-    var details = OrderView.of(engine, html(), order);
-    return new ActionTarget(address, name(), order.version(), details.facts(), details.history());
+    var summary = OrderSummary.of(engine, html(), order);
+    return new ActionTarget(address, name(), order.version(), summary.facts(), summary.history());
   }
 
   String name() {
@@ -90,7 +98,7 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
 
   /** Returns whether the customer's data was erased, so that nobody could spend store credit. */
   boolean isCustomerErased() {
-    return engine.users().find(order.userId()).filter(CreditActions::isErased).isPresent();
+    return engine.users().find(order.userId()).filter(Names::isErased).isPresent();
   }
 
   /** Refuses store credit in a form that was opened before the customer was erased. */
@@ -121,7 +129,7 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
     Money pending = throughProvider;
     try {
       pending =
-          RefundsPage.pending(engine, order).stream()
+          reads().pendingRefunds(order).stream()
               .map(PendingRefund::amount)
               .reduce(Money.ZERO, Money::plus);
     } catch (StoreException failure) {

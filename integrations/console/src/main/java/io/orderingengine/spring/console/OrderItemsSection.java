@@ -31,7 +31,7 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
   /** Lists what to pack if that is not simply the whole order. */
   private @Nullable Html toPack() {
     Order order = form.order();
-    if (!ShipmentActions.canShip(order)
+    if (!OrderStates.canShip(order)
         || order.items().stream().allMatch(item -> item.toShip() == item.quantity())) {
       return null;
     }
@@ -54,7 +54,7 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
     Optional<OrderItem> replaced = items.replacedBy(item);
     String price =
         replaced
-            .map(old -> translate(Message.REPLACEMENT_FOR, OrderView.name(old)))
+            .map(old -> translate(Message.REPLACEMENT_FOR, Names.of(old)))
             .orElseGet(() -> translate(Message.EACH, context.format(item.unitPrice())));
     String rate = tax == null ? null : " · " + tax.rateOf(item);
     String worth =
@@ -69,8 +69,7 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
             tag(
                 "b",
                 item.quantity() + " × ",
-                LocalizedHtml.link(
-                    EntityType.OPTION, item.optionId().value(), OrderView.name(item))),
+                Links.to(EntityType.OPTION, item.optionId().value(), Names.of(item))),
             tag(
                 "small",
                 sku == null ? null : translate(Message.SKU, sku) + " · ",
@@ -90,7 +89,7 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
     long refunded = item.refunded() - items.exchangedUnits(item);
     boolean isCancelled = form.order().status() == OrderStatus.CANCELLED;
     boolean wereAllShipped = item.shipped() + item.toShip() == item.quantity();
-    boolean mayShip = ShipmentActions.canShip(form.order());
+    boolean mayShip = OrderStates.canShip(form.order());
     mark(
         marks,
         mayShip ? StatusBadge.OPEN : StatusBadge.CLOSED,
@@ -133,7 +132,7 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
                 "small",
                 LocalizedHtml.time(shipment.createdAt()),
                 reference == null ? null : " · " + translate(Message.TRACKING, reference)),
-            ShipmentActions.isActive(form.order(), shipment) ? corrections(shipment) : null));
+            OrderStates.isActive(form.order(), shipment) ? corrections(shipment) : null));
   }
 
   private Html corrections(Shipment shipment) {

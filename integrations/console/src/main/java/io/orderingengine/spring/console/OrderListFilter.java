@@ -174,7 +174,7 @@ final class OrderListFilter {
   private String urlOf(YearMonth month) {
     Map<String, Object> parameters = new TreeMap<>(context.without("hours").parameters(FIELDS));
     parameters.putAll(Map.of("first", month.atDay(1), "last", month.atEndOfMonth()));
-    return LocalizedHtml.url("orders", parameters);
+    return Addresses.of("orders", parameters);
   }
 
   /** Returns a predicate for the filter conditions that {@link OrderQuery} does not support. */

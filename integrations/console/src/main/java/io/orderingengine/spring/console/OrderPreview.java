@@ -23,13 +23,12 @@ import java.util.function.Function;
  */
 record OrderPreview(OrderingEngine engine, Order order) {
   Preview<Order> cancel() {
-    return change(orders -> orders.cancel(order.id()))
-        .ifUnknown(BulkCommand.CANCEL.appliesTo(order));
+    return change(orders -> orders.cancel(order.id())).ifUnknown(OrderStates.canCancel(order));
   }
 
   Preview<Order> returnUnpaid() {
     return change(orders -> orders.returnUnpaid(order.id()))
-        .ifUnknown(order.status() == OrderStatus.PLACED && ShipmentActions.hasShippedUnits(order));
+        .ifUnknown(order.status() == OrderStatus.PLACED && OrderStates.hasShippedUnits(order));
   }
 
   Preview<Order> returnAllUnpaid() {
@@ -43,7 +42,7 @@ record OrderPreview(OrderingEngine engine, Order order) {
 
   Preview<Order> voidShipment(Shipment shipment) {
     return change(orders -> orders.voidShipment(order.id(), shipment.id()))
-        .ifUnknown(ShipmentActions.isActive(order, shipment));
+        .ifUnknown(OrderStates.isActive(order, shipment));
   }
 
   Preview<Order> writeOff() {
@@ -94,11 +93,7 @@ record OrderPreview(OrderingEngine engine, Order order) {
 
   /** Returns how much less money the order holds after a command. */
   Money released(Order after) {
-    return held(order).minus(held(after));
-  }
-
-  static Money held(Order order) {
-    return order.heldFromBalance().plus(order.heldFromProviders());
+    return OrderStates.held(order).minus(OrderStates.held(after));
   }
 
   private Preview<Order> change(Function<Orders, Outcome<Order>> command) {

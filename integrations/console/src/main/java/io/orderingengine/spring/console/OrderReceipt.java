@@ -32,7 +32,7 @@ record OrderReceipt(
     List<OrderHistoryEntry> history,
     @Nullable ReceiptTax tax) {
   Html section() {
-    List<PendingRefund> pending = RefundsPage.pending(form.engine(), form.order());
+    List<PendingRefund> pending = form.reads().pendingRefunds(form.order());
     return tag(
         "section",
         Map.of("class", "receipt"),
@@ -66,11 +66,10 @@ record OrderReceipt(
    */
   private List<Html> reductions() {
     Order order = form.order();
-    Money waived =
-        account.deducted().isPositive() ? WaivedAmounts.of(form.engine(), order) : Money.ZERO;
+    Money waived = account.deducted().isPositive() ? form.reads().waived(order) : Money.ZERO;
     Money rest = order.paymentAmount().minus(order.refundedAmount());
     Money cancelled = order.status() == OrderStatus.CANCELLED ? rest : Money.ZERO;
-    Money total = OrderPreview.held(order).plus(order.toPay());
+    Money total = OrderStates.held(order).plus(order.toPay());
     List<Html> lines = new ArrayList<>();
     Stream.of(
             minus(Message.WAIVED, null, waived),
@@ -89,7 +88,7 @@ record OrderReceipt(
   private @Nullable Html coupon() {
     return Optional.ofNullable(form.order().issuedCouponId())
         .flatMap(form.engine().coupons()::findIssued)
-        .map(issued -> EntityView.link(form.engine(), issued.couponId()))
+        .map(issued -> Links.to(form.engine(), issued.couponId()))
         .orElse(null);
   }
 
@@ -125,7 +124,7 @@ record OrderReceipt(
         refund -> lines.add(minus(Message.REFUND_PENDING, details(refund), refund.amount())));
     lines.add(minus(Message.CHARGEBACKS, null, chargebacks));
     if (lines.stream().filter(Objects::nonNull).count() > 1) {
-      lines.add(line("sum", Message.NET_PAID, null, OrderPreview.held(order)));
+      lines.add(line("sum", Message.NET_PAID, null, OrderStates.held(order)));
     }
     return lines;
   }

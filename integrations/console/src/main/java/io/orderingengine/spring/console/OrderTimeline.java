@@ -97,7 +97,7 @@ final class OrderTimeline {
 
   private List<Object> link(Message sentence, OrderId order) {
     String text = context.translate(sentence, order.toString());
-    return List.of(" ", LocalizedHtml.link(EntityType.ORDER, order.value(), text));
+    return List.of(" ", Links.to(EntityType.ORDER, order.value(), text));
   }
 
   private String sentences(Step step) {
@@ -204,7 +204,7 @@ final class OrderTimeline {
             .filter(item -> item.refunded() > items.exchangedUnits(item))
             .toList();
     return returned.size() == 1
-        ? refund.units() + " × " + OrderView.name(returned.get(0))
+        ? refund.units() + " × " + Names.of(returned.get(0))
         : units(refund);
   }
 

@@ -16,25 +16,15 @@ import org.jspecify.annotations.Nullable;
 record OrderWithAccount(Order order, OrderAccount account) {
   /** Reads the accounts of a page of orders with one call. */
   static Stream<OrderWithAccount> read(OrderingEngine engine, List<Order> orders) {
-    try {
-      Map<OrderId, OrderAccount> accounts =
-          engine.orders().accounts(orders.stream().map(Order::id).toList());
-      return orders.stream()
-          .map(
-              order ->
-                  new OrderWithAccount(order, Objects.requireNonNull(accounts.get(order.id()))));
-    } catch (UnsupportedOperationException notForwarded) {
-      return orders.stream()
-          .map(
-              order ->
-                  new OrderWithAccount(
-                      order, AccountFallback.of(order, engine.orders().history(order.id()))));
-    }
+    Map<OrderId, OrderAccount> accounts = new TolerantReads(engine).accounts(orders);
+    return orders.stream()
+        .map(
+            order -> new OrderWithAccount(order, Objects.requireNonNull(accounts.get(order.id()))));
   }
 
   /** Returns an amount of the account, or null if it is zero. */
   @Nullable Money nonZero(Function<OrderAccount, Money> figure) {
-    return OrderView.nullIfZero(figure.apply(account));
+    return MoneyFormat.nullIfZero(figure.apply(account));
   }
 
   boolean isWrittenOff() {

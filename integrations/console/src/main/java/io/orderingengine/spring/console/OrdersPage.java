@@ -72,8 +72,7 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         found.next() == null
             ? null
             : html.link(
-                LocalizedHtml.url("orders", parameters, "from", found.next().token()),
-                Message.MORE));
+                Addresses.of("orders", parameters, "from", found.next().token()), Message.MORE));
   }
 
   /** Renders the filter and the export, which console.js folds away on a phone. */
@@ -128,31 +127,31 @@ record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
                     engine
                         .catalog()
                         .findOption(ProductOptionId.of(id))
-                        .map(option -> EntityView.name(engine, option))),
+                        .map(option -> Names.of(engine, option))),
         Message.PRODUCT,
             filterEntity(
                 EntityType.PRODUCT,
                 context,
-                id -> engine.catalog().find(ProductId.of(id)).map(EntityView::name)),
+                id -> engine.catalog().find(ProductId.of(id)).map(Names::of)),
         Message.COUPON,
             filterEntity(
                 EntityType.COUPON,
                 context,
-                id -> engine.coupons().find(CouponId.of(id)).map(EntityView::name)));
+                id -> engine.coupons().find(CouponId.of(id)).map(Names::of)));
   }
 
   private static @Nullable Html filterEntity(
       EntityType type, PageContext context, LongFunction<Optional<String>> name) {
     long id = context.number(type.code);
-    return id <= 0 ? null : LocalizedHtml.link(type, id, name.apply(id).orElse("" + id));
+    return id <= 0 ? null : Links.to(type, id, name.apply(id).orElse("" + id));
   }
 
   private List<Object> row(PageContext context, OrderWithAccount listed, ReplacedOrders replaced) {
     Order order = listed.order();
     return List.of(
-        LocalizedHtml.link(EntityType.ORDER, order.id().value()),
+        Links.to(order.id()),
         order.createdAt(),
-        OrderView.customer(engine, order),
+        Links.toCustomer(engine, order),
         replaced.status(context, listed),
         DisplayedItems.of(engine, order).summary(),
         order.paymentAmount());

@@ -73,14 +73,14 @@ record OverviewWarnings(
   private Html surge(PageContext context, Surge surge, int orders) {
     Optional<String> name =
         surge.type() == EntityType.COUPON
-            ? engine.coupons().find(CouponId.of(surge.id())).map(EntityView::name)
+            ? engine.coupons().find(CouponId.of(surge.id())).map(Names::of)
             : engine
                 .catalog()
                 .findOption(ProductOptionId.of(surge.id()))
-                .map(option -> EntityView.name(engine, option));
+                .map(option -> Names.of(engine, option));
     return Html.note(
         "problem",
-        LocalizedHtml.link(
+        Links.to(
             surge.type(),
             surge.id(),
             context.translate(
@@ -123,7 +123,7 @@ record OverviewWarnings(
             ? engine.payments().pendingRefunds(OLDEST).items()
             : List.of();
     for (PendingRefund each : due) {
-      String reason = RefundsPage.lastError(each, attempts);
+      String reason = PendingRefundActions.lastError(each, attempts);
       if (reason != null) {
         String money = context.format(each.amount());
         return warning(

@@ -16,15 +16,12 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Renders the orders to ship for printing, oldest first, with one packing slip per sheet. */
 record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     implements ConsolePage {
-  static final String PATH = "packing-slips";
 
   private static final int MAX_SLIPS = 100;
-  private static final int OPTIONS_PER_QUERY = 1_000;
   private static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(5);
 
   @Override
@@ -40,10 +37,10 @@ record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clock cloc
         new OrderListFilter(engine, context, clock)
             .find(
                 EnumSet.of(OrderState.AWAITING_SHIPMENT),
-                ShipmentActions::canShip,
+                OrderStates::canShip,
                 MAX_SLIPS,
                 SEARCH_TIME_LIMIT);
-    Map<OrderId, Map<String, String>> metadata = metadata(found.orders());
+    Map<OrderId, Map<String, String>> metadata = new TolerantReads(engine).metadata(found.orders());
     Map<ProductOptionId, ProductOption> options = options(found.orders());
     return tag(
         "div",
@@ -75,9 +72,10 @@ record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clock cloc
                 List.of(
                     context.translate(Message.MORE_SLIPS),
                     " ",
-                    nextSlips(LocalizedHtml.url(PATH, filter, "from", next.token()), context))),
-        shipment(
-            found.orders(), html, html.link(LocalizedHtml.url("orders", filter), Message.BACK)));
+                    nextSlips(
+                        Addresses.of(Addresses.PACKING_SLIPS, filter, "from", next.token()),
+                        context))),
+        shipment(found.orders(), html, html.link(Addresses.of("orders", filter), Message.BACK)));
   }
 
   /** Links to a new tab, because going back would load a form for other orders than the printed. */
@@ -96,16 +94,6 @@ record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clock cloc
         BulkAction.form(BulkCommand.SHIP, html, printed, back));
   }
 
-  private Map<OrderId, Map<String, String>> metadata(List<Order> orders) {
-    List<OrderId> ids = orders.stream().map(Order::id).toList();
-    try {
-      return engine.orders().metadata(ids);
-    } catch (UnsupportedOperationException olderDecorator) {
-      return ids.stream()
-          .collect(Collectors.toMap(id -> id, id -> MetadataAction.read(engine.orders(), id)));
-    }
-  }
-
   private Map<ProductOptionId, ProductOption> options(List<Order> orders) {
     List<ProductOptionId> ids =
         orders.stream()
@@ -113,18 +101,6 @@ record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clock cloc
             .map(units -> units.first().optionId())
             .distinct()
             .toList();
-    Map<ProductOptionId, ProductOption> options = new HashMap<>();
-    try {
-      for (int i = 0; i < ids.size(); i += OPTIONS_PER_QUERY) {
-        options.putAll(
-            engine
-                .catalog()
-                .findOptions(ids.subList(i, Math.min(ids.size(), i + OPTIONS_PER_QUERY))));
-      }
-    } catch (UnsupportedOperationException olderDecorator) {
-      ids.forEach(
-          id -> engine.catalog().findOption(id).ifPresent(option -> options.put(id, option)));
-    }
-    return options;
+    return new TolerantReads(engine).options(ids);
   }
 }

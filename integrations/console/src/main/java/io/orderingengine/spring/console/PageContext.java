@@ -49,6 +49,7 @@ record PageContext(
   static final String BY_CONSOLE = " (console)";
 
   static final int MAX_NOTE = 200;
+  static final String SEEN = "seen";
   static final String KEY = "key";
   static final String PRESSED = "pressed";
 

@@ -41,7 +41,7 @@ record PageLayout(
     String path = request.uri().getRawPath();
     return new PageLayout(
         path.endsWith("/") ? path.substring(0, path.length() - 1) : path,
-        path.substring(0, path.lastIndexOf(ConsoleRoutes.PATH) + ConsoleRoutes.PATH.length()),
+        path.substring(0, path.lastIndexOf(Addresses.CONSOLE) + Addresses.CONSOLE.length()),
         request.principal().map(Principal::getName).orElse(null),
         request.method().equals(HttpMethod.POST),
         context);
@@ -68,7 +68,7 @@ record PageLayout(
         tag(
             "body",
             isPosted ? Map.of("data-posted", true) : null,
-            path.equals(base + "/" + PackingSlipsPage.PATH) ? null : header(),
+            path.equals(base + "/" + Addresses.PACKING_SLIPS) ? null : header(),
             refreshSeconds == 0 ? null : outdated("stopped", Message.STOPPED, null),
             refreshSeconds == 0
                 ? null

@@ -23,6 +23,9 @@ final class PageReadLimiter {
   /** The read timeout for pages that scan a table. */
   static final Duration SCAN_TIMEOUT = Duration.ofSeconds(20);
 
+  /** The most rows that a page scans. */
+  static final int MAX_SCANNED = 50_000;
+
   static final int MAX_CONCURRENT_READS = 4;
 
   private final LongSupplier nanoTime;

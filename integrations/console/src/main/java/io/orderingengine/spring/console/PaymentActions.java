@@ -65,7 +65,7 @@ record PaymentActions(OrderingEngine engine) {
   private static String reference(OrderForm form, long version) {
     PageContext context = form.context();
     String entered = context.parameter("reference");
-    boolean hasOnlyKey = context.parameter(ActionForm.SEEN).isEmpty() && !context.key().isEmpty();
+    boolean hasOnlyKey = context.parameter(PageContext.SEEN).isEmpty() && !context.key().isEmpty();
     Object suffix = hasOnlyKey ? SubmissionCache.digest(context.key(), Map.of()) : version;
     return entered.isEmpty() ? "manual-" + form.order().id() + "-" + suffix : entered;
   }
@@ -146,7 +146,7 @@ record PaymentActions(OrderingEngine engine) {
       OrderForm form, Order after, Money alreadyRecorded, Money amount) {
     PageContext context = form.context();
     Money added = amount.minus(alreadyRecorded);
-    Money kept = OrderPreview.held(after).minus(OrderPreview.held(form.order()));
+    Money kept = OrderStates.held(after).minus(OrderStates.held(form.order()));
     Money excess = added.minus(kept);
     var text = new StringJoiner(" ");
     if (alreadyRecorded.isPositive()) {
@@ -168,7 +168,7 @@ record PaymentActions(OrderingEngine engine) {
     PageContext context = form.context();
     Order order = form.order();
     Money amount = context.positiveAmount("amount");
-    if (Stream.of("reference", PageContext.KEY, ActionForm.SEEN)
+    if (Stream.of("reference", PageContext.KEY, PageContext.SEEN)
         .map(context::parameter)
         .allMatch(String::isEmpty)) {
       // Nothing would tell a repeated request from a second payment.

@@ -28,7 +28,7 @@ record PendingRefundActions(
       OrderingEngine engine, PageContext context, @Nullable RepaymentAttempts attempts) {
     var form = OrderForm.read(engine, context);
     PendingRefund refund =
-        RefundsPage.pending(engine, form.order()).stream()
+        form.reads().pendingRefunds(form.order()).stream()
             .filter(each -> each.id() == context.number(FIELD))
             .findAny()
             .orElseThrow(
@@ -47,6 +47,15 @@ record PendingRefundActions(
         form.isCustomerErased() || !credit(form, refund).isKnown()
             ? null
             : html.actionLink("credit-refund", Message.SETTLE_AS_CREDIT, form.order(), ids));
+  }
+
+  /**
+   * Returns the error of the last failed attempt to send a refund, or null if there is no error.
+   */
+  static @Nullable String lastError(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
+    return refund.lastError() != null || attempts == null
+        ? refund.lastError()
+        : attempts.failure(refund.id());
   }
 
   private static Preview<Order> credit(OrderForm form, PendingRefund refund) {
@@ -122,7 +131,7 @@ record PendingRefundActions(
     PageContext context = form.context();
     return tag(
         "div",
-        RefundsPage.lastError(refund, attempts) == null
+        lastError(refund, attempts) == null
             ? null
             : Html.note("review", context.translate(Message.CHECK_PROVIDER)),
         tag("p", context.translate(hint, amount())));
@@ -134,11 +143,11 @@ record PendingRefundActions(
     Html facts =
         form.html()
             .definitionList(
-                Message.ORDER, LocalizedHtml.link(EntityType.ORDER, order.id().value()),
+                Message.ORDER, Links.to(order.id()),
                 Message.AMOUNT, refund.amount(),
                 Message.REFERENCE, refund.paymentId(),
                 Message.STATUS, refund.status(),
-                Message.LAST_ERROR, RefundsPage.lastError(refund, attempts));
+                Message.LAST_ERROR, lastError(refund, attempts));
     ActionResult done = result.withDetail(amount() + ", " + refund.paymentId());
     return new PreparedAction(
         new PreparedAction.ActionTarget(next, form.name(), order.version(), facts, Html.NOTHING),

@@ -7,7 +7,6 @@ import io.orderingengine.value.Rejection;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,23 +18,21 @@ import org.jspecify.annotations.Nullable;
 record Preview<T>(@Nullable Outcome<T> outcome, boolean isOffered) {
   /** Wraps a dry run's outcome, so that an application's proxy does not take it for a command. */
   static <T> Preview<T> of(Orders orders, Function<Orders, Outcome<T>> command) {
-    return ifSupported(() -> orders.preview(dryRun -> of(command.apply(dryRun))));
+    return TolerantReads.orElse(
+        () -> orders.preview(dryRun -> of(command.apply(dryRun))), Preview::unknown);
   }
 
   static <T> Preview<T> of(Payments payments, Function<Payments, Outcome<T>> command) {
-    return ifSupported(() -> payments.preview(dryRun -> of(command.apply(dryRun))));
+    return TolerantReads.orElse(
+        () -> payments.preview(dryRun -> of(command.apply(dryRun))), Preview::unknown);
   }
 
   private static <T> Preview<T> of(Outcome<T> outcome) {
     return new Preview<>(outcome, outcome.isAccepted());
   }
 
-  private static <T> Preview<T> ifSupported(Supplier<Preview<T>> dryRun) {
-    try {
-      return dryRun.get();
-    } catch (UnsupportedOperationException olderApplication) {
-      return new Preview<>(null, false);
-    }
+  private static <T> Preview<T> unknown() {
+    return new Preview<>(null, false);
   }
 
   boolean isKnown() {

@@ -37,11 +37,11 @@ record ProductsPage(OrderingEngine engine, PageReadLimiter reads) implements Con
     var html = new LocalizedHtml(context);
     String stock = context.parameter("stock");
     ProductQuery query = containing(context.parameter("name")).sortedBy(ProductSort.NAME);
-    query = stock.equals("low") ? query.forSale().stockAtMost(LowStockSection.LOW) : query;
+    query = stock.equals("low") ? query.forSale().stockAtMost(StockFigure.LOW) : query;
     int number = (int) Math.min(MAX_PAGES, Math.max(0, context.number("start")) / PAGE_SIZE + 1);
     ProductPage page = engine.catalog().search(query.page(number, PAGE_SIZE));
     String next =
-        LocalizedHtml.url(
+        Addresses.of(
             "products", context.parameters("name", "stock"), "start", "" + number * PAGE_SIZE);
     Map<String, Message> stocks =
         new TreeMap<>(Map.of("", Message.ALL, "low", Message.RUNS_OUT_NEXT));
@@ -76,13 +76,13 @@ record ProductsPage(OrderingEngine engine, PageReadLimiter reads) implements Con
 
   private static Html unitsLeft(ProductOption option) {
     String name = option.value().isEmpty() ? "" : option.value() + ": ";
-    return LocalizedHtml.link(EntityType.OPTION, option.id().value(), name + option.stock());
+    return Links.to(EntityType.OPTION, option.id().value(), name + option.stock());
   }
 
   private static List<@Nullable Object> row(Product product, PageContext context) {
     List<ProductOption> options = product.options();
     return Arrays.asList(
-        LocalizedHtml.link(product),
+        Links.to(product),
         status(options.stream().filter(ProductOption::forSale).toList(), context),
         prices(options.stream().map(ProductOption::price).distinct().sorted().toList(), context),
         options.size(),

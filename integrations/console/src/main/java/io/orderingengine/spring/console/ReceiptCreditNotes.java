@@ -27,15 +27,7 @@ record ReceiptCreditNotes(OrderForm form) {
   }
 
   private List<CreditNote> read() {
-    try {
-      return form.engine()
-          .orders()
-          .details(form.order().id())
-          .map(OrderDetails::creditNotes)
-          .orElse(List.of());
-    } catch (UnsupportedOperationException notForwarded) {
-      return List.of();
-    }
+    return form.reads().details(form.order().id()).map(OrderDetails::creditNotes).orElse(List.of());
   }
 
   private Html note(int number, CreditNote note) {

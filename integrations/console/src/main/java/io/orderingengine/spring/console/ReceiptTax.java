@@ -54,7 +54,7 @@ record ReceiptTax(OrderForm form, OrderTax tax, List<ItemizedRefund> refunds) {
 
   private String describe(TaxedAmount amount) {
     Message text = tax.order().pricesIncludeTax() ? Message.TAX_INCLUDED : Message.TAX_ADDED;
-    return form.context().translate(text, TaxReport.percent(amount.percent()));
+    return form.context().translate(text, MoneyFormat.percent(amount.percent()));
   }
 
   Html table() {
@@ -70,7 +70,7 @@ record ReceiptTax(OrderForm form, OrderTax tax, List<ItemizedRefund> refunds) {
         "div",
         Map.of("class", "tax"),
         tag("h3", form.context().translate(Message.TAX_BY_RATE)),
-        ReportsPage.wide(form.html().table(COLUMNS, rows)),
+        Html.wide(form.html().table(COLUMNS, rows)),
         form.html().hint(Message.RECEIPT_TAX_HINT));
   }
 
@@ -87,7 +87,7 @@ record ReceiptTax(OrderForm form, OrderTax tax, List<ItemizedRefund> refunds) {
   private List<List<Object>> rows(Object title, TaxBreakdown all, int sign) {
     List<List<Object>> rows = new ArrayList<>();
     for (TaxedAmount rate : all.rates()) {
-      String percent = TaxReport.percent(rate.percent());
+      String percent = MoneyFormat.percent(rate.percent());
       rows.add(
           row(rows.isEmpty() ? title : "", percent, sign, rate.net(), rate.tax(), rate.gross()));
     }

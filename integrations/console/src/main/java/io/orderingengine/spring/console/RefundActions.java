@@ -19,20 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** Prepares the actions that refund an amount, or the units, reductions and fee of an order. */
 record RefundActions(OrderingEngine engine) {
 
-  /**
-   * Returns whether to offer a refund. To only lower an amount due, operators waive it or write it
-   * off.
-   */
-  static boolean offersRefund(Order order) {
-    return order.status() == OrderStatus.PAID
-        && order.refundableAmount().compareTo(order.toPay()) > 0;
-  }
-
-  /** Returns whether a refund of an amount forgives a debt, as a waiver does. */
-  static boolean wouldWaive(Order order) {
-    return order.toPay().isPositive() && !offersRefund(order);
-  }
-
   PreparedAction refund(PageContext context) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
@@ -49,13 +35,13 @@ record RefundActions(OrderingEngine engine) {
         orders -> orders.refund(order.id(), amount(form), context.keyOrNew());
     return confirmation(form, inputs, command)
         .withReview(review(form, command, refund -> ""))
-        .offeredIf(offersRefund(order), context.translate(Message.NOTHING_TO_REFUND));
+        .offeredIf(OrderStates.offersRefund(order), context.translate(Message.NOTHING_TO_REFUND));
   }
 
   /** Reads the amount. A script can refund an invoice, which waives that amount. */
   private static Money amount(OrderForm form) {
     Money amount = form.context().positiveAmount("amount");
-    if (wouldWaive(form.order())) {
+    if (OrderStates.wouldWaive(form.order())) {
       form.context().requireNotHidden("waive");
     }
     if (form.order().status() == OrderStatus.PLACED) {

@@ -6,7 +6,6 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderItem;
-import io.orderingengine.order.Orders;
 import io.orderingengine.order.RefundPartTooLarge;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
@@ -50,22 +49,17 @@ record RefundAmounts(OrderForm form) {
   private boolean areAllowed() {
     ActionRules rules = form.context().rules();
     return !rules.isHidden("refund")
-        && !(rules.restrictsWaivers() && RefundActions.wouldWaive(form.order()));
+        && !(rules.restrictsWaivers() && OrderStates.wouldWaive(form.order()));
   }
 
   private List<Part> offered() {
     if (!areAllowed() || !form.order().refundableAmount().isPositive()) {
       return List.of();
     }
-    Orders orders = form.engine().orders();
-    try {
-      // Throws without the table. The quote is rejected, so no proxy takes it for a command.
-      var unused =
-          orders.quoteRefund(form.order().id(), NewRefund.empty().fee(Money.of(Long.MAX_VALUE)));
-      return orders.details(form.order().id()).map(RefundAmounts::parts).orElse(List.of());
-    } catch (UnsupportedOperationException olderApplication) {
-      return List.of();
-    }
+    return form.reads()
+        .detailsForRefund(form.order().id())
+        .map(RefundAmounts::parts)
+        .orElse(List.of());
   }
 
   private static List<Part> parts(OrderDetails details) {

@@ -99,9 +99,9 @@ record RefundForm(OrderForm form, RefundAmounts amounts) {
    */
   Outcome<Refund> runIfPermitted(Orders orders) {
     Orders own = form.engine().orders();
-    boolean isDecorated = !own.getClass().getPackageName().equals("io.orderingengine.internal");
+
     boolean isReplay = form.version() < form.order().version();
-    if (!isDecorated || isReplay || !amounts.total().isPositive()) {
+    if (!form.reads().isDecorated() || isReplay || !amounts.total().isPositive()) {
       return run(orders);
     }
     Orders probe = form.refundingAsChosen(own.withReason(form.reason())).ifVersion(Long.MAX_VALUE);

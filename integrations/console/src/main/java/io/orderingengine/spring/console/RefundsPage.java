@@ -22,22 +22,6 @@ record RefundsPage(
     implements FormPage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
 
-  /** Returns an order's pending refunds, or an empty list if the shop does not track refunds. */
-  static List<PendingRefund> pending(OrderingEngine engine, Order order) {
-    return engine.payments().tracksRefunds()
-        ? engine.payments().pendingRefunds(order.id())
-        : List.of();
-  }
-
-  /**
-   * Returns the error of the last failed attempt to send a refund, or null if there is no error.
-   */
-  static @Nullable String lastError(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
-    return refund.lastError() != null || attempts == null
-        ? refund.lastError()
-        : attempts.failure(refund.id());
-  }
-
   /**
    * Refreshes the page regularly. Otherwise, an operator could manually pay a refund that was
    * already sent after the page was loaded.
@@ -83,12 +67,9 @@ record RefundsPage(
 
   private List<@Nullable Object> row(LocalizedHtml html, PendingRefund refund) {
     Order order = engine.orders().find(refund.orderId()).orElseThrow();
-    String error = lastError(refund, attempts);
+    String error = PendingRefundActions.lastError(refund, attempts);
     return Arrays.asList(
-        tag(
-            "div",
-            LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-            tag("div", OrderView.customer(engine, order))),
+        tag("div", Links.to(order.id()), tag("div", Links.toCustomer(engine, order))),
         refund.amount(),
         refund.reason(),
         refund.paymentId(),
@@ -114,13 +95,13 @@ record RefundsPage(
    */
   private @Nullable Html markRefunded(
       LocalizedHtml html, Order order, PendingRefund refund, boolean hasFailed) {
-    if (!pending(engine, order).contains(refund)) {
+    if (!new TolerantReads(engine).pendingRefunds(order).contains(refund)) {
       return null;
     }
     return html.inlineAction(
         "returned",
         Message.MARK_REFUNDED,
-        Map.of("id", order.id(), "repayment", refund.id(), ActionForm.SEEN, order.version()),
+        Map.of("id", order.id(), "repayment", refund.id(), PageContext.SEEN, order.version()),
         hasFailed ? Html.note("review", html.context().translate(Message.CHECK_PROVIDER)) : null,
         html.hint(Message.MARK_REFUNDED_HINT, html.context().format(refund.amount())),
         html.note());

@@ -19,15 +19,12 @@ record ReplacedOrders(Set<OrderId> ids) {
    * not forward {@code successors}.
    */
   static ReplacedOrders among(OrderingEngine engine, List<Order> orders) {
+    var reads = new TolerantReads(engine);
     Set<OrderId> replaced = new HashSet<>();
     orders.stream()
         .filter(order -> order.status() == OrderStatus.CANCELLED)
         .collect(groupingBy(Order::userId, mapping(Order::id, toList())))
-        .forEach(
-            (user, ids) ->
-                replaced.addAll(
-                    WaivedAmounts.orEmpty(() -> engine.orders().forUser(user).successors(ids))
-                        .keySet()));
+        .forEach((user, ids) -> replaced.addAll(reads.successors(user, ids).keySet()));
     return new ReplacedOrders(replaced);
   }
 
@@ -40,6 +37,6 @@ record ReplacedOrders(Set<OrderId> ids) {
   }
 
   Object status(PageContext context, OrderWithAccount listed) {
-    return contains(listed.order()) ? badge(context) : OrderView.status(context, listed);
+    return contains(listed.order()) ? badge(context) : OrderSummary.status(context, listed);
   }
 }

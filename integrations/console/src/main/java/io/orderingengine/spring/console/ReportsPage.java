@@ -100,7 +100,8 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Se
   private Sections report(ReportPeriod period, Html form, LocalizedHtml html) {
     PageContext context = html.context();
     PeriodTotals totals = totals(period, context.zone());
-    Map<LocalDate, Money> waived = WaivedAmounts.of(engine, period, context.zone());
+    Map<LocalDate, Money> waived =
+        new TolerantReads(engine).waived(period.first(), period.last(), context.zone());
     Money allWaived = waived.values().stream().reduce(Money::plus).orElse(null);
     List<DashboardTile> tiles = new ArrayList<>(tiles(totals.total(), context));
     if (allWaived != null) {
@@ -116,7 +117,11 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Se
             html.hint(Message.REPORT_HINT, context.zone())),
         html.section(
             Message.BY_DAY,
-            byDay(totals, waived, ChargeColumns.read(engine, period, context.zone()), html),
+            byDay(
+                totals,
+                waived,
+                new TolerantReads(engine).charges(period.first(), period.last(), context.zone()),
+                html),
             html.hint(Message.CHARGES_HINT)));
   }
 
@@ -133,7 +138,7 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Se
         rows.add(List.of(figure.title, Money.ZERO, totals.chargebacks()));
       }
     }
-    return wide(html.table(join(Message.TYPE, PARTS.stream()), rows));
+    return Html.wide(html.table(join(Message.TYPE, PARTS.stream()), rows));
   }
 
   /** Renders a table with the period's total, followed by one row per day, newest first. */
@@ -157,7 +162,7 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Se
         new ArrayList<>(join(Message.DATE, FIGURES.stream().map(figure -> figure.title)));
     columns.add(Message.WAIVED);
     columns.addAll(ChargeColumns.TITLES);
-    return wide(html.table(columns, rows));
+    return Html.wide(html.table(columns, rows));
   }
 
   private static List<@Nullable Object> row(
@@ -166,14 +171,6 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Se
         new ArrayList<>(join(title, FIGURES.stream().map(figure -> figure.of(totals))));
     cells.add(waived);
     return ChargeColumns.append(cells, charges);
-  }
-
-  /**
-   * Wraps a table so that it scrolls horizontally on a narrow screen, instead of stacking its
-   * cells.
-   */
-  static Html wide(Html table) {
-    return tag("div", Map.of("class", "wide", "tabindex", 0), table);
   }
 
   private static <T> List<T> join(T first, Stream<? extends T> others) {
@@ -199,8 +196,10 @@ record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Se
     }
     columns.add(context.translate(Message.WAIVED));
     ChargeColumns.TITLES.forEach(title -> columns.add(context.translate(title)));
-    Map<LocalDate, Charges> charges = ChargeColumns.read(engine, period, zone);
-    Map<LocalDate, Money> waived = WaivedAmounts.of(engine, period, zone);
+    Map<LocalDate, Charges> charges =
+        new TolerantReads(engine).charges(period.first(), period.last(), zone);
+    Map<LocalDate, Money> waived =
+        new TolerantReads(engine).waived(period.first(), period.last(), zone);
     return new CsvFile(
         "totals-" + period.first() + "-" + period.last() + ".csv",
         columns,

@@ -56,7 +56,7 @@ record SalesSection(
     List<ProductOption> options =
         product.options().stream().filter(ProductOption::forSale).toList();
     return List.of(
-        LocalizedHtml.link(product),
+        Links.to(product),
         seller.units(),
         StockFigure.total(options),
         soldOut(product, options.stream().filter(option -> option.stock() == 0).toList()));
@@ -101,6 +101,6 @@ record SalesSection(
   }
 
   private static Html link(ProductOption option, String name) {
-    return LocalizedHtml.link(EntityType.OPTION, option.id().value(), name);
+    return Links.to(EntityType.OPTION, option.id().value(), name);
   }
 }

@@ -5,9 +5,11 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -43,11 +45,35 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   private static final int DEFAULT_LIMIT = 20;
   private static final int EXTENDED_LIMIT = 500;
 
-  /** The maximum number of coupons that a search by name scans. */
-  static final int MAX_SCANNED = 50_000;
-
   /** Matches an order number with a hash sign, such as #123. */
   private static final String ORDER_NUMBER = "#\\s*(\\d+)";
+
+  /** Renders each kind of entity that a search can find. */
+  private record Views(OrderingEngine engine, LocalizedHtml html, Clock clock) {
+    Html of(Order order) {
+      return OrderView.of(engine, html, order);
+    }
+
+    Html of(User user) {
+      return new CustomerView(engine, html).of(user);
+    }
+
+    Html of(Product product) {
+      return new ProductView(engine, html).of(product);
+    }
+
+    Html of(ProductOption option) {
+      return new ProductView(engine, html).of(option);
+    }
+
+    Html of(Coupon coupon) {
+      return new CouponView(engine, html, clock).of(coupon);
+    }
+
+    Html of(IssuedCoupon coupon) {
+      return new CouponView(engine, html, clock).of(coupon);
+    }
+  }
 
   @Override
   public Html content(PageContext context) {
@@ -62,22 +88,22 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         || query.chars().anyMatch(Character::isISOControl)) {
       return tag("p", context.translate(Message.SEARCHABLE));
     }
-    var details = new EntityView(engine, context, clock);
+    var views = new Views(engine, new LocalizedHtml(context), clock);
     String only = input.equals(query) ? context.parameter("of") : EntityType.ORDER.code;
     if (only.equals(NAME)) {
-      return byName(query, context, details);
+      return byName(query, context, views);
     }
     List<Html> found =
         Arrays.stream(EntityType.values())
             .filter(type -> only.isEmpty() || only.equals(type.code))
-            .flatMap(type -> search(type, query, only.isEmpty(), context, details))
+            .flatMap(type -> search(type, query, only.isEmpty(), context, views))
             .distinct()
             .toList();
     if (!only.isEmpty()) {
       return found.isEmpty() ? noResults(context) : tag("div", found);
     }
     return found.isEmpty()
-        ? byName(query, context, details)
+        ? byName(query, context, views)
         : tag("div", found, searchByNameLink(query, context));
   }
 
@@ -90,7 +116,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     return new LocalizedHtml(context).link(address, Message.NAMES_TOO);
   }
 
-  private Html byName(String query, PageContext context, EntityView details) {
+  private Html byName(String query, PageContext context, Views views) {
     int limit = context.parameter("all").isEmpty() ? DEFAULT_LIMIT : EXTENDED_LIMIT;
     List<User> users = NameSearch.of(query).customers(engine.users(), limit);
     List<Product> products =
@@ -99,9 +125,9 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     int all = users.size() + products.size() + coupons.size();
     if (all < 2) {
       return Stream.of(
-              users.stream().map(details::of),
-              products.stream().map(details::of),
-              coupons.stream().map(details::of))
+              users.stream().map(views::of),
+              products.stream().map(views::of),
+              coupons.stream().map(views::of))
           .flatMap(Function.identity())
           .findFirst()
           .orElseGet(() -> noResults(context));
@@ -110,8 +136,8 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     return tag(
         "div",
         users.isEmpty() ? null : customers(users, limit, query, html),
-        links(html, Message.PRODUCTS, products, LocalizedHtml::link),
-        links(html, Message.COUPONS, coupons, LocalizedHtml::link));
+        links(html, Message.PRODUCTS, products, Links::to),
+        links(html, Message.COUPONS, coupons, Links::to));
   }
 
   private static <T> @Nullable Html links(
@@ -126,8 +152,8 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   private List<Coupon> couponsNamed(String query) {
     var search = NameSearch.of(query);
     return Page.stream(PageRequest.newestFirst(PageRequest.MAX_SIZE), engine.coupons()::page)
-        .limit(MAX_SCANNED)
-        .filter(each -> search.matches(EntityView.name(each)))
+        .limit(PageReadLimiter.MAX_SCANNED)
+        .filter(each -> search.matches(Names.of(each)))
         .limit(DEFAULT_LIMIT)
         .toList();
   }
@@ -142,7 +168,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
             ? null
             : limit == DEFAULT_LIMIT
                 ? html.link(
-                    LocalizedHtml.url("find", Map.of("of", NAME, "q", query), "all", "true"),
+                    Addresses.of("find", Map.of("of", NAME, "q", query), "all", "true"),
                     Message.MORE)
                 : Html.note(
                     "hint", html.context().translate(Message.MORE_CUSTOMERS, EXTENDED_LIMIT)));
@@ -150,7 +176,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
 
   private static List<@Nullable Object> row(User user) {
     return Arrays.asList(
-        LocalizedHtml.link(EntityType.CUSTOMER, user.id().value(), user.name()),
+        Links.to(EntityType.CUSTOMER, user.id().value(), user.name()),
         user.email(),
         user.externalId(),
         user.createdAt());
@@ -168,10 +194,10 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
    * search text matches the id of one entity and the external id of another.
    */
   private Stream<Html> search(
-      EntityType type, String query, boolean byAnyId, PageContext context, EntityView details) {
-    Optional<Html> own = id(query).flatMap(id -> byId(type, id, details));
+      EntityType type, String query, boolean byAnyId, PageContext context, Views views) {
+    Optional<Html> own = id(query).flatMap(id -> byId(type, id, views));
     return Stream.concat(
-        own.stream(), byAnyId ? byExternalId(type, query, context, details) : Stream.empty());
+        own.stream(), byAnyId ? byExternalId(type, query, context, views) : Stream.empty());
   }
 
   private static Optional<Long> id(String query) {
@@ -182,27 +208,26 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     }
   }
 
-  private Optional<Html> byId(EntityType type, long id, EntityView details) {
+  private Optional<Html> byId(EntityType type, long id, Views views) {
     return switch (type) {
-      case ORDER -> engine.orders().find(OrderId.of(id)).map(details::of);
-      case CUSTOMER -> engine.users().find(UserId.of(id)).map(details::of);
-      case PRODUCT -> engine.catalog().find(ProductId.of(id)).map(details::of);
-      case OPTION -> engine.catalog().findOption(ProductOptionId.of(id)).map(details::of);
-      case COUPON -> engine.coupons().find(CouponId.of(id)).map(details::of);
-      case ISSUED_COUPON -> engine.coupons().findIssued(IssuedCouponId.of(id)).map(details::of);
+      case ORDER -> engine.orders().find(OrderId.of(id)).map(views::of);
+      case CUSTOMER -> engine.users().find(UserId.of(id)).map(views::of);
+      case PRODUCT -> engine.catalog().find(ProductId.of(id)).map(views::of);
+      case OPTION -> engine.catalog().findOption(ProductOptionId.of(id)).map(views::of);
+      case COUPON -> engine.coupons().find(CouponId.of(id)).map(views::of);
+      case ISSUED_COUPON -> engine.coupons().findIssued(IssuedCouponId.of(id)).map(views::of);
     };
   }
 
-  private Stream<Html> byExternalId(
-      EntityType type, String id, PageContext context, EntityView details) {
+  private Stream<Html> byExternalId(EntityType type, String id, PageContext context, Views views) {
     return switch (type) {
       case ORDER ->
           Stream.concat(
-              orders(id, context).stream().map(details::of), byTracking(id, context, details));
-      case CUSTOMER -> engine.users().searchByExternalId(id).stream().map(details::of);
-      case PRODUCT -> engine.catalog().searchByExternalId(id).stream().map(details::of);
-      case OPTION -> engine.catalog().searchOptionsByExternalId(id).stream().map(details::of);
-      case COUPON -> engine.coupons().searchByExternalId(id).stream().map(details::of);
+              orders(id, context).stream().map(views::of), byTracking(id, context, views));
+      case CUSTOMER -> engine.users().searchByExternalId(id).stream().map(views::of);
+      case PRODUCT -> engine.catalog().searchByExternalId(id).stream().map(views::of);
+      case OPTION -> engine.catalog().searchOptionsByExternalId(id).stream().map(views::of);
+      case COUPON -> engine.coupons().searchByExternalId(id).stream().map(views::of);
       case ISSUED_COUPON -> Stream.empty();
     };
   }
@@ -228,14 +253,10 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         .or(() -> DeprecatedPayments.byRejectedPayment(engine, id));
   }
 
-  private Stream<Html> byTracking(String number, PageContext context, EntityView details) {
-    try {
-      List<Order> orders = engine.orders().searchByShipmentReference(number, DEFAULT_LIMIT + 1);
-      Stream<Html> shown = orders.stream().limit(DEFAULT_LIMIT).map(details::of);
-      Html hint = Html.note("hint", context.translate(Message.MORE_TRACKED_ORDERS, DEFAULT_LIMIT));
-      return orders.size() > DEFAULT_LIMIT ? Stream.concat(Stream.of(hint), shown) : shown;
-    } catch (UnsupportedOperationException olderDecorator) {
-      return Stream.empty();
-    }
+  private Stream<Html> byTracking(String number, PageContext context, Views views) {
+    List<Order> orders = new TolerantReads(engine).byTrackingNumber(number, DEFAULT_LIMIT + 1);
+    Stream<Html> shown = orders.stream().limit(DEFAULT_LIMIT).map(views::of);
+    Html hint = Html.note("hint", context.translate(Message.MORE_TRACKED_ORDERS, DEFAULT_LIMIT));
+    return orders.size() > DEFAULT_LIMIT ? Stream.concat(Stream.of(hint), shown) : shown;
   }
 }

@@ -7,8 +7,6 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
-import io.orderingengine.order.OrderState;
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Shipment;
 import java.util.HashMap;
 import java.util.List;
@@ -27,31 +25,6 @@ record ShipmentActions(OrderingEngine engine) {
   /** Lets two tracking numbers fit into a note of {@link PageContext#MAX_NOTE} characters. */
   private static final int MAX_NOTED_TRACKING = 90;
 
-  /**
-   * Returns whether the order has units to ship. Even a fully refunded order can have such units,
-   * because refunding an amount of money rather than specific items leaves the units reserved.
-   */
-  static boolean canShip(Order order) {
-    return (order.state() == OrderState.AWAITING_SHIPMENT || order.state() == OrderState.REFUNDED)
-        && hasUnitsToShip(order);
-  }
-
-  static boolean canRecordLeft(Order order) {
-    return order.state() == OrderState.PAYMENT_REVERSED && hasUnitsToShip(order);
-  }
-
-  static boolean hasUnitsToShip(Order order) {
-    return order.items().stream().anyMatch(item -> item.toShip() > 0);
-  }
-
-  static boolean hasShippedUnits(Order order) {
-    return order.shippedAt() != null || order.items().stream().anyMatch(item -> item.shipped() > 0);
-  }
-
-  static boolean isActive(Order order, Shipment shipment) {
-    return shipment.voidedAt() == null && order.status() != OrderStatus.CANCELLED;
-  }
-
   PreparedAction ship(PageContext context) {
     return prepare(context, false);
   }
@@ -64,7 +37,7 @@ record ShipmentActions(OrderingEngine engine) {
   private PreparedAction prepare(PageContext context, boolean hasLeft) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
-    if (canShip(order)) {
+    if (OrderStates.canShip(order)) {
       context.requireNotHidden("ship");
     }
     LocalizedHtml html = form.html();
@@ -82,9 +55,9 @@ record ShipmentActions(OrderingEngine engine) {
                 : html.hint(Message.SHIP_HINT),
             new MetadataAction(form).list(),
             html.field(TRACKING, Message.OPTIONAL_TRACKING, ""));
-    boolean isPossible = hasLeft ? canRecordLeft(order) : canShip(order);
+    boolean isPossible = hasLeft ? OrderStates.canRecordLeft(order) : OrderStates.canShip(order);
     return new PreparedAction(
-            context.parameter("list").isEmpty() ? form.target() : form.target(ShippingList.URL),
+            context.parameter("list").isEmpty() ? form.target() : form.target(Addresses.TO_SHIP),
             inputs,
             () ->
                 ActionResult.from(
@@ -187,7 +160,7 @@ record ShipmentActions(OrderingEngine engine) {
 
   static Stream<String> lines(Order order, Shipment shipment) {
     Map<ProductOptionId, String> names = new HashMap<>();
-    order.items().forEach(item -> names.put(item.optionId(), OrderView.name(item)));
+    order.items().forEach(item -> names.put(item.optionId(), Names.of(item)));
     return shipment.items().stream()
         .map(item -> item.quantity() + " × " + names.get(item.optionId()));
   }

@@ -5,7 +5,6 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderState;
 import io.orderingengine.spring.console.OrderListFilter.OrderSearchResult;
 import java.util.Arrays;
 import java.util.List;
@@ -19,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * changes no data: it is a GET request that opens a confirmation page.
  */
 record ShippingList(OrderingEngine engine, LocalizedHtml html) {
-
-  static final String URL = "orders?state=" + OrderState.AWAITING_SHIPMENT;
 
   private static final String SELECTED = "order-";
   private static final String PAGE = "page";
@@ -85,7 +82,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
 
   private Html slips() {
     String url =
-        LocalizedHtml.url(PackingSlipsPage.PATH, html.context().parameters(OrderListFilter.FIELDS));
+        Addresses.of(Addresses.PACKING_SLIPS, html.context().parameters(OrderListFilter.FIELDS));
     return tag(
         "a", Map.of("class", "act", "href", url), html.context().translate(Message.PACKING_SLIPS));
   }
@@ -106,9 +103,9 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
             "span",
             Map.of("class", "selection"),
             html.context().mayTake(BulkCommand.SHIP.code) ? box : null,
-            LocalizedHtml.link(EntityType.ORDER, order.id().value())),
+            Links.to(order.id())),
         order.createdAt(),
-        OrderView.customer(engine, order),
+        Links.toCustomer(engine, order),
         items(order),
         html.actionLink("ship", Message.SHIP, order, Map.of("list", true)));
   }

@@ -7,6 +7,9 @@ import java.util.Locale;
 
 /** A stock, or a change of a stock. The console shows an unlimited stock as a word. */
 record StockFigure(long units) {
+  /** The most available units that count as low. */
+  static final int LOW = 5;
+
   /** Returns the options' total stock, which is unlimited if any option's stock is unlimited. */
   static StockFigure total(List<ProductOption> options) {
     return new StockFigure(

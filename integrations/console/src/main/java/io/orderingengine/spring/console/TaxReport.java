@@ -3,7 +3,6 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.value.Money;
 import java.math.BigDecimal;
@@ -40,14 +39,6 @@ record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context
     @Nullable Money of(TaxTotals totals) {
       return needsRate && totals.percent() == null ? null : amount.apply(totals);
     }
-  }
-
-  static String percent(BigDecimal rate) {
-    return rate.toPlainString() + "%";
-  }
-
-  private PeriodTaxes read() {
-    return engine.reports().taxes(period.first(), period.last(), context.zone());
   }
 
   /** Returns the section, or a notice if its read fails or times out. */
@@ -87,12 +78,8 @@ record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context
 
   /** Returns nothing if the period has no rates, or if the query is not forwarded or granted. */
   private Html section() {
-    List<TaxTotals> rates;
-    try {
-      rates = engine.reports().hasTaxRates() ? read().total() : List.of();
-    } catch (UnsupportedOperationException notForwarded) {
-      return Html.NOTHING;
-    }
+    List<TaxTotals> rates =
+        new TolerantReads(engine).taxes(period.first(), period.last(), context.zone());
     if (rates.stream().allMatch(rate -> rate.percent() == null)) {
       return Html.NOTHING;
     }
@@ -101,7 +88,7 @@ record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context
     COLUMNS.forEach(column -> titles.add(column.title()));
     return html.section(
         Message.TAX_BY_RATE,
-        ReportsPage.wide(html.table(titles, rates.stream().map(TaxReport::shown).toList())),
+        Html.wide(html.table(titles, rates.stream().map(TaxReport::shown).toList())),
         html.hint(Message.TAX_REPORT_HINT),
         export(html));
   }
@@ -117,7 +104,9 @@ record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context
     titles.add(context.translate(Message.TAX_RATE) + " (%)");
     COLUMNS.forEach(column -> titles.add(context.translate(column.title())));
     List<List<@Nullable Object>> rows = new ArrayList<>();
-    read()
+    engine
+        .reports()
+        .taxes(period.first(), period.last(), context.zone())
         .days()
         .forEach((day, rates) -> rates.forEach(rate -> rows.add(row(rate, day, rate.percent()))));
     return new CsvFile(
@@ -126,7 +115,7 @@ record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context
 
   private static List<@Nullable Object> shown(TaxTotals totals) {
     BigDecimal rate = totals.percent();
-    return row(totals, rate == null ? Message.NO_TAX_RATE : percent(rate));
+    return row(totals, rate == null ? Message.NO_TAX_RATE : MoneyFormat.percent(rate));
   }
 
   private static List<@Nullable Object> row(TaxTotals totals, @Nullable Object... labels) {

@@ -105,7 +105,7 @@ final class TodaysSalesSection {
 
   private static List<Html> totals(CachedTotals reading, PageContext context) {
     String report =
-        LocalizedHtml.url("reports", new ReportPeriod(reading.day, reading.day).parameters());
+        Addresses.of("reports", new ReportPeriod(reading.day, reading.day).parameters());
     return List.of(
         DashboardTile.row(
             ReportsPage.tiles(reading.totals, context).stream()

@@ -1,12 +1,13 @@
 package io.orderingengine.spring.console;
 
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
-import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongFunction;
 
 /**
  * Keeps the released Waive action working through a decorator that does not forward {@link
@@ -21,26 +22,23 @@ final class WaiverFallback {
         && !order.heldFromProviders().isNegative();
   }
 
-  /** Waives an amount, or all that is due if it is null. The fallback waives only all of it. */
-  static Outcome<Refund> waive(OrderForm form, @Nullable Money amount) {
-    Order order = form.order();
-    try {
-      String key = form.context().keyOrNew();
-      return amount == null
-          ? form.keyedOrders().waive(order.id(), key)
-          : form.keyedOrders().waive(order.id(), amount, key);
-    } catch (UnsupportedOperationException notForwarded) {
-      if (!appliesTo(order) || (amount != null && !amount.equals(order.toPay()))) {
-        throw notForwarded;
-      }
-      return form.orders().acceptUnpaid(order.id()).map(accepted -> refundDue(form, accepted));
-    }
+  /**
+   * Waives all that is due. {@code atVersion} returns a view that expects that version of the
+   * order.
+   */
+  static Outcome<Refund> waive(Order order, long version, LongFunction<Orders> atVersion) {
+    return atVersion
+        .apply(version)
+        .acceptUnpaid(order.id())
+        .map(accepted -> refundDue(atVersion.apply(accepted.version()), accepted));
   }
 
   /** Throws if the refund fails, because a rejection would hide that the order was accepted. */
-  private static Refund refundDue(OrderForm form, Order accepted) {
-    Orders orders = form.engine().orders().ifVersion(accepted.version()).withReason(form.reason());
-    return PreparedAction.runMultiCommit(
-        () -> orders.refund(accepted.id(), accepted.toPay()).orElseThrow());
+  private static Refund refundDue(Orders orders, Order accepted) {
+    try {
+      return orders.refund(accepted.id(), accepted.toPay()).orElseThrow();
+    } catch (StoreException failure) {
+      throw new OutcomeUnknownException(failure.toString(), failure);
+    }
   }
 }

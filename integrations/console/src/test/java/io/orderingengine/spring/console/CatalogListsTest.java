@@ -65,7 +65,7 @@ final class CatalogListsTest {
   }
 
   private String productsNamed(String name) throws Exception {
-    return shop.page(LocalizedHtml.url("products", Map.of("name", name)));
+    return shop.page(Addresses.of("products", Map.of("name", name)));
   }
 
   @Test

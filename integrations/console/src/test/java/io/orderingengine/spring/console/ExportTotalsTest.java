@@ -199,7 +199,7 @@ final class ExportTotalsTest {
         case WAIVE -> orders.waive(id, id + "-" + order.version());
         case REFUND_MANUALLY ->
             payments.recordManualRefund(
-                RefundsPage.pending(console.engine, order).stream()
+                console.engine.payments().pendingRefunds(order.id()).stream()
                     .mapToLong(refund -> refund.id())
                     .findFirst()
                     .orElse(Long.MAX_VALUE));

@@ -63,7 +63,7 @@ final class PackingSlipsTest {
     orders.acceptUnpaid(invoice).orElseThrow();
     OrderId unpaid = orders.place(cart).orElseThrow().id();
 
-    String page = shop.page(linkOf(shop.page(ShippingList.URL), "Packing slips"));
+    String page = shop.page(linkOf(shop.page(Addresses.TO_SHIP), "Packing slips"));
 
     assertThat(page).doesNotContain("<nav", "<b>Ada").contains("dir=\"auto\">12 Mill Road");
     assertThat(page.substring(page.indexOf("class=\"slip\""))).doesNotContain("<button");

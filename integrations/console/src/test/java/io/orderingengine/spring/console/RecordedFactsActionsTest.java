@@ -154,7 +154,7 @@ final class RecordedFactsActionsTest {
         .contains("Waived " + due, "|Waived|-" + due, "|Amount due|$0.00|", "|The order is paid.|")
         .doesNotContain("Refunded", "Granted a refund", "|Waive amount due|");
     assertThat(textOf(shop.submitForm(form, NOTE))).contains("only the first time");
-    assertThat(shop.text(ShippingList.URL)).contains("|Ada|");
+    assertThat(shop.text(Addresses.TO_SHIP)).contains("|Ada|");
     assertThat(shop.find(order).heldFromBalance()).isEqualTo(Money.of(points));
     assertThat(shop.find(order).heldFromProviders()).isEqualTo(Money.of(card));
   }

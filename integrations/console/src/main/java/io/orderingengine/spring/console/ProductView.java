@@ -8,82 +8,23 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
-import io.orderingengine.coupon.Coupon;
-import io.orderingengine.coupon.CouponId;
-import io.orderingengine.coupon.IssuedCoupon;
-import io.orderingengine.order.Order;
-import io.orderingengine.user.User;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
-import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Renders the details of one entity, such as an order, a customer or a product. */
-final class EntityView {
+/** Renders a product with its options, and an option with its stock. */
+record ProductView(OrderingEngine engine, LocalizedHtml html) {
   private static final PageRequest NEWEST = PageRequest.newestFirst(20);
-
-  private final OrderingEngine engine;
-  private final LocalizedHtml html;
-  private final Clock clock;
-
-  EntityView(OrderingEngine engine, PageContext context, Clock clock) {
-    this.clock = clock;
-    this.engine = engine;
-    html = new LocalizedHtml(context);
-  }
-
-  static String name(Product product) {
-    return Stream.of(product.brand(), product.name())
-        .filter(part -> part != null && !part.isEmpty())
-        .collect(Collectors.joining(" "));
-  }
-
-  static String name(Product product, ProductOption option) {
-    return option.value().isEmpty() ? name(product) : name(product) + ", " + option.value();
-  }
-
-  static String name(OrderingEngine engine, ProductOption option) {
-    return engine
-        .catalog()
-        .find(option.productId())
-        .map(product -> name(product, option))
-        .orElse(option.value());
-  }
-
-  /** Returns the coupon's name, or else its code, or else its id. */
-  static String name(Coupon coupon) {
-    return Objects.requireNonNullElse(
-        coupon.name(), Objects.requireNonNullElse(coupon.externalId(), "" + coupon.id()));
-  }
-
-  static Html link(OrderingEngine engine, CouponId id) {
-    return engine
-        .coupons()
-        .find(id)
-        .map(LocalizedHtml::link)
-        .orElseGet(() -> LocalizedHtml.link(EntityType.COUPON, id.value()));
-  }
-
-  Html of(Order order) {
-    return OrderView.of(engine, html, order).page();
-  }
-
-  Html of(User user) {
-    return new CustomerView(engine, html).of(user);
-  }
 
   Html of(Product product) {
     return html.section(
         Message.PRODUCT,
         html.definitionList(
             Message.ID, "" + product.id(),
-            Message.NAME, name(product),
+            Message.NAME, Names.of(product),
             Message.EXTERNAL_ID, product.externalId(),
             Message.CREATED, product.createdAt()),
         html.table(
@@ -118,7 +59,7 @@ final class EntityView {
             engine.catalog().stockLevel(option.id()).map(level -> stock(html, level)).orElse(null),
             html.table(
                 List.of(Message.CREATED, Message.AVAILABLE_CHANGE, Message.REASON),
-                history.items().stream().map(EntityView::row).toList()),
+                history.items().stream().map(ProductView::row).toList()),
             html.nextPageLink(EntityType.OPTION.url(option.id().value()) + "&history=", history)));
   }
 
@@ -138,15 +79,13 @@ final class EntityView {
     return Arrays.asList(
         entry.createdAt(),
         new StockFigure(entry.units()),
-        entry.orderId() == null
-            ? entry.reason()
-            : LocalizedHtml.link(EntityType.ORDER, entry.orderId()));
+        entry.orderId() == null ? entry.reason() : Links.to(EntityType.ORDER, entry.orderId()));
   }
 
   private List<@Nullable Object> row(ProductOption option) {
     return Arrays.asList(
         option.value(),
-        LocalizedHtml.link(EntityType.OPTION, option.id().value()),
+        Links.to(EntityType.OPTION, option.id().value()),
         option.externalId(),
         option.price(),
         new StockFigure(option.stock()),
@@ -178,22 +117,5 @@ final class EntityView {
     return limit == null || other == null
         ? limit
         : html.context().translate(Message.SHARED_LIMIT, limit, other);
-  }
-
-  Html of(IssuedCoupon coupon) {
-    return html.section(
-        Message.ISSUED_COUPON,
-        html.definitionList(
-            Message.ID, "" + coupon.id(),
-            Message.COUPON, link(engine, coupon.couponId()),
-            Message.CUSTOMER, LocalizedHtml.link(EntityType.CUSTOMER, coupon.userId().value()),
-            Message.STATUS, coupon.status(),
-            Message.USED, coupon.usedAt(),
-            Message.EXPIRES, coupon.expiresAt(),
-            Message.CREATED, coupon.createdAt()));
-  }
-
-  Html of(Coupon coupon) {
-    return new CouponView(engine, html, clock).of(coupon);
   }
 }
