@@ -48,7 +48,7 @@ public final class BackgroundRead<T> {
   }
 
   /** Starts a read unless one is already running, and returns the running read's future. */
-  synchronized CompletableFuture<T> start() {
+  public synchronized CompletableFuture<T> start() {
     if (last == null || last.isDone()) {
       last = CompletableFuture.supplyAsync(read, this::run);
     }

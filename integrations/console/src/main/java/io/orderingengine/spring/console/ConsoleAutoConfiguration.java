@@ -1,6 +1,13 @@
 package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.spring.console.internal.operations.AuditRunner;
+import io.orderingengine.spring.console.internal.operations.NightlyAudit;
+import io.orderingengine.spring.console.internal.operations.RecentActivity;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
+import io.orderingengine.spring.console.internal.web.AccessPolicy;
+import io.orderingengine.spring.console.internal.web.ConsoleRoutes;
+import io.orderingengine.spring.console.internal.web.SpringSecurityRoleCheck;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

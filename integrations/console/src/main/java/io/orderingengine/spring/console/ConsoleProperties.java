@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console;
 
+import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.value.Money;
 import java.time.ZoneId;
 import java.util.Currency;

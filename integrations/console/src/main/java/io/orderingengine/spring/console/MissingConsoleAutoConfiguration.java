@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console;
 
+import io.orderingengine.spring.console.internal.operations.RecentActivity;
 import java.lang.System.Logger.Level;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;

@@ -5,6 +5,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.spring.console.internal.web.AccessPolicy;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

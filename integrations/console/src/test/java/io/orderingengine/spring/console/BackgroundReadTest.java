@@ -3,6 +3,10 @@ package io.orderingengine.spring.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.PageReadLimiter;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -14,6 +14,8 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.internal.orderlist.BulkAction;
+import io.orderingengine.spring.console.internal.orderlist.DisplayedOrder;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.Collections;

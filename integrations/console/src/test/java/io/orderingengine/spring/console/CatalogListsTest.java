@@ -13,6 +13,8 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;

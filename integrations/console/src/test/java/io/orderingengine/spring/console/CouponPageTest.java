@@ -14,6 +14,7 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;

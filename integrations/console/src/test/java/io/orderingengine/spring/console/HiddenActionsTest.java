@@ -8,6 +8,7 @@ import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
+import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Set;

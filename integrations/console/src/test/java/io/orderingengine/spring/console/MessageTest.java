@@ -10,6 +10,7 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.spring.console.internal.text.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ final class MessageTest {
     assertThat(keys).contains("Result.OUT_OF_STOCK");
     for (Locale language : Message.LANGUAGES) {
       assertThat(
-              ResourceBundle.getBundle(Message.class.getPackageName() + ".messages", language)
+              ResourceBundle.getBundle(getClass().getPackageName() + ".messages", language)
                   .keySet())
           .containsAll(keys);
     }

@@ -2,6 +2,7 @@ package io.orderingengine.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
 import java.util.Currency;
 import java.util.List;

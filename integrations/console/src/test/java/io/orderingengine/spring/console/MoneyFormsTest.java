@@ -16,6 +16,8 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRefusedException;
+import io.orderingengine.spring.console.internal.page.ActionRules;
+import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;

@@ -7,6 +7,7 @@ import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spring.console.internal.operations.NightlyAudit;
 import io.orderingengine.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;

@@ -25,6 +25,8 @@ import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TablePresence;
+import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.lang.reflect.InvocationHandler;

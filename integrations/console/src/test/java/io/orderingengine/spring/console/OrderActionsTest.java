@@ -14,6 +14,7 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Shipment;
+import io.orderingengine.spring.console.internal.operations.RecentActivity;
 import io.orderingengine.value.Money;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -14,6 +14,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;

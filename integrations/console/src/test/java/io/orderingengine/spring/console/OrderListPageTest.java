@@ -12,6 +12,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
+import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.spring.console.internal.web.ConsoleRoutes;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

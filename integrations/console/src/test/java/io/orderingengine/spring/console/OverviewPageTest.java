@@ -13,6 +13,7 @@ import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
+import io.orderingengine.spring.console.internal.operations.RecentActivity;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;

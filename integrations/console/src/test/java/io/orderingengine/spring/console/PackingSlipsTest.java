@@ -13,6 +13,8 @@ import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
+import io.orderingengine.spring.console.internal.page.ActionRules;
+import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Map;

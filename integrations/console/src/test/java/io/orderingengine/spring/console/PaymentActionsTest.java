@@ -13,6 +13,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;

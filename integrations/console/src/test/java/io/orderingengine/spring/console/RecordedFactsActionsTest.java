@@ -20,6 +20,7 @@ import io.orderingengine.report.Reports;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.value.Money;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

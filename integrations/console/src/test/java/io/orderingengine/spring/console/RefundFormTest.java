@@ -11,6 +11,8 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
+import io.orderingengine.spring.console.internal.page.ActionRules;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;

@@ -2,6 +2,16 @@ package io.orderingengine.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.spring.console.internal.action.ActionLog;
+import io.orderingengine.spring.console.internal.action.PreparedAction;
+import io.orderingengine.spring.console.internal.action.SingleAction;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.PageReadLimiter;
+import io.orderingengine.spring.console.internal.page.PageResponse;
+import io.orderingengine.spring.console.internal.page.SubmissionCache;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Locale;

@@ -7,6 +7,7 @@ import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.Reports;
+import io.orderingengine.spring.console.internal.page.PageReadLimiter;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

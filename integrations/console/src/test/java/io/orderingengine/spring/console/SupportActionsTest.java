@@ -9,6 +9,8 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
+import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.user.UserId;
 import java.util.List;
 import java.util.concurrent.FutureTask;

@@ -10,6 +10,7 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.value.Money;
 import java.util.List;
 import org.junit.jupiter.api.Test;

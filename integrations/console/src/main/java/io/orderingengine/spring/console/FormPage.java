@@ -1,7 +1,0 @@
-package io.orderingengine.spring.console;
-
-/** A console page that also handles form submissions. */
-interface FormPage extends ConsolePage {
-  /** Handles the submitted form. The caller has checked that the user is an operator. */
-  PageResponse submit(PageContext context);
-}

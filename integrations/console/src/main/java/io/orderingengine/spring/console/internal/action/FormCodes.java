@@ -1,0 +1,37 @@
+package io.orderingengine.spring.console.internal.action;
+
+import java.util.Map;
+
+/**
+ * The codes that forms post. During a rolling upgrade, a form can reach an older process, which
+ * ignores unknown fields but refuses an unknown code. So a form that gains a meaningful field posts
+ * a new code. Links, scripts and the hidden actions keep using the action's own code.
+ */
+public final class FormCodes {
+  /** The code that an action's form posts, if it differs from the action's code. */
+  private static final Map<String, String> POSTED =
+      Map.of(
+          "waive", "waive-v2", // amount
+          "ship", "ship-v2", // tracking
+          "already-left", "already-left-v2", // tracking
+          "refund", "refund-v2", // refundTo and preview
+          "refund-items", "refund-items-v3"); // reductions and fee
+
+  /** The codes that released forms posted, each with its action. */
+  private static final Map<String, String> SUPERSEDED = Map.of("refund-items-v2", "refund-items");
+
+  private FormCodes() {}
+
+  /** Returns the code that the form posts, given any code of its action. */
+  public static String posted(String code) {
+    return POSTED.getOrDefault(action(code), code);
+  }
+
+  /** Returns the action's own code, given any of its codes. */
+  public static String action(String code) {
+    return POSTED.keySet().stream()
+        .filter(action -> code.equals(POSTED.get(action)))
+        .findAny()
+        .orElse(SUPERSEDED.getOrDefault(code, code));
+  }
+}

@@ -1,0 +1,192 @@
+package io.orderingengine.spring.console.internal.customer;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.Balance;
+import io.orderingengine.balance.BalanceEntry;
+import io.orderingengine.balance.StatementLine;
+import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.order.OrderSummary;
+import io.orderingengine.spring.console.internal.order.OrderWithAccount;
+import io.orderingengine.spring.console.internal.order.ReplacedOrders;
+import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.user.User;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Renders a customer with their orders, balance history and coupons. */
+public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
+  /**
+   * The request for the first page of a list. The page is short, so that a phone user can easily
+   * scroll past the orders to the balance history.
+   */
+  private static final PageRequest NEWEST = PageRequest.newestFirst(8);
+
+  /** The number of a customer's orders among which amounts due are found. */
+  private static final int MAX_SCANNED = 5_000;
+
+  public Html of(User user) {
+    String here = EntityType.CUSTOMER.url(user.id().value());
+    return tag(
+        "div",
+        html.section(
+            Message.CUSTOMER,
+            html.definitionList(
+                Message.ID, "" + user.id(),
+                Message.NAME, user.name(),
+                Message.EMAIL, user.email(),
+                Message.EXTERNAL_ID, user.externalId(),
+                Message.BALANCE, balance(user),
+                Message.CREATED, user.createdAt()),
+            new CreditActions(engine).links(html, user)),
+        debts(user),
+        orders(user, here + "&orders="),
+        statement(user, here + "&history="),
+        coupons(user, here + "&coupons="));
+  }
+
+  private @Nullable Money balance(User user) {
+    return engine.balances().find(user.id()).map(Balance::amount).orElse(null);
+  }
+
+  /** Renders the orders for which the customer owes money, or returns null if there are none. */
+  private @Nullable Html debts(User user) {
+    List<Order> all =
+        Page.stream(
+                PageRequest.newestFirst(PageRequest.MAX_SIZE),
+                page -> engine.orders().page(OrderQuery.all().ofUser(user.id()), page))
+            .limit(MAX_SCANNED + 1)
+            .toList();
+    List<Order> debts =
+        all.stream().filter(OrderStates::isDebt).limit(PageRequest.MAX_SIZE).toList();
+    if (debts.isEmpty() && all.size() <= MAX_SCANNED) {
+      return null;
+    }
+    boolean hasMoney = Objects.requireNonNullElse(balance(user), Money.ZERO).isPositive();
+    return html.section(
+        Message.AMOUNTS_DUE,
+        html.table(
+            List.of(Message.ORDER, Message.STATUS, Message.AMOUNT_DUE, Message.CHANGE),
+            OrderWithAccount.read(engine, debts).map(debt -> debtRow(debt, hasMoney)).toList()),
+        all.size() > MAX_SCANNED ? html.hint(Message.NEWEST_ONLY, MAX_SCANNED) : null);
+  }
+
+  private List<@Nullable Object> debtRow(OrderWithAccount debt, boolean hasMoney) {
+    Order order = debt.order();
+    return Arrays.asList(
+        Links.to(order.id()),
+        OrderSummary.status(html.context(), debt),
+        order.toPay(),
+        hasMoney ? html.actionLink("collect", Message.COLLECT, order, Map.of()) : null);
+  }
+
+  private Html orders(User user, String more) {
+    Page<Order> orders =
+        engine
+            .orders()
+            .page(OrderQuery.all().ofUser(user.id()), html.pageRequest("orders", NEWEST));
+    ReplacedOrders replaced = ReplacedOrders.among(engine, orders.items());
+    List<OrderWithAccount> listed = OrderWithAccount.read(engine, orders.items()).toList();
+    return html.section(
+        Message.ORDERS,
+        html.table(
+            List.of(
+                Message.ORDER,
+                Message.STATUS,
+                Message.TOTAL,
+                Message.REFUNDED,
+                Message.REFUND_PENDING,
+                Message.CREATED),
+            listed.stream().map(each -> row(each, replaced)).toList()),
+        html.nextPageLink(more, orders));
+  }
+
+  private List<@Nullable Object> row(OrderWithAccount listed, ReplacedOrders replaced) {
+    Order order = listed.order();
+    return Arrays.asList(
+        Links.to(order.id()),
+        replaced.status(html.context(), listed),
+        order.paymentAmount(),
+        listed.nonZero(OrderAccount::refunds),
+        new TolerantReads(engine)
+            .pendingRefunds(order).stream()
+                .map(refund -> html.context().format(refund.amount()))
+                .collect(Collectors.joining(" + ")),
+        order.createdAt());
+  }
+
+  Html statement(User user, String more) {
+    Page<StatementLine> lines =
+        engine
+            .balances()
+            .statement(user.id(), html.pageRequest("history", PageRequest.newestFirst(20)));
+    return html.section(
+        Message.HISTORY,
+        html.table(
+            List.of(
+                Message.CREATED,
+                Message.TYPE,
+                Message.AMOUNT,
+                Message.BALANCE_AFTER,
+                Message.REASON),
+            lines.items().stream().map(this::lineRow).toList()),
+        html.nextPageLink(more, lines));
+  }
+
+  /** A top-up or a withdrawal whose reason the console has written is an operator's credit. */
+  private List<@Nullable Object> lineRow(StatementLine line) {
+    BalanceEntry entry = line.entry();
+    Object type = entry.type();
+    Object details = entry.reason();
+    String[] operatorAndNote =
+        Objects.requireNonNullElse(entry.reason(), "")
+            .split(Pattern.quote(PageContext.BY_CONSOLE + ": "), 2);
+    if (entry.orderId() != null) {
+      details = Links.to(entry.orderId());
+    } else if (operatorAndNote.length == 2) {
+      Message label =
+          entry.amount().isPositive() ? Message.CREDIT_GIVEN_BY : Message.CREDIT_TAKEN_BY;
+      type = html.context().translate(label, operatorAndNote[0]);
+      details = operatorAndNote[1];
+    }
+    return Arrays.asList(entry.createdAt(), type, entry.amount(), line.balanceAfter(), details);
+  }
+
+  private Html coupons(User user, String more) {
+    Page<IssuedCoupon> coupons =
+        engine.coupons().issuedTo(user.id(), html.pageRequest("coupons", NEWEST));
+    return html.section(
+        Message.COUPONS,
+        html.table(
+            List.of(Message.COUPON, Message.STATUS, Message.EXPIRES, Message.CREATED),
+            coupons.items().stream().map(this::couponRow).toList()),
+        html.nextPageLink(more, coupons));
+  }
+
+  private List<@Nullable Object> couponRow(IssuedCoupon coupon) {
+    return Arrays.asList(
+        Links.to(engine, coupon.couponId()),
+        coupon.status(),
+        coupon.expiresAt(),
+        coupon.createdAt());
+  }
+}

@@ -1,0 +1,183 @@
+package io.orderingengine.spring.console.internal.fallback;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.CouponProducts;
+import io.orderingengine.order.Exchange;
+import io.orderingengine.order.NewRefund;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderDetails;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.Charges;
+import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.TaxTotals;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queries that an application's older decorator or store may not support, each with what the
+ * console does without it.
+ */
+public record TolerantReads(OrderingEngine engine) {
+  private static final int OPTIONS_PER_QUERY = 1_000;
+
+  /** Runs a query, or the fallback if the application does not support the query. */
+  public static <T extends @Nullable Object> T orElse(Supplier<T> query, Supplier<T> fallback) {
+    try {
+      return query.get();
+    } catch (UnsupportedOperationException olderApplication) {
+      return fallback.get();
+    }
+  }
+
+  /** Returns whether the application has wrapped {@link Orders}. */
+  public boolean isDecorated() {
+    return !engine.orders().getClass().getPackageName().equals("io.orderingengine.internal");
+  }
+
+  public Optional<OrderDetails> details(OrderId id) {
+    return orElse(() -> engine.orders().details(id), Optional::empty);
+  }
+
+  /** Returns an order's details only if reductions and the fee can be refunded. */
+  public Optional<OrderDetails> detailsForRefund(OrderId id) {
+    return orElse(
+        () -> {
+          // Throws without the table. The quote is rejected, so no proxy takes it for a command.
+          var unused =
+              engine.orders().quoteRefund(id, NewRefund.empty().fee(Money.of(Long.MAX_VALUE)));
+          return engine.orders().details(id);
+        },
+        Optional::empty);
+  }
+
+  public Map<OrderId, OrderAccount> accounts(List<Order> orders) {
+    return orElse(
+        () -> engine.orders().accounts(ids(orders)),
+        () -> orders.stream().collect(Collectors.toMap(Order::id, this::accountFromHistory)));
+  }
+
+  private OrderAccount accountFromHistory(Order order) {
+    return AccountFallback.of(order, engine.orders().history(order.id()));
+  }
+
+  /** Reads the exchanges only if the order can have any, because lists show many orders. */
+  public List<Exchange> exchanges(Order order) {
+    boolean mayBeExchanged =
+        order.items().stream().anyMatch(item -> !item.unitPrice().isPositive())
+            && order.items().stream().anyMatch(item -> item.refunded() > 0);
+    return mayBeExchanged
+        ? orElse(() -> engine.orders().exchanges(order.id()), List::of)
+        : List.of();
+  }
+
+  public Map<String, String> metadata(OrderId id) {
+    return orElse(() -> engine.orders().metadata(id), Map::of);
+  }
+
+  public Map<OrderId, Map<String, String>> metadata(List<Order> orders) {
+    return orElse(
+        () -> engine.orders().metadata(ids(orders)),
+        () -> ids(orders).stream().collect(Collectors.toMap(id -> id, this::metadata)));
+  }
+
+  /** Returns an order's pending refunds, or an empty list if the shop does not track refunds. */
+  public List<PendingRefund> pendingRefunds(Order order) {
+    return engine.payments().tracksRefunds()
+        ? engine.payments().pendingRefunds(order.id())
+        : List.of();
+  }
+
+  public Map<OrderId, OrderId> successors(UserId user, List<OrderId> ids) {
+    return orElse(() -> engine.orders().forUser(user).successors(ids), Map::of);
+  }
+
+  public List<Order> byTrackingNumber(String number, int limit) {
+    return orElse(() -> engine.orders().searchByShipmentReference(number, limit), List::of);
+  }
+
+  public Map<ProductOptionId, ProductOption> options(List<ProductOptionId> ids) {
+    Catalog catalog = engine.catalog();
+    Map<ProductOptionId, ProductOption> options = new HashMap<>();
+    for (int i = 0; i < ids.size(); i += OPTIONS_PER_QUERY) {
+      List<ProductOptionId> some = ids.subList(i, Math.min(ids.size(), i + OPTIONS_PER_QUERY));
+      orElse(
+              () -> catalog.findOptions(some).values().stream(),
+              () -> some.stream().flatMap(id -> catalog.findOption(id).stream()))
+          .forEach(option -> options.put(option.id(), option));
+    }
+    return options;
+  }
+
+  public Optional<CouponProducts> products(CouponId id) {
+    return orElse(() -> engine.coupons().products(id), Optional::empty);
+  }
+
+  public Optional<OpenWork> openWork() {
+    return orElse(() -> Optional.of(engine.reports().openWork()), Optional::empty);
+  }
+
+  public Optional<Page<Order>> unpaidInvoices(PageRequest request) {
+    return orElse(() -> Optional.of(engine.reports().unpaidInvoices(request)), Optional::empty);
+  }
+
+  public List<TaxTotals> taxes(LocalDate first, LocalDate last, ZoneId zone) {
+    return orElse(
+        () ->
+            engine.reports().hasTaxRates()
+                ? engine.reports().taxes(first, last, zone).total()
+                : List.of(),
+        List::of);
+  }
+
+  public Map<OrderId, Charges> charges(List<Order> orders) {
+    return orElse(() -> engine.reports().charges(ids(orders)), Map::of);
+  }
+
+  public Map<LocalDate, Charges> charges(LocalDate first, LocalDate last, ZoneId zone) {
+    return orElse(() -> engine.reports().charges(first, last, zone), Map::of);
+  }
+
+  public Map<OrderId, Money> waived(List<Order> orders) {
+    return orElse(() -> engine.reports().waived(ids(orders)), Map::of);
+  }
+
+  public Map<LocalDate, Money> waived(LocalDate first, LocalDate last, ZoneId zone) {
+    return orElse(() -> engine.reports().waived(first, last, zone), Map::of);
+  }
+
+  /** Returns one order's waived amount, which its history tells if the reports do not. */
+  public Money waived(Order order) {
+    Money reported = waived(List.of(order)).get(order.id());
+    return reported != null
+        ? reported
+        : engine.orders().history(order.id()).stream()
+            .takeWhile(entry -> entry.type() != OrderHistoryType.PAID)
+            .filter(entry -> entry.type() == OrderHistoryType.REFUNDED && entry.units() == 0)
+            .map(OrderHistoryEntry::amount)
+            .reduce(Money.ZERO, Money::plus);
+  }
+
+  private static List<OrderId> ids(List<Order> orders) {
+    return orders.stream().map(Order::id).toList();
+  }
+}

@@ -1,0 +1,35 @@
+package io.orderingengine.spring.console.internal.order;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An order with its account: the one source of the amounts that pages and exports share. */
+public record OrderWithAccount(Order order, OrderAccount account) {
+  /** Reads the accounts of a page of orders with one call. */
+  public static Stream<OrderWithAccount> read(OrderingEngine engine, List<Order> orders) {
+    Map<OrderId, OrderAccount> accounts = new TolerantReads(engine).accounts(orders);
+    return orders.stream()
+        .map(
+            order -> new OrderWithAccount(order, Objects.requireNonNull(accounts.get(order.id()))));
+  }
+
+  /** Returns an amount of the account, or null if it is zero. */
+  public @Nullable Money nonZero(Function<OrderAccount, Money> figure) {
+    return MoneyFormat.nullIfZero(figure.apply(account));
+  }
+
+  boolean isWrittenOff() {
+    return account.writtenOff().isPositive();
+  }
+}

@@ -1,0 +1,59 @@
+package io.orderingengine.spring.console.internal.order;
+
+import io.orderingengine.order.Orders;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.InvalidInputException;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Money;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Where a refund of provider money goes, as chosen in a form. */
+public enum RefundDestination {
+  ORIGINAL("original", Message.ORIGINAL_METHOD),
+  CREDIT("credit", Message.STORE_CREDIT);
+
+  private static final String FIELD = "refundTo";
+
+  private final String code;
+  private final Message label;
+
+  RefundDestination(String code, Message label) {
+    this.code = code;
+    this.label = label;
+  }
+
+  public static boolean isCredit(PageContext context) {
+    return context.parameter(FIELD).equals(CREDIT.code);
+  }
+
+  /** Returns the request's choice, by default the original payment method. */
+  public static RefundDestination chosen(PageContext context) {
+    return switch (context.parameter(FIELD)) {
+      case "", "original" -> ORIGINAL;
+      case "credit" -> CREDIT;
+      default -> throw new InvalidInputException(context.translate(Message.DAMAGED_FORM));
+    };
+  }
+
+  Orders apply(Orders orders) {
+    return this == CREDIT ? orders.asStoreCredit() : orders;
+  }
+
+  public String describe(PageContext context, Money toBalance, Money throughProvider) {
+    return context.translate(
+        Message.REFUND_SPLIT,
+        context.translate(label),
+        context.format(toBalance),
+        context.format(throughProvider));
+  }
+
+  public static Html render(LocalizedHtml html) {
+    Map<String, Message> options = new LinkedHashMap<>();
+    Stream.of(values()).forEach(each -> options.put(each.code, each.label));
+    return html.dropDown(FIELD, Message.REFUND_TO, options, html.context().parameter(FIELD));
+  }
+}

@@ -1,0 +1,137 @@
+package io.orderingengine.spring.console.internal.orderaction;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.spring.console.internal.action.ActionResult;
+import io.orderingengine.spring.console.internal.action.PreparedAction;
+import io.orderingengine.spring.console.internal.action.Preview;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.order.RefundDestination;
+import io.orderingengine.spring.console.internal.order.RestockField;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Prepares the actions that cancel an order, or accept it unpaid. */
+public record OrderActions(OrderingEngine engine) {
+
+  public PreparedAction cancel(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    OrderId id = form.order().id();
+    return cancellation(
+            form,
+            form.preview().cancel(),
+            Html.NOTHING,
+            () -> view(form, form.keyedOrders()).cancel(id, context.keyOrNew()))
+        .withEngineReplay();
+  }
+
+  public PreparedAction returnUnpaid(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    refuseInPlaceOf("cancel", form.preview()::cancel, context);
+    return cancellation(
+        form,
+        form.preview().returnUnpaid(),
+        Html.NOTHING,
+        () -> view(form, form.orders()).returnUnpaid(form.order().id()));
+  }
+
+  public PreparedAction returnAllUnpaid(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    refuseInPlaceOf("cancel", form.preview()::cancel, context);
+    refuseInPlaceOf("take-back", form.preview()::returnUnpaid, context);
+    return cancellation(
+        form,
+        form.preview().returnAllUnpaid(),
+        Html.note("review", context.translate(Message.RETURN_ALL_HINT)),
+        () -> view(form, form.orders()).returnAllUnpaid(form.order().id()));
+  }
+
+  /** Refuses the request if a narrower action would cancel the order too, and is hidden. */
+  private static void refuseInPlaceOf(
+      String code, Supplier<Preview<Order>> narrower, PageContext context) {
+    if (context.rules().isHidden(code) && narrower.get().isOffered()) {
+      context.requireNotHidden(code);
+    }
+  }
+
+  private static Orders view(OrderForm form, Orders orders) {
+    return form.refundingAsChosen(RestockField.apply(form.context(), orders));
+  }
+
+  private PreparedAction cancellation(
+      OrderForm form, Preview<Order> preview, Html warning, Supplier<Outcome<Order>> command) {
+    PageContext context = form.context();
+    boolean tracksRefunds = engine.payments().tracksRefunds();
+    Html inputs =
+        tag(
+            "div",
+            form.items(),
+            warning,
+            preview.result().map(after -> refundInputs(form, after)).orElse(null),
+            OrderStates.canRecordLeft(form.order())
+                ? Html.note("review", context.translate(Message.REVERSED_ADVICE))
+                : null,
+            RestockField.render(form.html()),
+            form.html().note());
+    return new PreparedAction(
+            form.target(),
+            inputs,
+            () -> ActionResult.from(command.get(), after -> result(form, after, tracksRefunds)))
+        .offeredIf(preview, context);
+  }
+
+  /** Renders a cancellation's refund, and where each destination sends the money. */
+  private static Html refundInputs(OrderForm form, Order after) {
+    PageContext context = form.context();
+    Money refund = form.preview().released(after);
+    Html total =
+        Html.note("review", context.translate(Message.CANCEL_HINT, context.format(refund)));
+    if (!form.offersStoreCredit()) {
+      return total;
+    }
+    List<Html> splits = new ArrayList<>();
+    for (RefundDestination destination : RefundDestination.values()) {
+      Money credited = credited(form, after, destination);
+      splits.add(tag("p", destination.describe(context, credited, refund.minus(credited))));
+    }
+    return tag("div", total, splits, RefundDestination.render(form.html()));
+  }
+
+  private static Money credited(OrderForm form, Order after, RefundDestination destination) {
+    return destination == RefundDestination.CREDIT
+        ? form.preview().released(after)
+        : form.order().heldFromBalance().minus(after.heldFromBalance());
+  }
+
+  private static ActionResult result(OrderForm form, Order after, boolean tracksRefunds) {
+    Money refund = form.preview().released(after);
+    Money credited = credited(form, after, RefundDestination.chosen(form.context()));
+    return form.withPending(ActionResult.of(after, tracksRefunds), refund.minus(credited))
+        .withNotice(Message.REFUND_CREDITED, credited)
+        .withDetail(form.context().format(refund));
+  }
+
+  public PreparedAction acceptUnpaid(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    Order order = form.order();
+    return new PreparedAction(
+            form.target(),
+            tag("div", form.items(), form.html().hint(Message.ACCEPT_UNPAID_HINT)),
+            () ->
+                form.orders()
+                    .acceptUnpaid(order.id())
+                    .map(after -> ActionResult.fromVersions(order, after)))
+        .offeredIf(form.preview().acceptUnpaid(), context);
+  }
+}

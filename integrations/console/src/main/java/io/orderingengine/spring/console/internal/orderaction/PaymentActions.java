@@ -1,0 +1,217 @@
+package io.orderingengine.spring.console.internal.orderaction;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.spring.console.internal.action.ActionResult;
+import io.orderingengine.spring.console.internal.action.ActionResultType;
+import io.orderingengine.spring.console.internal.action.PreparedAction;
+import io.orderingengine.spring.console.internal.action.Preview;
+import io.orderingengine.spring.console.internal.action.Review;
+import io.orderingengine.spring.console.internal.fallback.DeprecatedPayments;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.SubmissionCache;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.InvalidInputException;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.KeyReused;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/** Prepares the action that records a provider payment. */
+public record PaymentActions(OrderingEngine engine) {
+
+  /**
+   * Prepares the action that records a provider payment. If the amount differs from the amount due,
+   * the operator must confirm a second time, because the engine refunds any excess. The payment
+   * reference serves as the idempotency key.
+   */
+  public PreparedAction recordPayment(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    Order order = form.order();
+    String reference = reference(form, order.version());
+    Map<String, Money> earlier = received(order);
+    Money alreadyRecorded = earlier.getOrDefault(reference, Money.ZERO);
+    boolean isTracked = engine.payments().tracksRefunds();
+    Optional<Money> typed =
+        context.money().parse(context.parameter("amount")).filter(Money::isPositive);
+    String difference =
+        typed
+            .filter(amount -> isTracked && amount.compareTo(alreadyRecorded) > 0)
+            .map(amount -> review(form, reference, alreadyRecorded, amount))
+            .orElse("");
+    ActionResult repeat = ActionResult.of(ActionResultType.PAYMENT_KNOWN, alreadyRecorded.amount());
+    return new PreparedAction(
+            form.target(),
+            paymentInputs(form, earlier, isTracked),
+            () -> record(form, reference, isTracked, repeat))
+        .withReview(difference.isEmpty() ? plainReview(form) : Review.required(difference))
+        .withReplay(
+            () ->
+                typed
+                    .filter(amount -> amount.equals(earlier.get(reference(form, form.version()))))
+                    .map(
+                        amount ->
+                            ActionResult.of(ActionResultType.PAYMENT_REPEATED, amount.amount())));
+  }
+
+  /**
+   * Returns the entered reference, or else generates one. A repeated request gets the same
+   * reference, which is derived from the displayed version, or from the key of a script that sends
+   * no version.
+   */
+  private static String reference(OrderForm form, long version) {
+    PageContext context = form.context();
+    String entered = context.parameter("reference");
+    boolean hasOnlyKey = context.parameter(PageContext.SEEN).isEmpty() && !context.key().isEmpty();
+    Object suffix = hasOnlyKey ? SubmissionCache.digest(context.key(), Map.of()) : version;
+    return entered.isEmpty() ? "manual-" + form.order().id() + "-" + suffix : entered;
+  }
+
+  /** Returns what a form shows that the operator has edited back to the amount due. */
+  private static Review plainReview(OrderForm form) {
+    PageContext context = form.context();
+    try {
+      Money amount = context.positiveAmount("amount");
+      return Review.optional(context.translate(Message.PAYMENT_RECORDS, context.format(amount)));
+    } catch (InvalidInputException invalid) {
+      return Review.failed(invalid);
+    }
+  }
+
+  /**
+   * Returns the total received for each of the order's provider payments, keyed by payment
+   * reference.
+   */
+  private Map<String, Money> received(Order order) {
+    Map<String, Money> totals = new LinkedHashMap<>();
+    engine.payments().history(order.id()).stream()
+        .map(RecordedPaymentEvent::event)
+        .filter(event -> event.type() == PaymentEvent.Type.RECEIVED)
+        .forEach(event -> totals.put(event.paymentId(), event.amount()));
+    return totals;
+  }
+
+  private static Html paymentInputs(OrderForm form, Map<String, Money> earlier, boolean isTracked) {
+    PageContext context = form.context();
+    Money due = form.order().toPay();
+    List<Html> notes = new ArrayList<>();
+    earlier.forEach(
+        (reference, amount) ->
+            notes.add(
+                Html.note(
+                    "review",
+                    context.translate(Message.OTHER_PAYMENT, context.format(amount), reference))));
+    return tag(
+        "div",
+        notes,
+        isTracked ? null : Html.note("review", context.translate(Message.EXACT_PAYMENT_ONLY)),
+        form.html().field("reference", Message.OPTIONAL_REFERENCE, ""),
+        // The amount is what has arrived, so an outdated form keeps it even if it is untouched.
+
+        form.html()
+            .field("amount", Message.AMOUNT, due.isPositive() ? context.money().plain(due) : ""),
+        form.html().note());
+  }
+
+  /**
+   * Returns what the operator must confirm about a payment, or "" if it just pays the amount due.
+   */
+  private static String review(
+      OrderForm form, String reference, Money alreadyRecorded, Money amount) {
+    Preview<Order> preview;
+    try {
+      preview = form.preview().receive(PaymentEvent.received(reference, amount));
+    } catch (InvalidArgumentException reportedOnSubmit) {
+      return "";
+    }
+    if (!preview.isKnown()
+        && (alreadyRecorded.isPositive() || !amount.equals(form.order().toPay()))) {
+      return form.context().translate(Message.PAYMENT_DIFFERS, form.context().format(amount));
+    }
+    return preview
+        .result()
+        .map(after -> difference(form, after, alreadyRecorded, amount))
+        .orElse("");
+  }
+
+  /**
+   * Describes how a newly entered payment differs from the amount due. The operator enters the
+   * total received under a payment reference, so the new payment is {@code amount} minus {@code
+   * alreadyRecorded}.
+   */
+  private static String difference(
+      OrderForm form, Order after, Money alreadyRecorded, Money amount) {
+    PageContext context = form.context();
+    Money added = amount.minus(alreadyRecorded);
+    Money kept = OrderStates.held(after).minus(OrderStates.held(form.order()));
+    Money excess = added.minus(kept);
+    var text = new StringJoiner(" ");
+    if (alreadyRecorded.isPositive()) {
+      text.add(context.translate(Message.PAYMENT_REPLACES, context.format(alreadyRecorded)));
+    }
+    if (excess.isPositive()) {
+      text.add(
+          context.translate(Message.PAYMENT_EXCESS, context.format(added), context.format(excess)));
+    } else if (after.toPay().isPositive()) {
+      text.add(
+          context.translate(
+              Message.PAYMENT_SHORT, context.format(added), context.format(after.toPay())));
+    }
+    return text.toString();
+  }
+
+  private static Outcome<ActionResult> record(
+      OrderForm form, String reference, boolean isTracked, ActionResult repeat) {
+    PageContext context = form.context();
+    Order order = form.order();
+    Money amount = context.positiveAmount("amount");
+    if (Stream.of("reference", PageContext.KEY, PageContext.SEEN)
+        .map(context::parameter)
+        .allMatch(String::isEmpty)) {
+      // Nothing would tell a repeated request from a second payment.
+      throw new InvalidInputException("reference", context.translate(Message.REFERENCE_MISSING));
+    }
+    if (!isTracked && (order.status() != OrderStatus.PLACED || !amount.equals(order.toPay()))) {
+      throw new InvalidInputException(context.translate(Message.EXACT_PAYMENT_ONLY));
+    }
+    PaymentEvent payment = PaymentEvent.received(reference, amount);
+    Outcome<Order> outcome =
+        isTracked
+            ? form.payments().record(order.id(), payment)
+            : DeprecatedPayments.confirm(form.orders(), order, payment);
+    ActionResult recorded = ActionResult.of(ActionResultType.PAYMENT_RECORDED, amount.amount());
+    return withHolder(form, reference, outcome)
+        .map(
+            after ->
+                (after.version() == order.version() ? repeat : recorded).withDetail(reference));
+  }
+
+  /**
+   * Names the order that has the reference, which a shop without refund tracking does not report.
+   */
+  private static Outcome<Order> withHolder(
+      OrderForm form, String reference, Outcome<Order> outcome) {
+    return outcome
+        .rejection()
+        .filter(KeyReused.class::isInstance)
+        .flatMap(reused -> form.engine().orders().findByPaymentReference(reference))
+        .map(holder -> Outcome.<Order>rejected(new PaymentOfAnotherOrder(reference, holder.id())))
+        .orElse(outcome);
+  }
+}

@@ -1,0 +1,48 @@
+package io.orderingengine.spring.console.internal.orderlist;
+
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.InvalidInputException;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The id, version and refund amount of an order, as displayed on a bulk action's confirmation page.
+ * A list of these records is encoded into one form field, using only characters that need no URL
+ * encoding.
+ *
+ * @param refund the amount that the action refunds to the customer
+ */
+public record DisplayedOrder(OrderId id, long version, Money refund) {
+  static Money sum(List<DisplayedOrder> orders) {
+    return orders.stream().map(DisplayedOrder::refund).reduce(Money.ZERO, Money::plus);
+  }
+
+  public static String encode(List<DisplayedOrder> orders) {
+    return orders.stream()
+        .map(order -> order.id + "." + order.version + "." + order.refund.amount())
+        .collect(Collectors.joining("_"));
+  }
+
+  static List<DisplayedOrder> decode(PageContext context, String field) {
+    String text = context.parameter(field);
+    return text.isEmpty()
+        ? List.of()
+        : Stream.of(text.split("_", -1)).map(entry -> entry(context, entry)).toList();
+  }
+
+  private static DisplayedOrder entry(PageContext context, String text) {
+    try {
+      long[] numbers = Stream.of(text.split("\\.", 3)).mapToLong(Long::parseLong).toArray();
+      if (numbers.length == 3 && numbers[0] > 0 && numbers[1] > 0 && numbers[2] >= 0) {
+        return new DisplayedOrder(OrderId.of(numbers[0]), numbers[1], Money.of(numbers[2]));
+      }
+    } catch (NumberFormatException damaged) {
+      // Falls through to the InvalidInputException below.
+    }
+    throw new InvalidInputException(context.translate(Message.DAMAGED_FORM));
+  }
+}

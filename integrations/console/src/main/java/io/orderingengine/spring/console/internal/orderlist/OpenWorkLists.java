@@ -1,0 +1,175 @@
+package io.orderingengine.spring.console.internal.orderlist;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Order;
+import io.orderingengine.report.Reports;
+import io.orderingengine.spring.console.internal.order.DisplayedItems;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.PageReadLimiter;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pages that list the orders and stock shortages that need an operator, oldest first. Stuck
+ * refunds and dead letters have their own page classes.
+ */
+public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
+  private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
+
+  /**
+   * The title, hint and query of one list page.
+   *
+   * @param path the URL of the page
+   */
+  private record Listing<T>(
+      String path, Message title, Message hint, BiFunction<Reports, PageRequest, Page<T>> source) {}
+
+  public Html reversedOrders(PageContext context) {
+    return show(
+        new Listing<>(
+            "reversed-orders",
+            Message.REVERSED_ORDERS,
+            Message.REVERSED_ORDERS_HINT,
+            Reports::reversedOrders),
+        orderColumns(Message.CREATED),
+        order -> row(context, order, order.createdAt()),
+        context);
+  }
+
+  public Html unpaidInvoices(PageContext context) {
+    return show(
+        new Listing<>(
+            "unpaid-invoices",
+            Message.UNPAID_INVOICES,
+            Message.UNPAID_INVOICES_HINT,
+            Reports::unpaidInvoices),
+        orderColumns(Message.CREATED),
+        order -> row(context, order, order.createdAt()),
+        context);
+  }
+
+  public Html refundedUnshippedOrders(PageContext context) {
+    return show(
+        new Listing<>(
+            "refunded-unshipped-orders",
+            Message.REFUNDED_UNSHIPPED,
+            Message.REFUNDED_UNSHIPPED_HINT,
+            Reports::refundedUnshippedOrders),
+        orderColumns(Message.CREATED),
+        order -> row(context, order, order.createdAt()),
+        context);
+  }
+
+  public Html overdueOrders(PageContext context) {
+    return show(
+        new Listing<>(
+            "overdue-orders",
+            Message.OVERDUE_ORDERS,
+            Message.OVERDUE_ORDERS_HINT,
+            Reports::overdueOrders),
+        orderColumns(Message.EXPIRES),
+        order -> row(context, order, order.expiresAt()),
+        context);
+  }
+
+  public Html shortages(PageContext context) {
+    return show(
+        new Listing<>("shortages", Message.SHORTAGES, Message.SHORTAGES_HINT, Reports::shortages),
+        List.of(Message.OPTION, Message.LAST_COUNT, Message.MISSING_UNITS, Message.CHANGE),
+        shortage ->
+            Arrays.asList(
+                Links.to(EntityType.OPTION, shortage.optionId().value(), shortage.name()),
+                shortage.countedAt(),
+                shortage.units(),
+                actions(new LocalizedHtml(context), shortage.optionId())),
+        context);
+  }
+
+  private static Html actions(LocalizedHtml html, ProductOptionId option) {
+    return Html.tag(
+        "span",
+        Map.of("class", "links"),
+        html.actionLink("stock", Message.CHANGE_STOCK, Map.of("id", option)),
+        html.link("orders?option=" + option, Message.ORDERS));
+  }
+
+  private static List<Message> orderColumns(Message time) {
+    return List.of(
+        Message.ORDER,
+        time,
+        Message.CUSTOMER,
+        Message.STATUS,
+        Message.ITEMS,
+        Message.AMOUNT_DUE,
+        Message.CHANGE);
+  }
+
+  private List<@Nullable Object> row(PageContext context, Order order, @Nullable Instant time) {
+    return Arrays.asList(
+        Links.to(order.id()),
+        time,
+        Links.toCustomer(engine, order),
+        order.state(),
+        DisplayedItems.of(engine, order).summary(),
+        order.toPay(),
+        nextSteps(new LocalizedHtml(context), order));
+  }
+
+  /**
+   * Links to the usual next steps, without a query. Each form asks the engine whether its action is
+   * possible.
+   */
+  private static Html nextSteps(LocalizedHtml html, Order order) {
+    List<Html> links = new ArrayList<>();
+    if (OrderStates.canShip(order)) {
+      links.add(html.actionLink("ship", Message.SHIP, order, Map.of()));
+    }
+    if (OrderStates.canRecordLeft(order)) {
+      links.add(html.actionLink("already-left", Message.RECORD_LEFT, order, Map.of()));
+    }
+    if (order.toPay().isPositive()) {
+      links.add(html.actionLink("confirm", Message.RECORD_PAYMENT, order, Map.of()));
+    }
+    if (OrderStates.isDebt(order) && !OrderStates.hasUnitsToShip(order)) {
+      links.add(html.actionLink("write-off", Message.WRITE_OFF, order, Map.of()));
+    } else if (OrderStates.hasShippedUnits(order)) {
+      links.add(html.actionLink("refund-items", Message.REFUND_ITEMS, order, Map.of()));
+    } else {
+      links.add(html.actionLink("cancel", Message.CANCEL_ORDER, order, Map.of()));
+    }
+    return Html.tag("p", Map.of("class", "links"), links);
+  }
+
+  private <T> Html show(
+      Listing<T> list,
+      List<Message> columns,
+      Function<T, List<@Nullable Object>> row,
+      PageContext context) {
+    var html = new LocalizedHtml(context);
+    return reads.read(
+        () -> {
+          Page<T> page = list.source.apply(engine.reports(), html.pageRequest("from", OLDEST));
+          return html.section(
+              list.title,
+              html.hint(list.hint),
+              html.table(columns, page.items().stream().map(row).toList()),
+              html.nextPageLink(list.path + "?from=", page));
+        },
+        context);
+  }
+}

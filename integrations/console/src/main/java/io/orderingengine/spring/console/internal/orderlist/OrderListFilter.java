@@ -1,0 +1,308 @@
+package io.orderingengine.spring.console.internal.orderlist;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.PageReadLimiter;
+import io.orderingengine.spring.console.internal.report.ReportPeriod;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.InvalidInputException;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Position;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The filter of the order list, which selects the orders to view, export, cancel or refund. An
+ * invalid condition is an error, because ignoring it would select more orders than intended. Orders
+ * to ship are sorted oldest first, and others newest first.
+ */
+final class OrderListFilter {
+  static final String[] FIELDS = {
+    "option", "product", "coupon", "state", "status", "hours", "least", "most", "first", "last"
+  };
+
+  /** The order states, sorted as in the filter's drop-down list. */
+  private static final List<OrderState> STATES =
+      Stream.concat(Stream.of(OrderState.AWAITING_SHIPMENT), Stream.of(OrderState.values()))
+          .distinct()
+          .toList();
+
+  private static final int BATCH_SIZE = 500;
+  private static final long UNLIMITED_HOURS = 400_000;
+  private static final Comparator<Order> NEWEST_FIRST =
+      Comparator.comparing(Order::createdAt).thenComparing(order -> order.id().value()).reversed();
+
+  private final OrderingEngine engine;
+  private final PageContext context;
+  private final Clock clock;
+
+  /**
+   * The result of an order search.
+   *
+   * @param next the request that continues the search, or null if the search is complete
+   */
+  record OrderSearchResult(List<Order> orders, @Nullable PageRequest next) {}
+
+  OrderListFilter(OrderingEngine engine, PageContext context, Clock clock) {
+    this.engine = engine;
+    this.context = context;
+    this.clock = clock;
+  }
+
+  private boolean has(String field) {
+    return !context.parameter(field).isEmpty();
+  }
+
+  private boolean hasSubject() {
+    return has("option") || has("product") || has("coupon");
+  }
+
+  /** Returns whether the filter restricts the orders enough to allow a bulk action. */
+  boolean isNarrow() {
+    return hasSubject() || state().equals(OrderState.AWAITING_PAYMENT.name());
+  }
+
+  boolean isToShip() {
+    return state().equals(OrderState.AWAITING_SHIPMENT.name());
+  }
+
+  /**
+   * Returns the name of the selected order state. Links from older console versions use {@code
+   * status=ship}, which is read as "awaiting shipment".
+   */
+  private String state() {
+    return context.parameter("status").equals("ship")
+        ? OrderState.AWAITING_SHIPMENT.name()
+        : context.parameter("state");
+  }
+
+  private long hours() {
+    return has("hours") ? Math.min(context.id("hours"), UNLIMITED_HOURS) : UNLIMITED_HOURS;
+  }
+
+  /**
+   * Returns the read timeout for this filter. A search for refunded orders gets a longer timeout,
+   * because no index supports it.
+   */
+  Duration timeout() {
+    return state().equals(OrderState.REFUNDED.name())
+        ? PageReadLimiter.SCAN_TIMEOUT
+        : PageReadLimiter.DEFAULT_TIMEOUT;
+  }
+
+  /**
+   * Returns the queries for this filter. A product filter needs one query per option of the
+   * product.
+   */
+  private List<OrderQuery> queries(Set<OrderState> allowed) {
+    Set<OrderState> states = EnumSet.copyOf(allowed);
+    if (!state().isEmpty()) {
+      states.retainAll(
+          Set.of(
+              context.require(
+                  STATES.stream().filter(state -> state.name().equals(state())).findAny())));
+    }
+    if (states.isEmpty()) {
+      return List.of();
+    }
+    CouponId coupon = has("coupon") ? CouponId.of(context.id("coupon")) : null;
+    Instant since = since();
+    Instant before = has("last") ? startOf(date("last").plusDays(1)) : null;
+    if (has("first") && has("last") && date("first").isAfter(date("last"))) {
+      throw new InvalidInputException(context.translate(Message.INVALID_DATES));
+    }
+    if (since != null && before != null && !since.isBefore(before)) {
+      return List.of();
+    }
+    var query = new OrderQuery(states, null, null, coupon, since, before);
+    if (has("product")) {
+      return engine.catalog().find(ProductId.of(context.id("product"))).stream()
+          .flatMap(product -> product.options().stream())
+          .map(option -> query.withOption(option.id()))
+          .toList();
+    }
+    return List.of(
+        has("option") ? query.withOption(ProductOptionId.of(context.id("option"))) : query);
+  }
+
+  private @Nullable Instant since() {
+    return Stream.of(
+            hours() == UNLIMITED_HOURS ? null : clock.instant().minus(Duration.ofHours(hours())),
+            has("first") ? startOf(date("first")) : null)
+        .filter(Objects::nonNull)
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  private LocalDate date(String field) {
+    return ReportPeriod.date(context.parameter(field))
+        .filter(date -> date.getYear() > 1970 && date.getYear() < 9999)
+        .orElseThrow(() -> new InvalidInputException(context.translate(Message.INVALID_DATES)));
+  }
+
+  private Instant startOf(LocalDate date) {
+    return date.atStartOfDay(context.zone()).toInstant();
+  }
+
+  /** Renders links that set the dates to this month or the last, and keep the other conditions. */
+  List<Html> months(LocalizedHtml html) {
+    YearMonth now = YearMonth.from(clock.instant().atZone(context.zone()));
+    return List.of(
+        html.link(urlOf(now), Message.THIS_MONTH),
+        html.link(urlOf(now.minusMonths(1)), Message.PREVIOUS_MONTH));
+  }
+
+  private String urlOf(YearMonth month) {
+    Map<String, Object> parameters = new TreeMap<>(context.without("hours").parameters(FIELDS));
+    parameters.putAll(Map.of("first", month.atDay(1), "last", month.atEndOfMonth()));
+    return Addresses.of("orders", parameters);
+  }
+
+  /** Returns a predicate for the filter conditions that {@link OrderQuery} does not support. */
+  private Predicate<Order> otherConditions() {
+    Money minTotal = has("least") ? context.amount("least") : Money.ZERO;
+    Money maxTotal = has("most") ? context.amount("most") : Money.of(Long.MAX_VALUE);
+    String status = context.parameter("status");
+    return order ->
+        order.paymentAmount().compareTo(minTotal) >= 0
+            && order.paymentAmount().compareTo(maxTotal) <= 0
+            && (status.isEmpty() || status.equals("ship") || status.equals(order.status().name()));
+  }
+
+  /**
+   * Searches for matching orders until {@code limit} orders are found or the time limit is reached.
+   */
+  OrderSearchResult find(
+      Set<OrderState> states, Predicate<Order> isEligible, int limit, Duration time) {
+    PageRequest from = new LocalizedHtml(context).pageRequest("from", PageRequest.newestFirst(1));
+    return find(states, isEligible, limit, time, from.after());
+  }
+
+  /**
+   * Returns all matching orders in batches. Reads the first batch immediately, and the other
+   * batches lazily.
+   */
+  Stream<List<Order>> batches() {
+    return Stream.iterate(
+            Optional.of(batch(null)),
+            Optional::isPresent,
+            found -> found.map(OrderSearchResult::next).map(next -> batch(next.after())))
+        .map(found -> found.orElseThrow().orders());
+  }
+
+  private OrderSearchResult batch(@Nullable Position from) {
+    return find(EnumSet.allOf(OrderState.class), order -> true, BATCH_SIZE, Duration.ZERO, from);
+  }
+
+  private OrderSearchResult find(
+      Set<OrderState> states,
+      Predicate<Order> isEligible,
+      int limit,
+      Duration time,
+      @Nullable Position from) {
+    long start = System.nanoTime();
+    List<OrderQuery> queries = queries(states);
+    Predicate<Order> matches = otherConditions().and(isEligible);
+    var request = new PageRequest(Math.min(limit + 1, PageRequest.MAX_SIZE), !isToShip(), from);
+    List<Order> found = new ArrayList<>();
+    while (true) {
+      List<Order> page = page(queries, request);
+      page.stream().filter(matches).forEach(found::add);
+      if (found.size() > limit) {
+        return new OrderSearchResult(found.subList(0, limit), after(found.get(limit - 1)));
+      }
+      if (page.size() < request.size()) {
+        return new OrderSearchResult(found, null);
+      }
+      request = after(page.get(page.size() - 1));
+      if (System.nanoTime() - start > time.toNanos()) {
+        return new OrderSearchResult(found, request);
+      }
+    }
+  }
+
+  private List<Order> page(List<OrderQuery> queries, PageRequest request) {
+    Set<Order> merged = new TreeSet<>(isToShip() ? NEWEST_FIRST.reversed() : NEWEST_FIRST);
+    queries.forEach(query -> merged.addAll(engine.orders().page(query, request).items()));
+    return merged.stream().limit(request.size()).toList();
+  }
+
+  private PageRequest after(Order order) {
+    return new PageRequest(
+        PageRequest.MAX_SIZE, !isToShip(), new Position(order.createdAt(), order.id().value()));
+  }
+
+  /**
+   * Returns the choices for the period drop-down list. Adds the request's period if it is not a
+   * standard choice.
+   */
+  private Map<String, Object> periods() {
+    Map<String, Object> periods = new LinkedHashMap<>(Map.of("", Message.ANY_TIME));
+    periods.put("1", Message.LAST_HOUR);
+    periods.put("24", Message.LAST_DAY);
+    periods.put("168", Message.LAST_WEEK);
+    periods.put("720", Message.LAST_MONTH);
+    if (hours() != UNLIMITED_HOURS) {
+      periods.putIfAbsent("" + hours(), context.translate(Message.LAST_HOURS, hours()));
+    }
+    return periods;
+  }
+
+  /**
+   * Renders a drop-down list for the legacy {@code status} parameter, or returns null if the
+   * request does not filter by status. Only links from older console versions use this parameter.
+   */
+  private @Nullable Html status(LocalizedHtml html) {
+    String status = context.parameter("status");
+    return status.isEmpty() || status.equals("ship")
+        ? null
+        : html.dropDown(
+            "status",
+            Message.STATUS,
+            new TreeMap<>(Map.of("", Message.ALL, status, status)),
+            status);
+  }
+
+  /** Renders the filter form, with every active condition filled in. */
+  Html form(LocalizedHtml html) {
+    Map<String, Enum<?>> states = new LinkedHashMap<>(Map.of("", Message.ALL));
+    STATES.forEach(state -> states.put(state.name(), state));
+    return html.filter(
+        "orders",
+        Html.hidden(context.parameters("option", "product", "coupon")),
+        html.dropDown("state", Message.STATUS, states, state()),
+        status(html),
+        html.dropDown("hours", Message.CREATED, periods(), "" + hours()),
+        html.dateField("first", Message.FIRST_DAY, context.parameter("first")),
+        html.dateField("last", Message.LAST_DATE, context.parameter("last")),
+        html.field("least", Message.MIN_TOTAL, ""),
+        html.field("most", Message.MAX_TOTAL, ""));
+  }
+}

@@ -1,0 +1,173 @@
+package io.orderingengine.spring.console.internal.orderlist;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.internal.order.DisplayedItems;
+import io.orderingengine.spring.console.internal.order.OrderWithAccount;
+import io.orderingengine.spring.console.internal.order.ReplacedOrders;
+import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
+import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.ConsolePage;
+import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.Names;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.PageReadLimiter;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.InvalidInputException;
+import io.orderingengine.spring.console.internal.text.Message;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists orders, with links to the bulk actions. */
+public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
+    implements ConsolePage {
+  private static final int PAGE_SIZE = 50;
+
+  /**
+   * The time limit of a search, after which the page shows the orders found so far and a link to
+   * continue.
+   */
+  private static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(1);
+
+  @Override
+  public Html content(PageContext context) {
+    var filter = new OrderListFilter(engine, context, clock);
+    return reads.read(() -> orders(filter, context), filter.timeout(), context);
+  }
+
+  private Html orders(OrderListFilter filter, PageContext context) {
+    var html = new LocalizedHtml(context);
+    OrderSearchResult found;
+    try {
+      found =
+          filter.find(EnumSet.allOf(OrderState.class), order -> true, PAGE_SIZE, SEARCH_TIME_LIMIT);
+    } catch (InvalidInputException invalid) {
+      return html.section(
+          Message.ORDERS, Html.alert("problem", context.describe(invalid)), filter.form(html));
+    }
+    ReplacedOrders replaced = ReplacedOrders.among(engine, found.orders());
+    Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
+    return html.section(
+        Message.ORDERS,
+        filters(filter, parameters, html),
+        filterEntity(engine, html),
+        filter.isNarrow() ? bulkActions(parameters, html) : null,
+        filter.isToShip()
+            ? new ShippingList(engine, html).of(found.orders(), all(context, found))
+            : html.table(
+                List.of(
+                    Message.ORDER,
+                    Message.CREATED,
+                    Message.CUSTOMER,
+                    Message.STATUS,
+                    Message.ITEMS,
+                    Message.TOTAL),
+                OrderWithAccount.read(engine, found.orders())
+                    .map(each -> row(context, each, replaced))
+                    .toList()),
+        found.next() != null && found.orders().size() < PAGE_SIZE
+            ? Html.note("notice", context.translate(Message.SEARCH_UNFINISHED))
+            : null,
+        found.next() == null
+            ? null
+            : html.link(
+                Addresses.of("orders", parameters, "from", found.next().token()), Message.MORE));
+  }
+
+  /** Renders the filter and the export, which console.js folds away on a phone. */
+  private static Html filters(
+      OrderListFilter filter, Map<String, String> parameters, LocalizedHtml html) {
+    String count = parameters.isEmpty() ? "" : " (" + parameters.size() + ")";
+    return tag(
+        "details",
+        Map.of("class", "filters", "open", ""),
+        tag("summary", Map.of("class", "act"), html.context().translate(Message.FILTERS), count),
+        filter.form(html),
+        tag(
+            "p",
+            Map.of("class", "links"),
+            filter.months(html),
+            html.export("orders.csv", parameters)));
+  }
+
+  private static Html bulkActions(Map<String, String> parameters, LocalizedHtml html) {
+    return tag(
+        "p",
+        Map.of("class", "links count"),
+        Stream.of(BulkCommand.CANCEL, BulkCommand.REFUND)
+            .map(command -> html.actionLink(command.code, command.title, parameters))
+            .toList());
+  }
+
+  /**
+   * Returns the matching orders from all result pages, so that their total count can be shown. The
+   * search is limited in size and time, so the result can be incomplete.
+   */
+  private OrderSearchResult all(PageContext context, OrderSearchResult page) {
+    return page.next() == null && context.parameter("from").isEmpty()
+        ? page
+        : new OrderListFilter(engine, context.without("from"), clock)
+            .find(
+                EnumSet.allOf(OrderState.class),
+                order -> true,
+                1_000,
+                SEARCH_TIME_LIMIT.dividedBy(4));
+  }
+
+  /** Shows the option, product or coupon that the list is filtered by. */
+  static Html filterEntity(OrderingEngine engine, LocalizedHtml html) {
+    PageContext context = html.context();
+    return html.definitionList(
+        Message.OPTION,
+            filterEntity(
+                EntityType.OPTION,
+                context,
+                id ->
+                    engine
+                        .catalog()
+                        .findOption(ProductOptionId.of(id))
+                        .map(option -> Names.of(engine, option))),
+        Message.PRODUCT,
+            filterEntity(
+                EntityType.PRODUCT,
+                context,
+                id -> engine.catalog().find(ProductId.of(id)).map(Names::of)),
+        Message.COUPON,
+            filterEntity(
+                EntityType.COUPON,
+                context,
+                id -> engine.coupons().find(CouponId.of(id)).map(Names::of)));
+  }
+
+  private static @Nullable Html filterEntity(
+      EntityType type, PageContext context, LongFunction<Optional<String>> name) {
+    long id = context.number(type.code);
+    return id <= 0 ? null : Links.to(type, id, name.apply(id).orElse("" + id));
+  }
+
+  private List<Object> row(PageContext context, OrderWithAccount listed, ReplacedOrders replaced) {
+    Order order = listed.order();
+    return List.of(
+        Links.to(order.id()),
+        order.createdAt(),
+        Links.toCustomer(engine, order),
+        replaced.status(context, listed),
+        DisplayedItems.of(engine, order).summary(),
+        order.paymentAmount());
+  }
+}

@@ -1,0 +1,78 @@
+package io.orderingengine.spring.console.internal.orderlist;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Order;
+import io.orderingengine.spring.console.internal.order.OptionUnits;
+import io.orderingengine.spring.console.internal.orderaction.MetadataAction;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import java.util.Map;
+
+/** Renders one order's address, the amount to collect, and the units that are left to ship. */
+record PackingSlip(
+    Order order,
+    Map<String, String> metadata,
+    Map<ProductOptionId, ProductOption> options,
+    PageContext context) {
+  private static final Map<String, String> OWN_DIRECTION = Map.of("dir", "auto");
+  private static final Map<String, String> NUMBER = Map.of("class", "number");
+
+  Html render() {
+    String title = context.translate(Message.ORDER) + " " + order.id();
+    return tag(
+        "section",
+        Map.of("class", "slip"),
+        tag("h2", title),
+        new LocalizedHtml(context)
+            .definitionList(
+                Message.CREATED, order.createdAt(), Message.EXTERNAL_ID, order.externalId()),
+        address(),
+        order.toPay().isPositive()
+            ? Html.note(
+                "review", context.translate(Message.TO_COLLECT, context.format(order.toPay())))
+            : null,
+        items(title));
+  }
+
+  private Html address() {
+    boolean isConfigured = !context.rules().addressKeys().isEmpty();
+    Map<String, String> address =
+        isConfigured ? MetadataAction.address(metadata, context) : metadata;
+    if (address.isEmpty()) {
+      return Html.note("notice", context.translate(Message.NO_ADDRESS));
+    }
+    return tag(
+        "address",
+        isConfigured
+            ? address.values().stream().map(line -> tag("div", OWN_DIRECTION, line)).toList()
+            : MetadataAction.list(address));
+  }
+
+  /** Returns the items. Their header names the order, and is repeated on each further sheet. */
+  private Html items(String title) {
+    return tag(
+        "table",
+        tag(
+            "thead",
+            tag(
+                "tr",
+                tag("th", context.translate(Message.SKU_LABEL)),
+                tag("th", context.translate(Message.ITEMS) + " (" + title + ")"),
+                tag("th", NUMBER, context.translate(Message.QUANTITY)))),
+        tag("tbody", OptionUnits.toShip(order).map(this::row).toList()));
+  }
+
+  private Html row(OptionUnits units) {
+    ProductOption option = options.get(units.first().optionId());
+    return tag(
+        "tr",
+        tag("td", option == null ? null : option.externalId()),
+        tag("td", tag("span", OWN_DIRECTION, units.name())),
+        tag("td", NUMBER, units.count()));
+  }
+}

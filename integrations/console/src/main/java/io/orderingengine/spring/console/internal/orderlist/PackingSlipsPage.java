@@ -1,0 +1,116 @@
+package io.orderingengine.spring.console.internal.orderlist;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.order.OptionUnits;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
+import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.ConsolePage;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.PageReadLimiter;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.PageRequest;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Renders the orders to ship for printing, oldest first, with one packing slip per sheet. */
+public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
+    implements ConsolePage {
+
+  private static final int MAX_SLIPS = 100;
+  private static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(5);
+
+  @Override
+  public Html content(PageContext context) {
+    Map<String, String> parameters = new HashMap<>(context.parameters());
+    parameters.put("state", OrderState.AWAITING_SHIPMENT.name());
+    return reads.read(
+        () -> slips(context.withParameters(parameters)), PageReadLimiter.SCAN_TIMEOUT, context);
+  }
+
+  private Html slips(PageContext context) {
+    OrderSearchResult found =
+        new OrderListFilter(engine, context, clock)
+            .find(
+                EnumSet.of(OrderState.AWAITING_SHIPMENT),
+                OrderStates::canShip,
+                MAX_SLIPS,
+                SEARCH_TIME_LIMIT);
+    Map<OrderId, Map<String, String>> metadata = new TolerantReads(engine).metadata(found.orders());
+    Map<ProductOptionId, ProductOption> options = options(found.orders());
+    return tag(
+        "div",
+        instructions(found, new LocalizedHtml(context)),
+        found.orders().stream()
+            .map(
+                order ->
+                    new PackingSlip(
+                            order, metadata.getOrDefault(order.id(), Map.of()), options, context)
+                        .render())
+            .toList());
+  }
+
+  /** Renders the part that is only on the screen. */
+  private static Html instructions(OrderSearchResult found, LocalizedHtml html) {
+    PageContext context = html.context();
+    Map<String, String> filter = context.parameters(OrderListFilter.FIELDS);
+    PageRequest next = found.next();
+    return tag(
+        "section",
+        Map.of("class", "unprinted"),
+        tag("h2", context.translate(Message.SLIP_COUNT, found.orders().size())),
+        html.hint(Message.SLIPS_HINT),
+        context.rules().addressKeys().isEmpty() ? html.hint(Message.ADDRESS_KEYS_HINT) : null,
+        next == null
+            ? null
+            : Html.note(
+                "review",
+                List.of(
+                    context.translate(Message.MORE_SLIPS),
+                    " ",
+                    nextSlips(
+                        Addresses.of(Addresses.PACKING_SLIPS, filter, "from", next.token()),
+                        context))),
+        shipment(found.orders(), html, html.link(Addresses.of("orders", filter), Message.BACK)));
+  }
+
+  /** Links to a new tab, because going back would load a form for other orders than the printed. */
+  private static Html nextSlips(String url, PageContext context) {
+    return tag("a", Map.of("href", url, "target", "_blank"), context.translate(Message.NEXT_SLIPS));
+  }
+
+  private static Html shipment(List<Order> orders, LocalizedHtml html, Html back) {
+    if (orders.isEmpty() || !html.context().mayTake(BulkCommand.SHIP.code)) {
+      return back;
+    }
+    List<DisplayedOrder> printed = orders.stream().map(BulkCommand.SHIP::toDisplayed).toList();
+    return tag(
+        "div",
+        html.hint(Message.SHIP_SLIPS_HINT),
+        BulkAction.form(BulkCommand.SHIP, html, printed, back));
+  }
+
+  private Map<ProductOptionId, ProductOption> options(List<Order> orders) {
+    List<ProductOptionId> ids =
+        orders.stream()
+            .flatMap(OptionUnits::toShip)
+            .map(units -> units.first().optionId())
+            .distinct()
+            .toList();
+    return new TolerantReads(engine).options(ids);
+  }
+}

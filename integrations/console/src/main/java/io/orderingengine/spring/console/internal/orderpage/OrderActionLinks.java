@@ -1,0 +1,135 @@
+package io.orderingengine.spring.console.internal.orderpage;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spring.console.internal.action.Preview;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.order.OrderPreview;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.order.OrderWithAccount;
+import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
+import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.refund.RefundForm;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Renders the actions that an order's state allows, and highlights the usual next step. */
+record OrderActionLinks(OrderForm form, OrderWithAccount books) {
+  /** The number of actions that are not folded away. */
+  private static final int MAX_SHOWN = 3;
+
+  Html render() {
+    Map<String, Message> offered = offered();
+    offered.keySet().removeIf(code -> !form.context().mayTake(code));
+    List<Html> links = new ArrayList<>();
+    Optional<String> main = nextSteps().stream().filter(offered::containsKey).findFirst();
+    main.ifPresent(code -> links.add(link("act main", code, offered)));
+    offered.keySet().stream()
+        .filter(code -> !main.equals(Optional.of(code)))
+        .forEach(code -> links.add(link("act", code, offered)));
+    return tag(
+        "div",
+        advice(offered.containsKey("take-back-all")),
+        tag("div", Map.of("class", "actions"), links.size() > MAX_SHOWN ? folded(links) : links));
+  }
+
+  private List<Object> folded(List<Html> links) {
+    return List.of(
+        links.subList(0, MAX_SHOWN),
+        tag(
+            "details",
+            tag("summary", Map.of("class", "act"), form.context().translate(Message.MORE_ACTIONS)),
+            tag("div", Map.of("class", "actions"), links.subList(MAX_SHOWN, links.size()))));
+  }
+
+  private Html link(String style, String code, Map<String, Message> offered) {
+    return form.html()
+        .styledLink(
+            style,
+            code,
+            Objects.requireNonNull(offered.get(code)),
+            LocalizedHtml.onOrder(form.order(), Map.of()));
+  }
+
+  /** Returns the codes of the candidates for the main action, the best first. */
+  private List<String> nextSteps() {
+    Order order = form.order();
+    if (order.state() == OrderState.AWAITING_SHIPMENT) {
+      return List.of("ship");
+    }
+    if (books.account().outstanding().isPositive()) {
+      return order.status() == OrderStatus.PLACED
+          ? List.of("confirm")
+          : List.of("collect", "confirm");
+    }
+    if (OrderStates.hasUnitsToShip(order)) {
+      return List.of("cancel", "refund-items");
+    }
+    return order.state() == OrderState.SHIPPED ? List.of("refund-items", "refund") : List.of();
+  }
+
+  /** Returns the possible actions by their codes, in the sequence of their links. */
+  private Map<String, Message> offered() {
+    Order order = form.order();
+    OrderPreview preview = form.preview();
+    boolean canCancel = preview.cancel().isOffered();
+    boolean canReturn = !canCancel && preview.returnUnpaid().isOffered();
+    Map<String, Message> all = new LinkedHashMap<>();
+    add(all, OrderStates.canShip(order), "ship", Message.SHIP);
+    add(all, OrderStates.canRecordLeft(order), "already-left", Message.RECORD_LEFT);
+    add(
+        all,
+        order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED,
+        "confirm",
+        Message.RECORD_PAYMENT);
+    add(all, new AmountDueActions(form).offersCollection(), "collect", Message.COLLECT);
+    add(all, preview.acceptUnpaid().isOffered(), "accept", Message.ACCEPT_UNPAID);
+    add(all, new RefundForm(form).isOffered(), "refund-items", Message.REFUND_ITEMS);
+    add(all, isOffered(new ExchangeAction(form).preview()), "exchange", Message.EXCHANGE);
+    // A released script submits the forms in this sequence, and a refund would outdate the
+    // cancellation.
+    add(all, canCancel, "cancel", Message.CANCEL_ORDER);
+    add(all, OrderStates.offersRefund(order), "refund", Message.REFUND_ORDER);
+    add(all, new AmountDueActions(form).offersWaiver(), "waive", Message.WAIVE);
+    add(
+        all,
+        books.account().outstanding().isPositive() && preview.writeOff().isOffered(),
+        "write-off",
+        Message.WRITE_OFF);
+    add(all, canReturn, "take-back", Message.RETURN_UNPAID);
+    add(
+        all,
+        !canCancel && !canReturn && preview.returnAllUnpaid().isOffered(),
+        "take-back-all",
+        Message.RETURN_ALL);
+    return all;
+  }
+
+  private static boolean isOffered(Optional<? extends Preview<?>> preview) {
+    return preview.filter(Preview::isOffered).isPresent();
+  }
+
+  private static void add(Map<String, Message> all, boolean isPossible, String code, Message text) {
+    if (isPossible) {
+      all.put(code, text);
+    }
+  }
+
+  private @Nullable Html advice(boolean canReturnAll) {
+    if (OrderStates.canRecordLeft(form.order())) {
+      return Html.note("review", form.context().translate(Message.REVERSED_ADVICE));
+    }
+    return canReturnAll ? form.html().hint(Message.RETURN_PARCELS_HINT) : null;
+  }
+}

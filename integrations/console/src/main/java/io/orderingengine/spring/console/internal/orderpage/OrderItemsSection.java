@@ -1,0 +1,162 @@
+package io.orderingengine.spring.console.internal.orderpage;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.spring.console.internal.order.DisplayedItems;
+import io.orderingengine.spring.console.internal.order.OptionUnits;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
+import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.Names;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.StatusBadge;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Renders an order's items with what has happened to their units, and then its shipments. */
+record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable ReceiptTax tax) {
+  Html render() {
+    List<Shipment> shipments = form.engine().orders().shipments(form.order().id());
+    return tag(
+        "section",
+        Map.of("class", "items"),
+        tag("h2", translate(Message.ITEMS)),
+        toPack(),
+        tag("ul", form.order().items().stream().map(this::item).toList()),
+        shipments.isEmpty() ? null : tag("h3", translate(Message.SHIPMENTS)),
+        shipments.isEmpty() ? null : tag("ul", shipments.stream().map(this::shipment).toList()));
+  }
+
+  /** Lists what to pack if that is not simply the whole order. */
+  private @Nullable Html toPack() {
+    Order order = form.order();
+    if (!OrderStates.canShip(order)
+        || order.items().stream().allMatch(item -> item.toShip() == item.quantity())) {
+      return null;
+    }
+    String units = String.join("; ", OptionUnits.linesToShip(order));
+    return Html.note("review", translate(Message.TO_PACK, units));
+  }
+
+  private String translate(Message message, Object... values) {
+    return form.context().translate(message, values);
+  }
+
+  private Html item(OrderItem item) {
+    PageContext context = form.context();
+    String sku =
+        form.engine()
+            .catalog()
+            .findOption(item.optionId())
+            .map(ProductOption::externalId)
+            .orElse(null);
+    Optional<OrderItem> replaced = items.replacedBy(item);
+    String price =
+        replaced
+            .map(old -> translate(Message.REPLACEMENT_FOR, Names.of(old)))
+            .orElseGet(() -> translate(Message.EACH, context.format(item.unitPrice())));
+    String rate = tax == null ? null : " · " + tax.rateOf(item);
+    String worth =
+        item.refundedAmount().isPositive() && item.discountShare().isPositive()
+            ? " · " + translate(Message.WORTH_REFUNDED, context.format(item.refundedAmount()))
+            : null;
+    Money amount = Money.of(item.unitPrice().amount() * item.quantity());
+    return tag(
+        "li",
+        tag(
+            "div",
+            tag(
+                "b",
+                item.quantity() + " × ",
+                Links.to(EntityType.OPTION, item.optionId().value(), Names.of(item))),
+            tag(
+                "small",
+                sku == null ? null : translate(Message.SKU, sku) + " · ",
+                price,
+                rate,
+                worth),
+            tag("div", Map.of("class", "marks"), marks(item))),
+        replaced.isPresent()
+            ? null
+            : tag("span", Map.of("class", "number"), context.format(amount)));
+  }
+
+  /** Returns what has happened to the item's units. */
+  private List<Html> marks(OrderItem item) {
+    List<Html> marks = new ArrayList<>();
+    long remaining = item.quantity() - item.refunded();
+    long refunded = item.refunded() - items.exchangedUnits(item);
+    boolean isCancelled = form.order().status() == OrderStatus.CANCELLED;
+    boolean wereAllShipped = item.shipped() + item.toShip() == item.quantity();
+    boolean mayShip = OrderStates.canShip(form.order());
+    mark(
+        marks,
+        mayShip ? StatusBadge.OPEN : StatusBadge.CLOSED,
+        mayShip ? Message.MARK_TO_SHIP : Message.MARK_RESERVED,
+        item.toShip());
+    mark(marks, StatusBadge.GOOD, Message.MARK_SHIPPED, item.shipped());
+    mark(marks, StatusBadge.CLOSED, Message.MARK_CANCELLED, isCancelled ? remaining : 0);
+    mark(
+        marks,
+        StatusBadge.CLOSED,
+        wereAllShipped ? Message.MARK_RETURNED : Message.MARK_TAKEN_OFF,
+        refunded);
+    items.exchanges().stream()
+        .filter(exchange -> exchange.returnedItemId() == item.id())
+        .map(
+            exchange ->
+                translate(
+                    Message.MARK_EXCHANGED,
+                    exchange.quantity(),
+                    items.nameOf(exchange.replacementItemId())))
+        .forEach(text -> marks.add(StatusBadge.CLOSED.of(text)));
+    return marks;
+  }
+
+  private void mark(List<Html> marks, StatusBadge color, Message text, long units) {
+    if (units > 0) {
+      marks.add(color.of(translate(text, units)));
+    }
+  }
+
+  private Html shipment(Shipment shipment) {
+    String reference = shipment.reference();
+    return tag(
+        "li",
+        tag(
+            "div",
+            ShipmentActions.lines(form.order(), shipment).map(line -> tag("div", line)).toList(),
+            shipment.voidedAt() == null ? null : StatusBadge.CLOSED.of(translate(Message.VOIDED)),
+            tag(
+                "small",
+                LocalizedHtml.time(shipment.createdAt()),
+                reference == null ? null : " · " + translate(Message.TRACKING, reference)),
+            OrderStates.isActive(form.order(), shipment) ? corrections(shipment) : null));
+  }
+
+  private Html corrections(Shipment shipment) {
+    Map<String, Object> ids = Map.of("shipment", shipment.id());
+    LocalizedHtml html = form.html();
+    return tag(
+        "p",
+        Map.of("class", "actions minor"),
+        html.actionLink("tracking", Message.CHANGE_TRACKING, form.order(), ids),
+        form.preview().voidShipment(shipment).isOffered()
+            ? html.actionLink("void-shipment", Message.VOID_SHIPMENT, form.order(), ids)
+            : null);
+  }
+}

@@ -1,0 +1,229 @@
+package io.orderingengine.spring.console.internal.orderpage;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.refund.PendingRefundActions;
+import io.orderingengine.spring.console.internal.refund.ReceiptCreditNotes;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders an order's sum: its price, what paid it, where refunds went, and what is due. The total
+ * after returns, less the net payments, is the amount due.
+ */
+record OrderReceipt(
+    OrderForm form,
+    OrderAccount account,
+    List<OrderHistoryEntry> history,
+    @Nullable ReceiptTax tax) {
+  Html section() {
+    List<PendingRefund> pending = form.reads().pendingRefunds(form.order());
+    return tag(
+        "section",
+        Map.of("class", "receipt"),
+        tag("h2", form.context().translate(Message.PAYMENT)),
+        tag("dl", price(), reductions()),
+        tag("dl", payments(pending)),
+        tag("dl", due()),
+        pending.stream().map(this::failure).toList(),
+        new ReceiptCreditNotes(form).render(history),
+        tax == null ? null : tax.table());
+  }
+
+  /** Added tax is stored in the charges and the fee, but is shown as one line. */
+  private List<@Nullable Html> price() {
+    Order order = form.order();
+    Money charges = order.items().stream().map(OrderItem::charge).reduce(Money.ZERO, Money::plus);
+    Money fee = order.feeAmount().minus(tax == null ? Money.ZERO : tax.addedToFee());
+
+    return Arrays.asList(
+        line("", Message.GOODS, null, order.totalAmount().minus(charges).minus(order.feeAmount())),
+        minus(Message.DISCOUNT, coupon(), order.discountAmount()),
+        tax == null ? plus(Message.CHARGES, null, charges) : null,
+        plus(Message.FEES, tax == null ? null : tax.rateOfFee(), fee),
+        tax == null ? null : plus(Message.TAX, null, tax.added()),
+        line("sum", Message.ORDER_TOTAL, null, order.paymentAmount()));
+  }
+
+  /**
+   * Lists what has lowered the price. A refund in the provider's dashboard has no entry in the
+   * price, so it is the part that is neither held nor due.
+   */
+  private List<Html> reductions() {
+    Order order = form.order();
+    Money waived = account.deducted().isPositive() ? form.reads().waived(order) : Money.ZERO;
+    Money rest = order.paymentAmount().minus(order.refundedAmount());
+    Money cancelled = order.status() == OrderStatus.CANCELLED ? rest : Money.ZERO;
+    Money total = OrderStates.held(order).plus(order.toPay());
+    List<Html> lines = new ArrayList<>();
+    Stream.of(
+            minus(Message.WAIVED, null, waived),
+            minus(Message.DUE_REDUCED, null, account.deducted().minus(waived)),
+            minus(Message.RETURNS, null, order.refundedAmount().minus(account.deducted())),
+            minus(OrderState.CANCELLED, null, cancelled),
+            minus(Message.REFUNDED_OUTSIDE, null, rest.minus(cancelled).minus(total)))
+        .filter(Objects::nonNull)
+        .forEach(lines::add);
+    if (!lines.isEmpty()) {
+      lines.add(line("sum", Message.TOTAL_AFTER_RETURNS, null, total));
+    }
+    return lines;
+  }
+
+  private @Nullable Html coupon() {
+    return Optional.ofNullable(form.order().issuedCouponId())
+        .flatMap(form.engine().coupons()::findIssued)
+        .map(issued -> Links.to(form.engine(), issued.couponId()))
+        .orElse(null);
+  }
+
+  /**
+   * The provider's refunds are what the other lines leave, because imported and untracked refunds
+   * have no entries of their own.
+   */
+  private List<@Nullable Html> payments(List<PendingRefund> pending) {
+    Order order = form.order();
+    Map<String, Money> received = received();
+    Money fromBalance =
+        sum(history.stream().map(OrderHistoryEntry::balanceChange).filter(Money::isPositive));
+    Money manual =
+        sum(
+            history.stream()
+                .filter(entry -> entry.type() == OrderHistoryType.REFUND_PAID_MANUALLY)
+                .map(OrderHistoryEntry::amount));
+    Money chargebacks = chargebacks();
+    Money owed = sum(pending.stream().map(PendingRefund::amount));
+    Money sent =
+        sum(received.values().stream())
+            .minus(sum(Stream.of(chargebacks, account.storeCredit(), manual, owed)))
+            .minus(order.heldFromProviders());
+
+    List<@Nullable Html> lines = new ArrayList<>();
+    lines.add(plus(Message.PAID_FROM_BALANCE, null, fromBalance));
+    received.forEach((id, amount) -> lines.add(plus(Message.PAID_BY_PROVIDER, id, amount)));
+    lines.add(minus(Message.REFUNDED_TO_BALANCE, null, fromBalance.minus(order.heldFromBalance())));
+    lines.add(minus(OrderHistoryType.STORE_CREDIT, null, account.storeCredit()));
+    lines.add(minus(OrderHistoryType.REFUND_SENT, null, sent));
+    lines.add(minus(OrderHistoryType.REFUND_PAID_MANUALLY, null, manual));
+    pending.forEach(
+        refund -> lines.add(minus(Message.REFUND_PENDING, details(refund), refund.amount())));
+    lines.add(minus(Message.CHARGEBACKS, null, chargebacks));
+    if (lines.stream().filter(Objects::nonNull).count() > 1) {
+      lines.add(line("sum", Message.NET_PAID, null, OrderStates.held(order)));
+    }
+    return lines;
+  }
+
+  /** Unlike in the account, a reinstatement counts only once its chargeback has arrived. */
+  private Money chargebacks() {
+    Map<String, Money> byPayment = new HashMap<>();
+    for (OrderHistoryEntry entry : history) {
+      switch (entry.type()) {
+        case CHARGED_BACK -> byPayment.merge(entry.paymentId(), entry.amount(), Money::plus);
+        case REINSTATED ->
+            byPayment.merge(entry.paymentId(), Money.ZERO.minus(entry.amount()), Money::plus);
+        default -> {}
+      }
+    }
+    return sum(byPayment.values().stream().filter(Money::isPositive));
+  }
+
+  private Map<String, Money> received() {
+    Map<String, Money> received = new LinkedHashMap<>();
+    for (OrderHistoryEntry entry : history) {
+      boolean isPayment =
+          entry.type() == OrderHistoryType.PAID
+              || entry.type() == OrderHistoryType.PAYMENT_RECEIVED;
+      if (isPayment && entry.paymentId() != null) {
+        received.merge(entry.paymentId(), entry.amount(), Money::plus);
+      }
+    }
+    return received;
+  }
+
+  /** Names the payment and the reason, because an order can owe several refunds. */
+  private Html details(PendingRefund refund) {
+    PageContext context = form.context();
+    return tag(
+        "span",
+        refund.paymentId() + ", " + context.label(refund.reason()) + ", ",
+        tag("a", Map.of("href", "repayments"), context.label(refund.status())));
+  }
+
+  private List<@Nullable Html> due() {
+    return Arrays.asList(
+        plus(OrderHistoryType.WRITTEN_OFF, null, account.writtenOff()),
+        line(
+            account.outstanding().isPositive() ? "sum due" : "sum",
+            Message.AMOUNT_DUE,
+            null,
+            account.outstanding()));
+  }
+
+  private @Nullable Html failure(PendingRefund refund) {
+    return refund.lastError() == null
+        ? null
+        : tag(
+            "div",
+            Html.note(
+                "problem",
+                form.context()
+                    .translate(
+                        Message.REFUND_ERROR,
+                        form.context().format(refund.amount()),
+                        refund.lastError())),
+            tag(
+                "p",
+                Map.of("class", "actions"),
+                PendingRefundActions.links(form, refund),
+                form.html()
+                    .actionLink(
+                        "returned",
+                        Message.MARK_REFUNDED,
+                        form.order(),
+                        Map.of("repayment", refund.id()))));
+  }
+
+  private static Money sum(Stream<Money> amounts) {
+    return amounts.reduce(Money.ZERO, Money::plus);
+  }
+
+  private @Nullable Html minus(Enum<?> label, @Nullable Object detail, Money amount) {
+    return plus(label, detail, Money.ZERO.minus(amount));
+  }
+
+  private @Nullable Html plus(Enum<?> label, @Nullable Object detail, Money amount) {
+    return amount.equals(Money.ZERO) && detail == null ? null : line("", label, detail, amount);
+  }
+
+  private Html line(String style, Enum<?> label, @Nullable Object detail, Money amount) {
+    return tag(
+        "div",
+        style.isEmpty() ? null : Map.of("class", style),
+        tag("dt", form.context().label(label), detail == null ? null : tag("small", detail)),
+        tag("dd", form.context().format(amount)));
+  }
+}

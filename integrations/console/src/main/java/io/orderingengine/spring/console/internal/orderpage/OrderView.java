@@ -1,0 +1,72 @@
+package io.orderingengine.spring.console.internal.orderpage;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.Balance;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.order.OrderSummary;
+import io.orderingengine.spring.console.internal.orderaction.MetadataAction;
+import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
+import io.orderingengine.value.Money;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Renders an order's page: its heading and actions, then items, metadata, receipt and history. */
+public record OrderView(
+    OrderingEngine engine, LocalizedHtml html, Order order, OrderSummary summary) {
+  public static Html of(OrderingEngine engine, LocalizedHtml html, Order order) {
+    return new OrderView(engine, html, order, OrderSummary.of(engine, html, order)).render();
+  }
+
+  private Html render() {
+    var form = new OrderForm(engine, html.context(), order);
+    ReceiptTax tax = ReceiptTax.read(form);
+    return tag(
+        "div",
+        Map.of("class", "order"),
+        tag(
+            "section",
+            Map.of("class", "heading"),
+            tag("h2", form.name()),
+            " ",
+            summary.status(),
+            subtitle(),
+            summary.successor(),
+            summary.openPaymentWarning(),
+            new OrderActionLinks(form, summary.books()).render()),
+        new OrderItemsSection(form, summary.items(), tax).render(),
+        new MetadataAction(form).section(),
+        new OrderReceipt(form, summary.books().account(), summary.steps(), tax).section(),
+        summary.history());
+  }
+
+  private Html subtitle() {
+    boolean expires =
+        order.state() == OrderState.AWAITING_PAYMENT && summary.openPayments().isEmpty();
+    return html.definitionList(
+        Message.CUSTOMER,
+        Links.toCustomer(engine, order),
+        Message.CREATED,
+        order.createdAt(),
+        Message.EXTERNAL_ID,
+        order.externalId(),
+        summary.dueLabel(),
+        MoneyFormat.nullIfZero(order.toPay()),
+        Message.CUSTOMER_BALANCE,
+        OrderStates.isDebt(order) ? balance() : null,
+        Message.EXPIRES,
+        expires ? order.expiresAt() : null);
+  }
+
+  private @Nullable Money balance() {
+    return engine.balances().find(order.userId()).map(Balance::amount).orElse(null);
+  }
+}

@@ -1,0 +1,79 @@
+package io.orderingengine.spring.console.internal.overview;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.report.OpenWork;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.DashboardTile;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.PageRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Renders the overview's warnings, and the counts of items that need an operator, such as stuck
+ * refunds. Each count links to its list.
+ */
+record OpenWorkSection(OrderingEngine engine, PageContext context) {
+  private static final int MAX_TO_SHIP = 1_000;
+  private static final int MAX_INVOICES = 100;
+
+  Html html(List<Html> warnings, Html lastAudit) {
+    OpenWork work = new TolerantReads(engine).openWork().orElse(null);
+    List<Html> tiles = new ArrayList<>(List.of(toShip()));
+    if (work != null) {
+      unpaidInvoices().ifPresent(tiles::add);
+      tiles.add(problem(Message.STUCK_REFUNDS, work.stuckRefunds(), "repayments?stuck=true"));
+      tiles.add(problem(Message.REVERSED_ORDERS, work.reversedOrders(), "reversed-orders"));
+      tiles.add(
+          problem(
+              Message.REFUNDED_UNSHIPPED,
+              work.refundedUnshippedOrders(),
+              "refunded-unshipped-orders"));
+      tiles.add(problem(Message.OVERDUE_ORDERS, work.overdueOrders(), "overdue-orders"));
+      tiles.add(problem(Message.SHORTAGES, work.shortages(), "shortages"));
+      tiles.add(problem(Message.DEAD_LETTERS, work.deadLetters(), "events"));
+    }
+    boolean isAllClear = warnings.isEmpty() && new OpenWork(0, 0, 0, 0, 0, 0).equals(work);
+    return new LocalizedHtml(context)
+        .section(
+            Message.OPEN_WORK,
+            DashboardTile.row(tiles),
+            work == null ? Html.note("notice", context.translate(Message.NO_REPORTS)) : null,
+            warnings.isEmpty() ? null : tag("div", Map.of("class", "warnings"), warnings),
+            isAllClear ? Html.note("hint", context.translate(Message.NO_WARNINGS)) : null,
+            lastAudit);
+  }
+
+  private Html toShip() {
+    OrderState state = OrderState.AWAITING_SHIPMENT;
+    int count = engine.orders().count(OrderQuery.all().inState(state), MAX_TO_SHIP);
+    return DashboardTile.of(context.label(state), count, MAX_TO_SHIP)
+        .link(Addresses.TO_SHIP, count == 0 ? "is-closed" : "is-open");
+  }
+
+  /** Returns no tile if the application's own {@code Reports} do not list invoices. */
+  private Optional<Html> unpaidInvoices() {
+    return new TolerantReads(engine)
+        .unpaidInvoices(PageRequest.oldestFirst(MAX_INVOICES))
+        .map(page -> page.items().size())
+        .map(
+            count ->
+                DashboardTile.of(context.translate(Message.UNPAID_INVOICES), count, MAX_INVOICES)
+                    .link("unpaid-invoices", count == 0 ? "is-closed" : "is-notice"));
+  }
+
+  private Html problem(Message label, int count, String list) {
+    return DashboardTile.of(context.translate(label), count, OpenWork.MAX_COUNT)
+        .link(list, count == 0 ? "is-closed" : "is-problem");
+  }
+}

@@ -1,0 +1,5 @@
+/** The home page. */
+@NullMarked
+package io.orderingengine.spring.console.internal.overview;
+
+import org.jspecify.annotations.NullMarked;

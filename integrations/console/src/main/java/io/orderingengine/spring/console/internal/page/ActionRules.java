@@ -1,0 +1,41 @@
+package io.orderingengine.spring.console.internal.page;
+
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The application's settings for the operators' work.
+ *
+ * @param creditLimit the most credit that one action may add or take back; zero turns both off
+ * @param waiveLimit the most that may be waived of one order, or null for no limit
+ * @param hidden the codes of the actions that are neither offered nor accepted
+ * @param addressKeys the metadata keys that form an address, in the sequence of its lines
+ */
+public record ActionRules(
+    Money creditLimit, @Nullable Money waiveLimit, Set<String> hidden, List<String> addressKeys) {
+  /** The bulk actions, each with the action that it repeats. */
+  private static final Map<String, String> REPEATED =
+      Map.of(
+          "cancel-orders",
+          "cancel",
+          "refund-orders",
+          "refund",
+          "ship-orders",
+          "ship",
+          "retry-events",
+          "retry-event");
+
+  public static final ActionRules DEFAULT = new ActionRules(Money.ZERO, null, Set.of(), List.of());
+
+  /** Returns whether the action is hidden, or repeats a hidden action. */
+  public boolean isHidden(String code) {
+    return hidden.contains(code) || hidden.contains(REPEATED.getOrDefault(code, code));
+  }
+
+  public boolean restrictsWaivers() {
+    return waiveLimit != null || isHidden("waive");
+  }
+}

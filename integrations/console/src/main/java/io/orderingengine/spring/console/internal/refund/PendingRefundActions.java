@@ -1,0 +1,171 @@
+package io.orderingengine.spring.console.internal.refund;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RefundOutcomeUnknown;
+import io.orderingengine.spring.console.RepaymentAttempts;
+import io.orderingengine.spring.console.internal.action.ActionResult;
+import io.orderingengine.spring.console.internal.action.ActionResultType;
+import io.orderingengine.spring.console.internal.action.PreparedAction;
+import io.orderingengine.spring.console.internal.action.Preview;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.InvalidInputException;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Outcome;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares the actions on a pending refund. An action is rejected if the order's version has
+ * changed. Every attempt to send the refund changes that version, so the operator cannot overlook
+ * an attempt that may have moved money.
+ */
+public record PendingRefundActions(
+    OrderForm form, PendingRefund refund, @Nullable RepaymentAttempts attempts) {
+  private static final String FIELD = "repayment";
+  private static final String LIST = "repayments";
+
+  public static PendingRefundActions read(
+      OrderingEngine engine, PageContext context, @Nullable RepaymentAttempts attempts) {
+    var form = OrderForm.read(engine, context);
+    PendingRefund refund =
+        form.reads().pendingRefunds(form.order()).stream()
+            .filter(each -> each.id() == context.number(FIELD))
+            .findAny()
+            .orElseThrow(
+                () ->
+                    new InvalidInputException(
+                        context.translate(Message.NOT_PENDING, form.order().id())));
+    return new PendingRefundActions(form, refund, attempts);
+  }
+
+  /** Renders the links for a refund whose last attempt has failed. */
+  public static List<@Nullable Html> links(OrderForm form, PendingRefund refund) {
+    Map<String, Object> ids = Map.of(FIELD, refund.id());
+    LocalizedHtml html = form.html();
+    return Arrays.asList(
+        html.actionLink("try-again", Message.RETRY_REFUND, form.order(), ids),
+        form.isCustomerErased() || !credit(form, refund).isKnown()
+            ? null
+            : html.actionLink("credit-refund", Message.SETTLE_AS_CREDIT, form.order(), ids));
+  }
+
+  /**
+   * Returns the error of the last failed attempt to send a refund, or null if there is no error.
+   */
+  public static @Nullable String lastError(
+      PendingRefund refund, @Nullable RepaymentAttempts attempts) {
+    return refund.lastError() != null || attempts == null
+        ? refund.lastError()
+        : attempts.failure(refund.id());
+  }
+
+  private static Preview<Order> credit(OrderForm form, PendingRefund refund) {
+    return Preview.of(
+        form.engine().payments(), payments -> payments.settleAsStoreCredit(refund.id(), "preview"));
+  }
+
+  public PreparedAction markRefunded() {
+    return prepare(
+        LIST,
+        checkFirst(Message.MARK_REFUNDED_HINT),
+        ActionResult.of(ActionResultType.SAVED),
+        payments -> payments.recordManualRefund(refund.id()));
+  }
+
+  public PreparedAction retry() {
+    return prepare(
+        LIST,
+        checkFirst(Message.RETRY_REFUND_HINT),
+        ActionResult.of(ActionResultType.RETRY_SCHEDULED),
+        payments -> {
+          Outcome<Order> outcome = payments.retryRefund(refund.id());
+          if (attempts != null && outcome.isAccepted()) {
+            // The result is ignored: if the refund job does not run in this process, another
+            // process sends the refund.
+            var unused = attempts.retry(refund.id());
+          }
+          return outcome;
+        });
+  }
+
+  /** Prepares the credit. After an unknown outcome, the operator must first rule out a refund. */
+  public PreparedAction settleAsCredit() {
+    PageContext context = form.context();
+    Preview<Order> preview = credit(form, refund);
+    PreparedAction action =
+        prepare(
+            EntityType.ORDER.url(form.order().id().value()),
+            Html.note("review", context.translate(Message.SETTLE_AS_CREDIT_HINT, amount())),
+            ActionResult.of(ActionResultType.CREDIT_ADDED, refund.amount().amount()),
+            payments -> {
+              form.requireCustomerForCredit();
+              return payments.settleAsStoreCredit(refund.id(), context.keyOrNew());
+            });
+    if (form.isCustomerErased()) {
+      return action.refused(context.translate(Message.CUSTOMER_ERASED));
+    }
+    Html check =
+        preview.isRejectedWith(RefundOutcomeUnknown.class)
+                && refund.status() == PendingRefund.Status.NEEDS_OPERATOR
+            ? form.html()
+                .actionLink(
+                    "not-refunded", Message.NOT_REFUNDED, form.order(), Map.of(FIELD, refund.id()))
+            : null;
+    return check == null
+        ? action.offeredIf(preview, context)
+        : action.refused(tag("span", context.translate(Message.CHECK_PROVIDER), " ", check));
+  }
+
+  public PreparedAction confirmNotRefunded() {
+    return prepare(
+        EntityType.ORDER.url(form.order().id().value()),
+        checkFirst(Message.NOT_REFUNDED_HINT),
+        ActionResult.of(ActionResultType.SAVED),
+        payments -> payments.confirmRefundNotMade(refund.id()));
+  }
+
+  private String amount() {
+    return form.context().format(refund.amount());
+  }
+
+  private Html checkFirst(Message hint) {
+    PageContext context = form.context();
+    return tag(
+        "div",
+        lastError(refund, attempts) == null
+            ? null
+            : Html.note("review", context.translate(Message.CHECK_PROVIDER)),
+        tag("p", context.translate(hint, amount())));
+  }
+
+  private PreparedAction prepare(
+      String next, Html effect, ActionResult result, Function<Payments, Outcome<Order>> command) {
+    Order order = form.order();
+    Html facts =
+        form.html()
+            .definitionList(
+                Message.ORDER, Links.to(order.id()),
+                Message.AMOUNT, refund.amount(),
+                Message.REFERENCE, refund.paymentId(),
+                Message.STATUS, refund.status(),
+                Message.LAST_ERROR, lastError(refund, attempts));
+    ActionResult done = result.withDetail(amount() + ", " + refund.paymentId());
+    return new PreparedAction(
+        new PreparedAction.ActionTarget(next, form.name(), order.version(), facts, Html.NOTHING),
+        tag("div", effect, form.html().note()),
+        () -> command.apply(form.payments()).map(changed -> done));
+  }
+}

@@ -1,0 +1,167 @@
+package io.orderingengine.spring.console.internal.refund;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Refund;
+import io.orderingengine.spring.console.internal.action.ActionResult;
+import io.orderingengine.spring.console.internal.action.ActionResultType;
+import io.orderingengine.spring.console.internal.action.PreparedAction;
+import io.orderingengine.spring.console.internal.action.Preview;
+import io.orderingengine.spring.console.internal.action.Review;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.order.RefundDestination;
+import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.InvalidInputException;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Prepares the actions that refund an amount, or the units, reductions and fee of an order. */
+public record RefundActions(OrderingEngine engine) {
+
+  public PreparedAction refund(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    Order order = form.order();
+    Html inputs =
+        tag(
+            "div",
+            form.items(),
+            form.html()
+                .prefilled(
+                    "amount", Message.AMOUNT, context.money().plain(order.refundableAmount())),
+            warning(form),
+            form.html().hint(Message.REFUND_HINT));
+    Function<Orders, Outcome<Refund>> command =
+        orders -> orders.refund(order.id(), amount(form), context.keyOrNew());
+    return confirmation(form, inputs, command)
+        .withReview(review(form, command, refund -> ""))
+        .offeredIf(OrderStates.offersRefund(order), context.translate(Message.NOTHING_TO_REFUND));
+  }
+
+  /** Reads the amount. A script can refund an invoice, which waives that amount. */
+  private static Money amount(OrderForm form) {
+    Money amount = form.context().positiveAmount("amount");
+    if (OrderStates.wouldWaive(form.order())) {
+      form.context().requireNotHidden("waive");
+    }
+    if (form.order().status() == OrderStatus.PLACED) {
+      new AmountDueActions(form)
+          .requireWithinLimit(Collections.min(List.of(amount, form.order().toPay())));
+    }
+    return amount;
+  }
+
+  public PreparedAction refundItems(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    var refund = new RefundForm(form);
+    PreparedAction action =
+        confirmation(form, tag("div", refund.render(), warning(form)), refund::runIfPermitted)
+            .withReview(review(form, refund::run, refund::describe));
+    return refund.isOffered() ? action : action.refused(refund.refusal());
+  }
+
+  /** Completes a refund's form with the destination and the note. */
+  private PreparedAction confirmation(
+      OrderForm form, Html inputs, Function<Orders, Outcome<Refund>> command) {
+    Html fields =
+        tag(
+            "div",
+            inputs,
+            form.offersStoreCredit() ? RefundDestination.render(form.html()) : null,
+            form.html().note());
+    boolean tracksRefunds = engine.payments().tracksRefunds();
+    return new PreparedAction(
+            form.target(),
+            fields,
+            () ->
+                ActionResult.from(
+                    command.apply(form.refundingAsChosen(form.keyedOrders())),
+                    refund ->
+                        form.withPending(
+                            result(form.order(), refund, tracksRefunds), throughProvider(refund))))
+        .withEngineReplay();
+  }
+
+  /**
+   * Describes where the entered refund goes, or why it is not possible. Store credit takes effect
+   * only after the operator has seen its preview.
+   */
+  private Review review(
+      OrderForm form, Function<Orders, Outcome<Refund>> command, Function<Refund, String> total) {
+    PageContext context = form.context();
+    try {
+      Preview<Refund> preview =
+          Preview.of(engine.orders(), orders -> command.apply(form.refundingAsChosen(orders)));
+      Refund refund =
+          preview
+              .result()
+              .orElseThrow(() -> new InvalidInputException("amount", preview.refusal(context)));
+      String destination =
+          RefundDestination.chosen(context)
+              .describe(context, refund.toBalance(), throughProvider(refund));
+      String text = (total.apply(refund) + " " + destination).strip();
+      return RefundDestination.isCredit(context) ? Review.required(text) : Review.optional(text);
+    } catch (InvalidInputException invalid) {
+      return Review.failed(invalid);
+    } catch (InvalidArgumentException invalid) {
+      return Review.failed(new InvalidInputException(context.describe(invalid)));
+    }
+  }
+
+  /** Describes a refund. Refunding the last unit of an unpaid order can cancel that order. */
+  private ActionResult result(Order before, Refund refund, boolean tracksRefunds) {
+    ActionResult result = ActionResult.of(refund, tracksRefunds);
+    return before.payment().paidAt() == null && isCancelled(before)
+        ? result
+            .withType(ActionResultType.REFUND_CANCELLED)
+            .withNotice(Message.REFUND_CREDITED, refund.toBalance())
+        : result;
+  }
+
+  private boolean isCancelled(Order order) {
+    try {
+      return engine.orders().find(order.id()).orElse(order).status() == OrderStatus.CANCELLED;
+    } catch (StoreException failure) {
+      return false; // The command has succeeded, so this read must not fail the action.
+    }
+  }
+
+  private static Money throughProvider(Refund refund) {
+    return refund
+        .amount()
+        .minus(refund.toBalance())
+        .minus(refund.deducted())
+        .minus(refund.alreadyReturned());
+  }
+
+  /**
+   * Returns a warning if the customer might receive less than the full refund, or null otherwise.
+   */
+  private static @Nullable Html warning(OrderForm form) {
+    PageContext context = form.context();
+    Order order = form.order();
+    if (order.toPay().isPositive()) {
+      return Html.note(
+          "review", context.translate(Message.REFUND_LOWERS_DUE, context.format(order.toPay())));
+    }
+    return form.preview()
+        .refundRest()
+        .filter(refund -> refund.alreadyReturned().isPositive())
+        .map(refund -> context.format(refund.amount().minus(refund.alreadyReturned())))
+        .map(held -> Html.note("review", context.translate(Message.REFUND_COVERS_RETURNED, held)))
+        .orElse(null);
+  }
+}

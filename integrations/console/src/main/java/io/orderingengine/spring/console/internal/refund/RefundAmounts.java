@@ -1,0 +1,145 @@
+package io.orderingengine.spring.console.internal.refund;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.NewRefund;
+import io.orderingengine.order.OrderDetails;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.RefundPartTooLarge;
+import io.orderingengine.spring.console.internal.action.FormCodes;
+import io.orderingengine.spring.console.internal.order.OptionUnits;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.page.ActionRules;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.InvalidInputException;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The amount fields of the Refund form: a price reduction per option, and the fee. */
+record RefundAmounts(OrderForm form) {
+  private static final String FEE = "fee";
+  private static final String REDUCTION = "reduction-";
+
+  /** A row of the form. The option is null for the fee. */
+  private record Part(@Nullable ProductOptionId option, Money left) {}
+
+  boolean areOffered() {
+    return !offered().isEmpty();
+  }
+
+  @Nullable Html render() {
+    LocalizedHtml html = form.html();
+    List<List<Object>> rows = offered().stream().map(this::row).toList();
+    return rows.isEmpty()
+        ? null
+        : tag(
+            "div",
+            Map.of("class", "amounts"),
+            html.table(List.of(Message.REFUND_FOR, Message.LEFT_TO_REFUND, Message.AMOUNT), rows),
+            html.hint(Message.REFUND_AMOUNTS_HINT));
+  }
+
+  private List<Object> row(Part part) {
+    String label = label(part.option());
+    return List.of(label, part.left(), form.html().amount(field(part.option()), label));
+  }
+
+  /** The waive limit cannot count a reduction that comes with units, so any limit forbids it. */
+  private boolean areAllowed() {
+    ActionRules rules = form.context().rules();
+    return !rules.isHidden("refund")
+        && !(rules.restrictsWaivers() && OrderStates.wouldWaive(form.order()));
+  }
+
+  private List<Part> offered() {
+    if (!areAllowed() || !form.order().refundableAmount().isPositive()) {
+      return List.of();
+    }
+    return form.reads()
+        .detailsForRefund(form.order().id())
+        .map(RefundAmounts::parts)
+        .orElse(List.of());
+  }
+
+  private static List<Part> parts(OrderDetails details) {
+    Map<ProductOptionId, Money> left = new LinkedHashMap<>();
+    details.lines().forEach(line -> left.merge(line.optionId(), line.refundable(), Money::plus));
+    Money most = details.order().refundableAmount();
+    List<Part> parts = new ArrayList<>();
+    left.forEach((option, sum) -> parts.add(new Part(option, Collections.min(List.of(sum, most)))));
+    parts.add(new Part(null, details.refundableFee()));
+    return parts.stream().filter(part -> part.left().isPositive()).toList();
+  }
+
+  /** Returns the entered amounts. A script may name any item of an option. */
+  NewRefund entered() {
+    NewRefund refund = NewRefund.empty().fee(amount(FEE));
+    for (OrderItem item : form.order().items()) {
+      refund = refund.addReduction(item.optionId(), amount(REDUCTION + item.id()));
+    }
+    return refund;
+  }
+
+  /** Released codes take no amount, because security rules may allow them as refunds of units. */
+  private Money amount(String field) {
+    PageContext context = form.context();
+    Money amount = context.parameter(field).isEmpty() ? Money.ZERO : context.amount(field);
+    if (amount.isPositive() && !areAllowed()) {
+      throw new InvalidInputException(field, context.translate(Message.ONLY_UNITS_ALLOWED));
+    }
+    String code = context.parameter("do");
+    if (amount.isPositive() && !code.equals(FormCodes.posted(code))) {
+      throw new InvalidInputException(
+          field, context.translate(Message.FIELD_NEEDS_CODE, field, FormCodes.posted(code)));
+    }
+    return amount;
+  }
+
+  /** Returns the sum of the entered amounts, up to the order's total. */
+  Money total() {
+    Money most = form.order().paymentAmount();
+    return Stream.concat(Stream.of(amount(FEE)), entered().reductions().values().stream())
+        .reduce(
+            Money.ZERO, (sum, next) -> sum.plus(Collections.min(List.of(next, most.minus(sum)))));
+  }
+
+  /** Translates a rejection into an error at its field. */
+  InvalidInputException explain(RefundPartTooLarge part) {
+    PageContext context = form.context();
+    return new InvalidInputException(
+        field(part.optionId()),
+        context.translate(
+            Message.PART_TOO_LARGE,
+            label(part.optionId()),
+            context.format(part.refundable()),
+            context.format(part.requested())));
+  }
+
+  private String field(@Nullable ProductOptionId option) {
+    return option == null ? FEE : REDUCTION + units(option).first().id();
+  }
+
+  private String label(@Nullable ProductOptionId option) {
+    return option == null
+        ? form.context().translate(Message.PART_FEE)
+        : form.context().translate(Message.PART_REDUCTION, units(option).name());
+  }
+
+  private OptionUnits units(ProductOptionId option) {
+    return OptionUnits.all(form.order())
+        .filter(units -> units.first().optionId().equals(option))
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,141 @@
+package io.orderingengine.spring.console.internal.refund;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.spring.console.RepaymentAttempts;
+import io.orderingengine.spring.console.internal.action.ActionLog;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.page.FormPage;
+import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.PageReadLimiter;
+import io.orderingengine.spring.console.internal.page.PageResponse;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the pending provider refunds. */
+public record RefundsPage(
+    OrderingEngine engine,
+    PageReadLimiter reads,
+    @Nullable RepaymentAttempts attempts,
+    ActionLog actionLog)
+    implements FormPage {
+  private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
+
+  /**
+   * Refreshes the page regularly. Otherwise, an operator could manually pay a refund that was
+   * already sent after the page was loaded.
+   */
+  @Override
+  public int refreshSeconds() {
+    return 5;
+  }
+
+  @Override
+  public Html content(PageContext context) {
+    return reads.read(
+        () ->
+            engine.payments().tracksRefunds()
+                ? list(new LocalizedHtml(context))
+                : tag("p", context.translate(Message.REFUNDS_OFF)),
+        context);
+  }
+
+  private Html list(LocalizedHtml html) {
+    boolean onlyStuck = !html.context().parameter("stuck").isEmpty();
+    PageRequest request = html.pageRequest("from", OLDEST);
+    Page<PendingRefund> pending =
+        onlyStuck
+            ? engine.reports().stuckRefunds(request)
+            : engine.payments().pendingRefunds(request);
+    return html.section(
+        onlyStuck ? Message.STUCK_REFUNDS : Message.PENDING_REFUNDS,
+        pending.items().isEmpty() ? null : html.hint(Message.PENDING_REFUNDS_HINT),
+        html.table(
+            List.of(
+                Message.ORDER,
+                Message.AMOUNT,
+                Message.REASON,
+                Message.REFERENCE,
+                Message.CREATED,
+                Message.STATUS,
+                Message.LAST_ERROR,
+                Message.CHANGE),
+            pending.items().stream().map(refund -> row(html, refund)).toList()),
+        html.nextPageLink(onlyStuck ? "repayments?stuck=true&from=" : "repayments?from=", pending));
+  }
+
+  private List<@Nullable Object> row(LocalizedHtml html, PendingRefund refund) {
+    Order order = engine.orders().find(refund.orderId()).orElseThrow();
+    String error = PendingRefundActions.lastError(refund, attempts);
+    return Arrays.asList(
+        tag("div", Links.to(order.id()), tag("div", Links.toCustomer(engine, order))),
+        refund.amount(),
+        refund.reason(),
+        refund.paymentId(),
+        refund.createdAt(),
+        refund.status(),
+        error,
+        refund.status() == PendingRefund.Status.SENDING
+            ? null
+            : tag(
+                "div",
+                Map.of("class", "links"),
+                markRefunded(html, order, refund, error != null),
+                error == null
+                    ? null
+                    : PendingRefundActions.links(
+                        new OrderForm(engine, html.context(), order), refund)));
+  }
+
+  /**
+   * Renders the form that marks a refund as sent manually. Returns null if the refund has changed
+   * since the list was read, because the operator would then confirm a state that the page does not
+   * show.
+   */
+  private @Nullable Html markRefunded(
+      LocalizedHtml html, Order order, PendingRefund refund, boolean hasFailed) {
+    if (!new TolerantReads(engine).pendingRefunds(order).contains(refund)) {
+      return null;
+    }
+    return html.inlineAction(
+        "returned",
+        Message.MARK_REFUNDED,
+        Map.of("id", order.id(), "repayment", refund.id(), PageContext.SEEN, order.version()),
+        hasFailed ? Html.note("review", html.context().translate(Message.CHECK_PROVIDER)) : null,
+        html.hint(Message.MARK_REFUNDED_HINT, html.context().format(refund.amount())),
+        html.note());
+  }
+
+  /**
+   * Handles the manual refund form of older console versions, which scripted clients may still
+   * post.
+   */
+  @Override
+  public PageResponse submit(PageContext context) {
+    context.requireNotHidden("returned");
+    long id = context.number("repayment");
+    if (id > 0) {
+      Outcome<Order> outcome =
+          engine.payments().withReason(context.reason()).recordManualRefund(id);
+      actionLog.add(
+          context,
+          Message.MARK_REFUNDED,
+          tag("span", id),
+          outcome.fold(order -> "", context::describe));
+    }
+    return PageResponse.redirect("repayments");
+  }
+}

@@ -1,0 +1,149 @@
+package io.orderingengine.spring.console.internal.web;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.spring.console.RepaymentAttempts;
+import io.orderingengine.spring.console.internal.action.ActionLog;
+import io.orderingengine.spring.console.internal.action.FormCodes;
+import io.orderingengine.spring.console.internal.action.PreparedAction;
+import io.orderingengine.spring.console.internal.action.SingleAction;
+import io.orderingengine.spring.console.internal.catalog.CatalogActions;
+import io.orderingengine.spring.console.internal.catalog.ExternalIdActions;
+import io.orderingengine.spring.console.internal.customer.CreditActions;
+import io.orderingengine.spring.console.internal.operations.EventActions;
+import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
+import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
+import io.orderingengine.spring.console.internal.orderaction.MetadataAction;
+import io.orderingengine.spring.console.internal.orderaction.OrderActions;
+import io.orderingengine.spring.console.internal.orderaction.PaymentActions;
+import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
+import io.orderingengine.spring.console.internal.orderlist.BulkAction;
+import io.orderingengine.spring.console.internal.orderlist.BulkCommand;
+import io.orderingengine.spring.console.internal.page.FormPage;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.PageReadLimiter;
+import io.orderingengine.spring.console.internal.page.PageResponse;
+import io.orderingengine.spring.console.internal.page.SubmissionCache;
+import io.orderingengine.spring.console.internal.refund.PendingRefundActions;
+import io.orderingengine.spring.console.internal.refund.RefundActions;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Dispatches a request to the action named by the request parameter {@code do}. */
+final class ActionDispatcher implements FormPage {
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+
+  private final PageReadLimiter reads;
+  private final ActionLog actionLog;
+  private final SubmissionCache submissions = new SubmissionCache();
+  private final Map<String, FormPage> actions = new HashMap<>();
+
+  ActionDispatcher(
+      OrderingEngine engine,
+      PageReadLimiter reads,
+      ActionLog actionLog,
+      @Nullable RepaymentAttempts attempts,
+      Clock clock,
+      Set<String> hidden) {
+    this.reads = reads;
+    this.actionLog = actionLog;
+    var catalog = new CatalogActions(engine);
+    add("stop-coupon", Message.STOP_COUPON, catalog::stopCoupon);
+    add("stop-issuing", Message.STOP_ISSUING, catalog::stopIssuing);
+    add("sale", Message.TAKE_OFF_SALE, catalog::changeSale);
+    add("on-sale", Message.PUT_ON_SALE, catalog::changeSale);
+    add("price", Message.CHANGE_PRICE, catalog::changePrice);
+    add("stock", Message.CHANGE_STOCK, catalog::changeStock);
+    var ids = new ExternalIdActions(engine);
+    add("product-external-id", Message.CHANGE_EXTERNAL_ID, ids::ofProduct);
+    add("option-external-id", Message.CHANGE_SKU, ids::ofOption);
+    add("coupon-external-id", Message.CHANGE_EXTERNAL_ID, ids::ofCoupon);
+    var orders = new OrderActions(engine);
+    add("cancel", Message.CANCEL_ORDER, orders::cancel);
+    add("take-back", Message.RETURN_UNPAID, orders::returnUnpaid);
+    add("take-back-all", Message.RETURN_ALL, orders::returnAllUnpaid);
+    add("accept", Message.ACCEPT_UNPAID, orders::acceptUnpaid);
+    Function<PageContext, OrderForm> form = context -> OrderForm.read(engine, context);
+    var due = form.andThen(AmountDueActions::new);
+    add("waive", Message.WAIVE, due.andThen(AmountDueActions::waive));
+    add("collect", Message.COLLECT, due.andThen(AmountDueActions::collect));
+    add("write-off", Message.WRITE_OFF, due.andThen(AmountDueActions::writeOff));
+    add(
+        "metadata",
+        Message.EDIT_METADATA,
+        form.andThen(order -> new MetadataAction(order).prepare()));
+    var refunds = new RefundActions(engine);
+    add("refund", Message.REFUND_ORDER, refunds::refund);
+    add("refund-items", Message.REFUND_ITEMS, refunds::refundItems);
+    add("exchange", Message.EXCHANGE, form.andThen(order -> new ExchangeAction(order).prepare()));
+    var credit = new CreditActions(engine);
+    add("add-credit", Message.ADD_CREDIT, credit::add);
+    add("take-credit", Message.TAKE_CREDIT, credit::takeBack);
+    var shipments = new ShipmentActions(engine);
+    add("ship", Message.SHIP, shipments::ship);
+    add("already-left", Message.RECORD_LEFT, shipments::recordLeft);
+    add("void-shipment", Message.VOID_SHIPMENT, shipments::voidShipment);
+    add("tracking", Message.CHANGE_TRACKING, shipments::changeTracking);
+    add("confirm", Message.RECORD_PAYMENT, new PaymentActions(engine)::recordPayment);
+    Function<PageContext, PendingRefundActions> pending =
+        context -> PendingRefundActions.read(engine, context, attempts);
+    add("returned", Message.MARK_REFUNDED, pending.andThen(PendingRefundActions::markRefunded));
+    add("try-again", Message.RETRY_REFUND, pending.andThen(PendingRefundActions::retry));
+    add(
+        "credit-refund",
+        Message.SETTLE_AS_CREDIT,
+        pending.andThen(PendingRefundActions::settleAsCredit));
+    add(
+        "not-refunded",
+        Message.NOT_REFUNDED,
+        pending.andThen(PendingRefundActions::confirmNotRefunded));
+    var events = new EventActions(engine);
+    add("retry-event", Message.RETRY_ONE, events::retry);
+    add("retry-events", Message.RETRY_ALL, events::retryAll);
+    for (BulkCommand command : BulkCommand.values()) {
+      actions.put(command.code, new BulkAction(command, engine, reads, actionLog, clock));
+    }
+    for (String code : hidden) {
+      if (!actions.containsKey(code)) {
+        throw new IllegalArgumentException(
+            "ordering-engine.console-hidden-actions names the unknown action '%s'; the actions are %s"
+                .formatted(code, new TreeSet<>(actions.keySet())));
+      }
+    }
+  }
+
+  private void add(String code, Message title, Function<PageContext, PreparedAction> prepare) {
+    actions.put(
+        code, new SingleAction(title, prepare, reads, actionLog, submissions, READ_TIMEOUT));
+  }
+
+  private FormPage action(PageContext context) {
+    String code = FormCodes.action(context.parameter("do"));
+    if (code.equals("sale") || code.equals("on-sale")) {
+      code = CatalogActions.isOn(context) ? "on-sale" : "sale";
+    }
+    context.requireNotHidden(code);
+    return context.require(Optional.ofNullable(actions.get(code)));
+  }
+
+  @Override
+  public Html content(PageContext context) {
+    return context.mayAct()
+        ? action(context).content(context)
+        : Html.note("problem", context.translate(Message.MAY_NOT_ACT));
+  }
+
+  @Override
+  public PageResponse submit(PageContext context) {
+    return action(context).submit(context);
+  }
+}

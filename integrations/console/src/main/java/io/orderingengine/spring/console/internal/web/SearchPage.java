@@ -1,0 +1,279 @@
+package io.orderingengine.spring.console.internal.web;
+
+import static io.orderingengine.spring.console.internal.text.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spring.console.internal.catalog.CouponView;
+import io.orderingengine.spring.console.internal.catalog.ProductView;
+import io.orderingengine.spring.console.internal.catalog.ProductsPage;
+import io.orderingengine.spring.console.internal.customer.CustomerView;
+import io.orderingengine.spring.console.internal.fallback.DeprecatedPayments;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.orderpage.OrderView;
+import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.ConsolePage;
+import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.Names;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.page.PageReadLimiter;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds entities by id, external id, payment reference or tracking number. Also finds customers,
+ * products and coupons by part of their name.
+ */
+record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
+    implements ConsolePage {
+  static final int MAX_QUERY_LENGTH = 255;
+
+  /**
+   * The search type that finds entities by name or email address. The request parameter {@code of}
+   * holds either this value or an {@link EntityType} code.
+   */
+  private static final String NAME = "name";
+
+  private static final int DEFAULT_LIMIT = 20;
+  private static final int EXTENDED_LIMIT = 500;
+
+  /** Matches an order number with a hash sign, such as #123. */
+  private static final String ORDER_NUMBER = "#\\s*(\\d+)";
+
+  /** Renders each kind of entity that a search can find. */
+  private record Views(OrderingEngine engine, LocalizedHtml html, Clock clock) {
+    Html of(Order order) {
+      return OrderView.of(engine, html, order);
+    }
+
+    Html of(User user) {
+      return new CustomerView(engine, html).of(user);
+    }
+
+    Html of(Product product) {
+      return new ProductView(engine, html).of(product);
+    }
+
+    Html of(ProductOption option) {
+      return new ProductView(engine, html).of(option);
+    }
+
+    Html of(Coupon coupon) {
+      return new CouponView(engine, html, clock).of(coupon);
+    }
+
+    Html of(IssuedCoupon coupon) {
+      return new CouponView(engine, html, clock).of(coupon);
+    }
+  }
+
+  @Override
+  public Html content(PageContext context) {
+    return reads.read(() -> results(context), context);
+  }
+
+  private Html results(PageContext context) {
+    String input = context.parameter("q");
+    String query = input.replaceFirst(ORDER_NUMBER, "$1");
+    if (query.isEmpty()
+        || query.length() > MAX_QUERY_LENGTH
+        || query.chars().anyMatch(Character::isISOControl)) {
+      return tag("p", context.translate(Message.SEARCHABLE));
+    }
+    var views = new Views(engine, new LocalizedHtml(context), clock);
+    String only = input.equals(query) ? context.parameter("of") : EntityType.ORDER.code;
+    if (only.equals(NAME)) {
+      return byName(query, context, views);
+    }
+    List<Html> found =
+        Arrays.stream(EntityType.values())
+            .filter(type -> only.isEmpty() || only.equals(type.code))
+            .flatMap(type -> search(type, query, only.isEmpty(), context, views))
+            .distinct()
+            .toList();
+    if (!only.isEmpty()) {
+      return found.isEmpty() ? noResults(context) : tag("div", found);
+    }
+    return found.isEmpty()
+        ? byName(query, context, views)
+        : tag("div", found, searchByNameLink(query, context));
+  }
+
+  /**
+   * Returns a link that searches for the same text in names. A search by name is slower than a
+   * search by id.
+   */
+  private static Html searchByNameLink(String query, PageContext context) {
+    String address = "find?of=" + NAME + "&q=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
+    return new LocalizedHtml(context).link(address, Message.NAMES_TOO);
+  }
+
+  private Html byName(String query, PageContext context, Views views) {
+    int limit = context.parameter("all").isEmpty() ? DEFAULT_LIMIT : EXTENDED_LIMIT;
+    List<User> users = NameSearch.of(query).customers(engine.users(), limit);
+    List<Product> products =
+        engine.catalog().search(ProductsPage.containing(query).page(1, DEFAULT_LIMIT)).products();
+    List<Coupon> coupons = couponsNamed(query);
+    int all = users.size() + products.size() + coupons.size();
+    if (all < 2) {
+      return Stream.of(
+              users.stream().map(views::of),
+              products.stream().map(views::of),
+              coupons.stream().map(views::of))
+          .flatMap(Function.identity())
+          .findFirst()
+          .orElseGet(() -> noResults(context));
+    }
+    var html = new LocalizedHtml(context);
+    return tag(
+        "div",
+        users.isEmpty() ? null : customers(users, limit, query, html),
+        links(html, Message.PRODUCTS, products, Links::to),
+        links(html, Message.COUPONS, coupons, Links::to));
+  }
+
+  private static <T> @Nullable Html links(
+      LocalizedHtml html, Message title, List<T> found, Function<T, Html> link) {
+    return found.isEmpty()
+        ? null
+        : html.section(
+            title, tag("span", Map.of("class", "links"), found.stream().map(link).toList()));
+  }
+
+  /** Returns the newest coupons whose name contains all the words of the search text. */
+  private List<Coupon> couponsNamed(String query) {
+    var search = NameSearch.of(query);
+    return Page.stream(PageRequest.newestFirst(PageRequest.MAX_SIZE), engine.coupons()::page)
+        .limit(PageReadLimiter.MAX_SCANNED)
+        .filter(each -> search.matches(Names.of(each)))
+        .limit(DEFAULT_LIMIT)
+        .toList();
+  }
+
+  private static Html customers(List<User> users, int limit, String query, LocalizedHtml html) {
+    return html.section(
+        Message.CUSTOMERS,
+        html.table(
+            List.of(Message.NAME, Message.EMAIL, Message.EXTERNAL_ID, Message.CREATED),
+            users.stream().map(SearchPage::row).toList()),
+        users.size() < limit
+            ? null
+            : limit == DEFAULT_LIMIT
+                ? html.link(
+                    Addresses.of("find", Map.of("of", NAME, "q", query), "all", "true"),
+                    Message.MORE)
+                : Html.note(
+                    "hint", html.context().translate(Message.MORE_CUSTOMERS, EXTENDED_LIMIT)));
+  }
+
+  private static List<@Nullable Object> row(User user) {
+    return Arrays.asList(
+        Links.to(EntityType.CUSTOMER, user.id().value(), user.name()),
+        user.email(),
+        user.externalId(),
+        user.createdAt());
+  }
+
+  private static Html noResults(PageContext context) {
+    return tag(
+        "div",
+        tag("p", context.translate(Message.NOTHING_FOUND)),
+        Html.note("hint", context.translate(Message.SEARCHABLE)));
+  }
+
+  /**
+   * Finds entities of one type by id, and optionally by external id. Returns two results if the
+   * search text matches the id of one entity and the external id of another.
+   */
+  private Stream<Html> search(
+      EntityType type, String query, boolean byAnyId, PageContext context, Views views) {
+    Optional<Html> own = id(query).flatMap(id -> byId(type, id, views));
+    return Stream.concat(
+        own.stream(), byAnyId ? byExternalId(type, query, context, views) : Stream.empty());
+  }
+
+  private static Optional<Long> id(String query) {
+    try {
+      return Optional.of(Long.valueOf(query)).filter(id -> id > 0);
+    } catch (NumberFormatException text) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Html> byId(EntityType type, long id, Views views) {
+    return switch (type) {
+      case ORDER -> engine.orders().find(OrderId.of(id)).map(views::of);
+      case CUSTOMER -> engine.users().find(UserId.of(id)).map(views::of);
+      case PRODUCT -> engine.catalog().find(ProductId.of(id)).map(views::of);
+      case OPTION -> engine.catalog().findOption(ProductOptionId.of(id)).map(views::of);
+      case COUPON -> engine.coupons().find(CouponId.of(id)).map(views::of);
+      case ISSUED_COUPON -> engine.coupons().findIssued(IssuedCouponId.of(id)).map(views::of);
+    };
+  }
+
+  private Stream<Html> byExternalId(EntityType type, String id, PageContext context, Views views) {
+    return switch (type) {
+      case ORDER ->
+          Stream.concat(
+              orders(id, context).stream().map(views::of), byTracking(id, context, views));
+      case CUSTOMER -> engine.users().searchByExternalId(id).stream().map(views::of);
+      case PRODUCT -> engine.catalog().searchByExternalId(id).stream().map(views::of);
+      case OPTION -> engine.catalog().searchOptionsByExternalId(id).stream().map(views::of);
+      case COUPON -> engine.coupons().searchByExternalId(id).stream().map(views::of);
+      case ISSUED_COUPON -> Stream.empty();
+    };
+  }
+
+  /** Prefers exact matches. A payment reference may have been stored with invisible spaces. */
+  private List<Order> orders(String id, PageContext context) {
+    Optional<String> pasted =
+        Optional.of(context.parameters().getOrDefault("q", id).strip())
+            .filter(text -> !text.equals(id) && text.length() <= MAX_QUERY_LENGTH);
+    return pasted
+        .flatMap(this::exactOrder)
+        .or(() -> exactOrder(id))
+        .map(List::of)
+        .orElseGet(() -> engine.orders().searchByExternalId(id));
+  }
+
+  private Optional<Order> exactOrder(String id) {
+    return engine
+        .orders()
+        .findByExternalId(id)
+        .or(() -> engine.orders().findByPaymentReference(id))
+        .or(() -> engine.payments().findByOpenedPayment(id))
+        .or(() -> DeprecatedPayments.byRejectedPayment(engine, id));
+  }
+
+  private Stream<Html> byTracking(String number, PageContext context, Views views) {
+    List<Order> orders = new TolerantReads(engine).byTrackingNumber(number, DEFAULT_LIMIT + 1);
+    Stream<Html> shown = orders.stream().limit(DEFAULT_LIMIT).map(views::of);
+    Html hint = Html.note("hint", context.translate(Message.MORE_TRACKED_ORDERS, DEFAULT_LIMIT));
+    return orders.size() > DEFAULT_LIMIT ? Stream.concat(Stream.of(hint), shown) : shown;
+  }
+}

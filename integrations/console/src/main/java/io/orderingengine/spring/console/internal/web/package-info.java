@@ -1,0 +1,5 @@
+/** Routes, access, the layout, and the search across all subjects. */
+@NullMarked
+package io.orderingengine.spring.console.internal.web;
+
+import org.jspecify.annotations.NullMarked;
