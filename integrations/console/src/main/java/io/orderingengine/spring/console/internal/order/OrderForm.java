@@ -97,7 +97,7 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
    * operator sees earlier payments and refunds.
    */
   public ActionTarget target(String address) {
-    var summary = OrderSummary.of(engine, html(), order);
+    var summary = OrderSummary.of(engine, html(), DisplayedItems.of(engine, order));
     return new ActionTarget(address, name(), order.version(), summary.facts(), summary.history());
   }
 

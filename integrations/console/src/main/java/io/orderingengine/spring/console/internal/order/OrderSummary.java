@@ -29,12 +29,13 @@ public record OrderSummary(
     List<OrderHistoryEntry> steps,
     List<String> openPayments) {
 
-  public static OrderSummary of(OrderingEngine engine, LocalizedHtml html, Order order) {
+  public static OrderSummary of(OrderingEngine engine, LocalizedHtml html, DisplayedItems items) {
+    Order order = items.order();
     return new OrderSummary(
         engine,
         html,
         OrderWithAccount.read(engine, List.of(order)).findAny().orElseThrow(),
-        DisplayedItems.of(engine, order),
+        items,
         engine.orders().history(order.id()),
         engine.payments().openPayments(order.id()));
   }

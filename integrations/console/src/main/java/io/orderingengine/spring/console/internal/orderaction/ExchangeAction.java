@@ -22,6 +22,7 @@ import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Outcome;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +39,14 @@ public record ExchangeAction(OrderForm form) {
 
   /** Previews an exchange of one unit. The result is empty if no replacement is in stock. */
   public Optional<Preview<Order>> preview() {
-    List<Supplier<Preview<Order>>> candidates =
-        OptionUnits.remaining(form.order()).flatMap(this::candidates).limit(MAX_PREVIEWS).toList();
+    Iterator<Supplier<Preview<Order>>> candidates =
+        OptionUnits.remaining(form.order())
+            .flatMap(this::candidates)
+            .limit(MAX_PREVIEWS)
+            .iterator();
     Preview<Order> preview = null;
-    for (Supplier<Preview<Order>> candidate : candidates) {
-      preview = candidate.get();
+    while (candidates.hasNext()) {
+      preview = candidates.next().get();
       Outcome<Order> outcome = preview.outcome();
       if (outcome == null || outcome.fold(order -> true, NotExchangeable.class::isInstance)) {
         break;

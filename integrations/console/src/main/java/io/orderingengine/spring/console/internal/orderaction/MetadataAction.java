@@ -29,8 +29,7 @@ public record MetadataAction(OrderForm form) {
   private static final int MAX_VALUE = 500;
 
   /** Returns the metadata, with the address first and in its configured sequence. */
-  private Map<String, String> read() {
-    Map<String, String> stored = form.reads().metadata(form.order().id());
+  private Map<String, String> sorted(Map<String, String> stored) {
     Map<String, String> sorted = address(stored, form.context());
     sorted.putAll(stored);
     return sorted;
@@ -45,14 +44,18 @@ public record MetadataAction(OrderForm form) {
     return address;
   }
 
+  private Map<String, String> read() {
+    return sorted(form.reads().metadata(form.order().id()));
+  }
+
   private Preview<Order> preview() {
     return Preview.of(
         form.engine().orders(), orders -> orders.changeMetadata(form.order().id(), Map.of()));
   }
 
   /** Renders the section of the order's page, or returns null if there is nothing to show or do. */
-  public @Nullable Html section() {
-    Map<String, String> metadata = read();
+  public @Nullable Html section(Map<String, String> stored) {
+    Map<String, String> metadata = sorted(stored);
     Html edit =
         form.context().mayTake("metadata") && preview().isOffered() && !form.isCustomerErased()
             ? form.html().actionLink("metadata", Message.EDIT_METADATA, form.order(), Map.of())

@@ -3,6 +3,7 @@ package io.orderingengine.spring.console.internal.orderpage;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
@@ -29,14 +30,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders an order's items with what has happened to their units, and then its shipments. */
 record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable ReceiptTax tax) {
-  Html render() {
-    List<Shipment> shipments = form.engine().orders().shipments(form.order().id());
+  Html render(List<Shipment> shipments) {
+    List<OrderItem> all = form.order().items();
+    Map<ProductOptionId, ProductOption> options =
+        form.reads().options(all.stream().map(OrderItem::optionId).distinct().toList());
     return tag(
         "section",
         Map.of("class", "items"),
         tag("h2", translate(Message.ITEMS)),
         toPack(),
-        tag("ul", form.order().items().stream().map(this::item).toList()),
+        tag("ul", all.stream().map(item -> item(item, options.get(item.optionId()))).toList()),
         shipments.isEmpty() ? null : tag("h3", translate(Message.SHIPMENTS)),
         shipments.isEmpty() ? null : tag("ul", shipments.stream().map(this::shipment).toList()));
   }
@@ -56,14 +59,9 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
     return form.context().translate(message, values);
   }
 
-  private Html item(OrderItem item) {
+  private Html item(OrderItem item, @Nullable ProductOption option) {
     PageContext context = form.context();
-    String sku =
-        form.engine()
-            .catalog()
-            .findOption(item.optionId())
-            .map(ProductOption::externalId)
-            .orElse(null);
+    String sku = option == null ? null : option.externalId();
     Optional<OrderItem> replaced = items.replacedBy(item);
     String price =
         replaced

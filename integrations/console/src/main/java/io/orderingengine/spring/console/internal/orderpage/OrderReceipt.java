@@ -2,6 +2,7 @@ package io.orderingengine.spring.console.internal.orderpage;
 
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
+import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -39,7 +40,7 @@ record OrderReceipt(
     OrderAccount account,
     List<OrderHistoryEntry> history,
     @Nullable ReceiptTax tax) {
-  Html section() {
+  Html section(List<CreditNote> notes) {
     List<PendingRefund> pending = form.reads().pendingRefunds(form.order());
     return tag(
         "section",
@@ -49,7 +50,7 @@ record OrderReceipt(
         tag("dl", payments(pending)),
         tag("dl", due()),
         pending.stream().map(this::failure).toList(),
-        new ReceiptCreditNotes(form).render(history),
+        new ReceiptCreditNotes(form).render(notes),
         tax == null ? null : tax.table());
   }
 

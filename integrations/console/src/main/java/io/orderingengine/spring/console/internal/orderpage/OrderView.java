@@ -6,6 +6,9 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.internal.fallback.OrderContents;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.OrderSummary;
@@ -21,14 +24,25 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders an order's page: its heading and actions, then items, metadata, receipt and history. */
 public record OrderView(
-    OrderingEngine engine, LocalizedHtml html, Order order, OrderSummary summary) {
-  public static Html of(OrderingEngine engine, LocalizedHtml html, Order order) {
-    return new OrderView(engine, html, order, OrderSummary.of(engine, html, order)).render();
+    OrderingEngine engine,
+    LocalizedHtml html,
+    Order order,
+    OrderContents contents,
+    OrderSummary summary) {
+  public static Html of(OrderingEngine engine, LocalizedHtml html, Order found) {
+    OrderContents contents = OrderContents.read(new TolerantReads(engine), found);
+    var items = new DisplayedItems(contents.order(), contents.exchanges());
+    return new OrderView(
+            engine, html, contents.order(), contents, OrderSummary.of(engine, html, items))
+        .render();
   }
 
   private Html render() {
     var form = new OrderForm(engine, html.context(), order);
-    ReceiptTax tax = ReceiptTax.read(form);
+    ReceiptTax tax =
+        contents.tax() == null
+            ? null
+            : new ReceiptTax(form, contents.tax(), contents.taxedRefunds());
     return tag(
         "div",
         Map.of("class", "order"),
@@ -42,9 +56,10 @@ public record OrderView(
             summary.successor(),
             summary.openPaymentWarning(),
             new OrderActionLinks(form, summary.books()).render()),
-        new OrderItemsSection(form, summary.items(), tax).render(),
-        new MetadataAction(form).section(),
-        new OrderReceipt(form, summary.books().account(), summary.steps(), tax).section(),
+        new OrderItemsSection(form, summary.items(), tax).render(contents.shipments()),
+        new MetadataAction(form).section(contents.metadata()),
+        new OrderReceipt(form, summary.books().account(), summary.steps(), tax)
+            .section(contents.creditNotes()),
         summary.history());
   }
 

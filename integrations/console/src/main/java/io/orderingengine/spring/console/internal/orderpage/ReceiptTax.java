@@ -2,14 +2,11 @@ package io.orderingengine.spring.console.internal.orderpage;
 
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
-import io.orderingengine.order.ItemizedRefund;
-import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.order.OrderTax;
-import io.orderingengine.order.Orders;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxedAmount;
+import io.orderingengine.spring.console.internal.fallback.OrderContents;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -23,53 +20,38 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Renders the tax of an order and of its refunds, per rate. */
-record ReceiptTax(OrderForm form, OrderTax tax, List<ItemizedRefund> refunds) {
+record ReceiptTax(OrderForm form, TaxBreakdown tax, List<OrderContents.TaxedRefund> refunds) {
   private static final List<Message> COLUMNS =
       List.of(Message.TYPE, Message.TAX_RATE, Message.NET, Message.TAX, Message.GROSS);
 
-  /** Returns null if the order has no rates, or if the queries are not forwarded or granted. */
-  static @Nullable ReceiptTax read(OrderForm form) {
-    Orders orders = form.engine().orders();
-    OrderId id = form.order().id();
-    try {
-      OrderTax tax = orders.taxes(List.of(id)).get(id);
-      return tax == null ? null : new ReceiptTax(form, tax, orders.refunds(id));
-    } catch (UnsupportedOperationException notForwarded) {
-      return null;
-    }
-  }
-
   /** Returns the tax that was added to the prices and the fee; zero if they include it. */
   Money added() {
-    return tax.order().pricesIncludeTax() ? Money.ZERO : tax.order().tax();
+    return tax.pricesIncludeTax() ? Money.ZERO : tax.tax();
   }
 
   Money addedToFee() {
-    return tax.order().pricesIncludeTax() ? Money.ZERO : tax.order().fee().tax();
+    return tax.pricesIncludeTax() ? Money.ZERO : tax.fee().tax();
   }
 
   String rateOf(OrderItem item) {
-    return describe(tax.order().lines().get(form.order().items().indexOf(item)));
+    return describe(tax.lines().get(form.order().items().indexOf(item)));
   }
 
   /** Returns null if the order has no fee. */
   @Nullable String rateOfFee() {
-    return tax.order().fee().gross().isPositive() ? describe(tax.order().fee()) : null;
+    return tax.fee().gross().isPositive() ? describe(tax.fee()) : null;
   }
 
   private String describe(TaxedAmount amount) {
-    Message text = tax.order().pricesIncludeTax() ? Message.TAX_INCLUDED : Message.TAX_ADDED;
+    Message text = tax.pricesIncludeTax() ? Message.TAX_INCLUDED : Message.TAX_ADDED;
     return form.context().translate(text, MoneyFormat.percent(amount.percent()));
   }
 
   Html table() {
-    List<List<Object>> rows = new ArrayList<>(rows(Message.ORDER, tax.order(), 1));
-    for (ItemizedRefund refund : refunds) {
-      TaxBreakdown refunded = tax.refunds().get(refund.id());
-      if (refunded != null) { // null if the refund was granted after the tax was read
-        Html time = tag("small", LocalizedHtml.time(refund.createdAt()));
-        rows.addAll(rows(List.of(form.context().label(title(refund)), " ", time), refunded, -1));
-      }
+    List<List<Object>> rows = new ArrayList<>(rows(Message.ORDER, tax, 1));
+    for (OrderContents.TaxedRefund refund : refunds) {
+      Html time = tag("small", LocalizedHtml.time(refund.createdAt()));
+      rows.addAll(rows(List.of(form.context().label(title(refund)), " ", time), refund.tax(), -1));
     }
     return tag(
         "div",
@@ -79,13 +61,13 @@ record ReceiptTax(OrderForm form, OrderTax tax, List<ItemizedRefund> refunds) {
         form.html().hint(Message.RECEIPT_TAX_HINT));
   }
 
-  private static Enum<?> title(ItemizedRefund refund) {
+  private static Enum<?> title(OrderContents.TaxedRefund refund) {
     if (refund.cancellation()) {
       return OrderState.CANCELLED;
-    } else if (!refund.deducted().equals(refund.amount())) {
+    } else if (!refund.onlyLoweredDue()) {
       return Message.REFUND;
     }
-    return refund.lines().isEmpty() ? Message.WAIVED : Message.DUE_REDUCED;
+    return refund.hasUnits() ? Message.DUE_REDUCED : Message.WAIVED;
   }
 
   /** Returns a row per rate, and their sum if there are several. Only the first has the title. */

@@ -4,10 +4,6 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.CreditNoteLine;
-import io.orderingengine.order.OrderDetails;
-import io.orderingengine.order.OrderHistoryEntry;
-import io.orderingengine.order.OrderHistoryType;
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -22,16 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders an order's credit notes. The rows of a note add up to its amount. */
 public record ReceiptCreditNotes(OrderForm form) {
-  public List<Html> render(List<OrderHistoryEntry> history) {
-    boolean mayHaveNotes =
-        form.order().status() == OrderStatus.CANCELLED
-            || history.stream().anyMatch(entry -> entry.type() == OrderHistoryType.REFUNDED);
-    List<CreditNote> notes = mayHaveNotes ? read() : List.of();
+  public List<Html> render(List<CreditNote> notes) {
     return IntStream.range(0, notes.size()).mapToObj(i -> note(i + 1, notes.get(i))).toList();
-  }
-
-  private List<CreditNote> read() {
-    return form.reads().details(form.order().id()).map(OrderDetails::creditNotes).orElse(List.of());
   }
 
   private Html note(int number, CreditNote note) {
