@@ -224,7 +224,7 @@ final class ConsoleIncidentResponseTest {
     FailingDependencies.passed = FailingDependencies.passed.plusSeconds(11);
     awaitFailedDeliveries(order, 2);
     awaitText("the warehouse is closed");
-    click("Undelivered events");
+    click("Follow-up tasks, such as order emails, are late");
     clicks++;
     visit.until(
         "the confirmation is open",
@@ -242,7 +242,7 @@ final class ConsoleIncidentResponseTest {
     FailingDependencies.hanging = new CountDownLatch(1);
     buy(product.options().get(0));
     FailingDependencies.passed = FailingDependencies.passed.plusSeconds(11);
-    awaitText("Undelivered events");
+    awaitText("Follow-up tasks, such as order emails, are late");
     FailingDependencies.hanging.countDown();
     awaitText("No warnings");
     endIncident("the warehouse hangs");

@@ -149,12 +149,15 @@ final class OperatorDayInBrowserTest {
     if (typed != null) {
       visit.fill(visit.find("main form input:not([type=hidden])").getDomAttribute("name"), typed);
     }
+    if (visit.text().contains("Review refund")) {
+      visit.follow("Review refund");
+    }
     if (visit.evaluate("!!document.querySelector('form[data-interrupted]')")) {
       visit.click("main button");
       visit.awaitText("Finished");
       visit.open("/ordering-engine/orders");
     } else {
-      visit.navigate(() -> visit.click("main button"));
+      visit.navigate(() -> visit.click("main button.primary"));
     }
 
     visit.navigate(visit.browser.navigate()::back);
@@ -194,7 +197,7 @@ final class OperatorDayInBrowserTest {
     visit.fill("onHand", "20");
     visit.follow("Change stock");
     resolve("To ship", "Ship");
-    resolveInList("Dead letters");
+    resolveInList("Failed follow-up tasks");
 
     assertThat(tiles(".is-closed")).as(visit.text()).isEqualTo(8);
     assertThat(engine.audit().drifts()).isEmpty();

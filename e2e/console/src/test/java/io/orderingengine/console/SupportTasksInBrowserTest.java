@@ -142,13 +142,20 @@ final class SupportTasksInBrowserTest {
         () -> {
           visit.fill("unshipped-" + order.items().get(0).id(), "1");
           choose("refundTo", 1);
-          visit.follow("Preview");
+          visit.follow("Review refund");
           assertThat(visit.text()).contains("$50.00 goes to the balance");
         },
         "Refunded $50.00 to the customer's balance.");
     assertThat(balance(order)).isEqualTo(5_000);
 
-    settle(order.id(), "Cancel order", () -> choose("refundTo", 1), "$50.00 was credited");
+    settle(
+        order.id(),
+        "Cancel order",
+        () -> {
+          choose("refundTo", 1);
+          visit.follow("Review refund");
+        },
+        "$50.00 was credited");
     assertThat(balance(order)).isEqualTo(10_000);
   }
 
@@ -174,7 +181,7 @@ final class SupportTasksInBrowserTest {
           visit.fill("unshipped-" + item, "1");
           visit.fill("reduction-" + item, "10");
           visit.fill("fee", "5,95");
-          visit.follow("Preview");
+          visit.follow("Review refund");
           assertThat(visit.text()).contains("The refund is $65.95, including $10.53 tax.");
         },
         "Price reduction: Shirt, S");

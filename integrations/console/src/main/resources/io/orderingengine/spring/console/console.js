@@ -87,8 +87,29 @@ main.addEventListener('submit', event => {
   }
 });
 
-// The server asks for a new review after an edit; until then, the old one must not look valid.
-main.addEventListener('input', () => main.querySelector('.effect')?.classList.add('is-outdated'));
+// An edit outdates the review and the payout on the button, which then only asks for a new review.
+main.addEventListener('input', event => {
+  const hasReview = main.querySelector('.effect');
+  main.querySelectorAll('.effect, aside ul').forEach(shown => shown.classList.add('is-outdated'));
+  const button = main.querySelector('[data-review]');
+  if (button && (hasReview || event.target.name === 'refundTo')) {
+    Object.assign(button, { textContent: button.dataset.review, formAction: 'act?preview=true' });
+    button.classList.remove('destructive');
+  }
+});
+
+// The second click of a double click can land on the next page.
+main.querySelector('[data-review]')?.addEventListener('click', event => {
+  if (event.detail > 1) event.preventDefault();
+});
+
+for (const button of main.querySelectorAll('[data-fee]')) {
+  button.hidden = false;
+  button.addEventListener('click', () => {
+    button.form.elements.fee.value = button.dataset.fee;
+    button.dispatchEvent(new Event('input', { bubbles: true }));
+  });
+}
 
 /** Adds a form's state to an address that lacks it, so that going back cannot load a new form. */
 function pinForm() {

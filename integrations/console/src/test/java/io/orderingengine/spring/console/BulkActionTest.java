@@ -58,7 +58,8 @@ final class BulkActionTest {
     String form = shop.page(linkOf(shop.page("orders?option=" + mug), "Refund orders"));
     assertThat(form)
         .contains("$2.00")
-        .containsPattern("<button class=\"primary destructive\"[^>]*>Refund 2 orders</button>");
+        .containsPattern(
+            "<button class=\"primary destructive\"[^>]*>Refund 2 orders: \\$2.00 to the original payments<");
     unpaid.forEach(order -> shop.engine.orders().pay(order.id()).orElseThrow());
 
     assertThat(textOf(shop.submitForm(form))).contains("|Finished.|Refunded|2|Total refund|$2.00|");
@@ -131,7 +132,7 @@ final class BulkActionTest {
   void orderIsSkippedWhenRefundedAfterFormWasOpened() throws Exception {
     Order order = buy(1).get(0);
     String form = shop.page("act?do=refund-orders&option=" + mug);
-    assertThat(form).contains("Refund 1 order<");
+    assertThat(form).contains("Refund 1 order:");
     shop.engine.orders().refund(order.id(), Money.of(1)).orElseThrow();
     assertThat(textOf(shop.submitForm(form))).contains("|Refunded|0|", "|Skipped|1|");
   }

@@ -341,6 +341,18 @@ final class ConsoleFixture {
     return next == null ? response.getContentAsString() : page(next);
   }
 
+  /** Submits a form, and then confirms the review that it must lead to. */
+  String reviewAndSubmit(String page, String... typed) throws Exception {
+    return submitForm(review(page, typed), typed);
+  }
+
+  /** Submits a form that must lead to a review, and returns that page. */
+  String review(String page, String... typed) throws Exception {
+    String review = submitForm(page, typed);
+    assertThat(review).contains("class=\"review effect\"");
+    return review;
+  }
+
   static MockHttpServletRequestBuilder form(String page, String... typed) {
     String main = page.substring(page.indexOf("<main"));
     assertThat(main).as("a page with a form").contains("<form");

@@ -226,7 +226,7 @@ class ConsoleRoutesTest {
     var bob = new UserRow(id, "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.USERS, bob).build());
     assertThat(audit())
-        .contains("Inconsistent rows: 1")
+        .contains("Records that do not add up: 1")
         .contains("<a href=\"find?q=" + id + "\">" + id + "</a>");
   }
 

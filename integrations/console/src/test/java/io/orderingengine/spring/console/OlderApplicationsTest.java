@@ -237,10 +237,14 @@ final class OlderApplicationsTest {
         .contains("Nothing was changed", "does not support");
     assertThat(act(shop, order, "Refund an amount", "amount", "5"))
         .contains("Granted a refund of 5.");
-    assertThat(act(shop, order, "Refund", "reduction-" + order.items().get(0).id(), "1"))
+    assertThat(
+            shop.submitForm(
+                act(shop, order, "Refund", "reduction-" + order.items().get(0).id(), "1"),
+                "reduction-" + order.items().get(0).id(),
+                "1"))
         .contains("Nothing was changed", "does not support")
         .doesNotContain("name=\"reduction-");
-    assertThat(act(shop, order, "Refund", "unshipped-" + order.items().get(0).id(), "1"))
+    assertThat(refund(shop, order, "unshipped-" + order.items().get(0).id(), "1"))
         .contains("Granted a refund of 50.");
     assertThat(act(shop, order, "Cancel order")).contains("The order was cancelled.");
 
@@ -263,12 +267,17 @@ final class OlderApplicationsTest {
     return shop.submitForm(shop.page(linkOf(shop.orderPage(order.id()), link)), typed);
   }
 
+  private static String refund(ConsoleFixture shop, Order order, String... typed) throws Exception {
+    return shop.reviewAndSubmit(shop.page(linkOf(shop.orderPage(order.id()), "Refund")), typed);
+  }
+
   @Test
   void amountsAreShownThroughOlderDecorators() throws Exception {
     ConsoleFixture shop = withDecorators();
     Order order =
         shop.payByCard(Checkout.by(shop.customer("Ada", 0)).item(shop.mug(50), 1), "card");
-    assertThat(shop.page("act?do=cancel&id=" + order.id())).doesNotContain("is refunded 0");
+    assertThat(shop.page("act?do=cancel&id=" + order.id()))
+        .contains("is refunded 50", "Cancel order: 50 through the provider");
 
     shop.engine.orders().refund(order.id(), Money.of(5)).orElseThrow();
     shop.engine
@@ -355,8 +364,8 @@ final class OlderApplicationsTest {
     assertThat(shop.submitForm(review)).contains("Recorded a payment of 98");
     assertThat(act(shop, paid, "Refund an amount", "amount", "5"))
         .contains("Granted a refund of 5.");
-    act(shop, paid, "Refund", "unshipped-" + paid.items().get(0).id(), "1");
-    act(shop, paid, "Refund", "reduction-" + paid.items().get(0).id(), "1");
+    refund(shop, paid, "unshipped-" + paid.items().get(0).id(), "1");
+    refund(shop, paid, "reduction-" + paid.items().get(0).id(), "1");
     assertThat(accepted).containsExactly("record", "refund", "refundItems", "grantRefund");
   }
 }

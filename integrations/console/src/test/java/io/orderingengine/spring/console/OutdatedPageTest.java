@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.orderingengine.memory.InMemoryStore;
-import io.orderingengine.spring.console.internal.web.ConsoleRoutes;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,7 +36,7 @@ final class OutdatedPageTest {
   private final AtomicInteger requests = new AtomicInteger();
 
   private static byte[] file(String name) throws IOException {
-    try (InputStream file = ConsoleRoutes.class.getResourceAsStream(name)) {
+    try (InputStream file = OutdatedPageTest.class.getResourceAsStream(name)) {
       return file.readAllBytes();
     }
   }

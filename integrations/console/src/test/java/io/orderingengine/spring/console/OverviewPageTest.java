@@ -72,12 +72,14 @@ final class OverviewPageTest {
     var bob = new UserRow(store.reserveIds(1), "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.USERS, bob).build());
     audit();
-    assertThat(console.text("")).contains("Inconsistent rows: 1").doesNotContain("is unknown");
+    assertThat(console.text(""))
+        .contains("Records that do not add up: 1")
+        .doesNotContain("have not been checked");
 
     var restarted = new ConsoleFixture(store);
     for (String page : List.of("", "audit")) {
       assertThat(restarted.page(page))
-          .contains("Data consistency is unknown")
+          .contains("have not been checked for errors since the last restart", "Check them now.")
           .doesNotContain("class=\"good\"");
     }
   }
@@ -106,12 +108,15 @@ final class OverviewPageTest {
             .attempts(1);
     assertThat(console.engine.events().deliver(failing)).isZero();
     assertThat(console.text(""))
-        .containsPattern("\\|Dead letters\\|[1-9]")
+        .containsPattern("\\|Failed follow-up tasks\\|[1-9]")
+        .contains("Ask your developer to fix the cause")
         .doesNotContain("No warnings");
-    assertThat(console.text(listOf("Dead letters"))).contains("<closed>");
+    assertThat(console.text(listOf("Failed follow-up tasks"))).contains("<closed>");
     console.advanceTime(MINUTE);
     assertThat(console.page(""))
-        .contains("<a href=\"events\">Undelivered events: ", "&lt;closed&gt;");
+        .contains(
+            "<a href=\"events\">Follow-up tasks, such as order emails, are late: ",
+            "&lt;closed&gt;");
   }
 
   @Test
@@ -120,7 +125,7 @@ final class OverviewPageTest {
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
     assertThat(console.page("")).contains("No warnings");
     console.advanceTime(MINUTE);
-    assertThat(console.page("")).contains("Undelivered events: 1, the oldest for 1 min.");
+    assertThat(console.page("")).contains("are late: 1, the oldest by 1 min.");
     deliverAll();
     assertThat(console.page("")).contains("No warnings");
   }
@@ -185,7 +190,8 @@ final class OverviewPageTest {
     var bob = new UserRow(id, "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.USERS, bob).build());
     audit();
-    String warning = "<a href=\"audit\">Inconsistent rows: 1</a>";
+    String warning =
+        "<a href=\"audit\">Records that do not add up: 1. Show this to your developer.</a>";
     assertThat(console.page("")).contains(warning);
     var none = new BalanceRow(store.reserveIds(1), id, 0, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.BALANCES, none).build());

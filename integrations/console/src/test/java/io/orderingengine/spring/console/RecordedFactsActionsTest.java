@@ -61,7 +61,8 @@ final class RecordedFactsActionsTest {
   }
 
   private String takeBack(Order order, int units) throws Exception {
-    return perform(order, "Refund", "shipped-" + order.items().get(0).id(), "" + units);
+    String form = shop.page(linkOf(page(order), "Refund"));
+    return textOf(shop.reviewAndSubmit(form, "shipped-" + order.items().get(0).id(), "" + units));
   }
 
   private void record(Order order, PaymentEvent event) {

@@ -51,6 +51,10 @@ final class RefundFormTest {
     return shop.submitForm(open(shop, order), typed);
   }
 
+  private String refund(String... typed) throws Exception {
+    return shop.reviewAndSubmit(open(shop, order), typed);
+  }
+
   private long refunded() {
     return shop.find(order).refundedAmount().amount();
   }
@@ -69,13 +73,29 @@ final class RefundFormTest {
     }
     assertThat(refunded()).isEqualTo(13_495);
     assertThat(textOf(open(shop, order)))
-        .contains("|Price reduction: Mug|$32.80|")
-        .doesNotContain("Price reduction: Shirt", "|Delivery");
+        .contains("|Mug|$21.40 each|of 2 not shipped|up to $32.80|")
+        .doesNotContain("|Shirt, S|$119.00 each", "|Delivery");
+  }
+
+  @Test
+  void browserSeesTheTotalAndItsPartsFirst() throws Exception {
+    assertThat(textOf(submit(mugs, "1", offMugs, "10")))
+        .containsSubsequence(
+            "The refund is $31.40",
+            "|Refund: $31.40 through the provider|",
+            "|Return: 1 × Mug|$21.40|Price reduction: Mug|$10.00|");
+    assertThat(refunded()).isZero();
+  }
+
+  @Test
+  void scriptNeedsNoReview() throws Exception {
+    assertThat(submit(mugs, "1", offMugs, "10", "pressed", ""))
+        .contains("Granted a refund of $31.40.");
   }
 
   @Test
   void laterReturnNamesTheEarlierReductionAndTheKeptAmount() throws Exception {
-    submit(offMugs, "10");
+    refund(offMugs, "10");
     assertThat(submit(mugs, "1", "preview", "true")).contains("The refund is $16.40, including");
     orders
         .refundItems(order.id(), List.of(ReturnedItem.toStock(mug, 1).keep(Money.of(100))))
@@ -89,10 +109,10 @@ final class RefundFormTest {
 
   @Test
   void deliveryCanBeRefundedAfterTheLastUnit() throws Exception {
-    submit(shirts, "1", mugs, "2", "fee", "0");
+    refund(shirts, "1", mugs, "2", "fee", "0");
     assertThat(shop.orderPage(order.id())).contains("do=refund-items");
 
-    assertThat(submit("fee", "5.95"))
+    assertThat(refund("fee", "5.95"))
         .contains("Granted a refund of $5.95.")
         .doesNotContain("do=refund");
   }
@@ -102,14 +122,14 @@ final class RefundFormTest {
     orders.ship(order.id()).orElseThrow();
     orders.exchange(order.id(), ReturnedItem.discarded(mug, 1), mug, "broken").orElseThrow();
 
-    assertThat(textOf(open(shop, order))).containsOnlyOnce("|Price reduction: Mug|$42.80|");
-    assertThat(submit(offMugs, "42.80")).contains("Granted a refund of $42.80.");
+    assertThat(textOf(open(shop, order))).containsOnlyOnce("|up to $42.80|");
+    assertThat(refund(offMugs, "42.80")).contains("Granted a refund of $42.80.");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"5", " $5.00 ", "5,00", "５"})
   void amountsAreReadAsTyped(String typed) throws Exception {
-    submit(offMugs, typed, "fee", typed);
+    refund(offMugs, typed, "fee", typed);
 
     assertThat(refunded()).isEqualTo(1_000);
   }
@@ -165,7 +185,7 @@ final class RefundFormTest {
           .contains("does not allow");
     }
     assertThat(shop.find(target)).isEqualTo(target);
-    assertThat(limited.submitForm(form, "unshipped-" + item, "1"))
+    assertThat(limited.reviewAndSubmit(form, "unshipped-" + item, "1"))
         .contains("Granted a refund of 2,140.");
   }
 
@@ -200,9 +220,9 @@ final class RefundFormTest {
             new MoneyFormat(null),
             engine -> limiting(OrderingEngine.class, engine));
 
-    assertThat(limited.submitForm(open(limited, order), offMugs, "200", "fee", "101"))
+    assertThat(limited.reviewAndSubmit(open(limited, order), offMugs, "200", "fee", "101"))
         .contains("ask a manager");
-    limited.submitForm(open(limited, order), offMugs, "200", "fee", "100");
+    limited.reviewAndSubmit(open(limited, order), offMugs, "200", "fee", "100");
 
     assertThat(refunded()).isEqualTo(300);
   }
@@ -216,10 +236,10 @@ final class RefundFormTest {
             new MoneyFormat(null),
             engine -> limiting(OrderingEngine.class, engine));
 
-    assertThat(limited.submitForm(open(limited, order), mugs, "2", "fee", "1"))
+    assertThat(limited.reviewAndSubmit(open(limited, order), mugs, "2", "fee", "1"))
         .contains("ask a manager");
     assertThat(refunded()).isZero();
-    limited.submitForm(open(limited, order), mugs, "1", "fee", "1");
+    limited.reviewAndSubmit(open(limited, order), mugs, "1", "fee", "1");
 
     assertThat(refunded()).isEqualTo(2_141);
   }

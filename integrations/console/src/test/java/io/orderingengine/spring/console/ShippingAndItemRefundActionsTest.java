@@ -132,13 +132,11 @@ final class ShippingAndItemRefundActionsTest {
   @Test
   void itemRefundIsAppliedOnceWhenSubmittedTwice() throws Exception {
     shop.engine.orders().ship(order.id()).orElseThrow();
-    String form = form("Refund");
+    String[] typed = {"shipped-" + item, "2", "restock", "false", "note", "<깨짐> 💔"};
+    String form = shop.review(form("Refund"), typed);
 
     for (ConsoleFixture process : List.of(shop, ConsoleFixture.inDollars(store))) {
-      assertThat(
-              textOf(
-                  process.submitForm(
-                      form, "shipped-" + item, "2", "restock", "false", "note", "<깨짐> 💔")))
+      assertThat(textOf(process.submitForm(form, typed)))
           .contains("Refunded $20.00 to the customer's balance.", "localhost (console): <깨짐> 💔");
     }
     assertThat(line().refunded()).isEqualTo(2);
@@ -149,9 +147,10 @@ final class ShippingAndItemRefundActionsTest {
   void refundFormSeparatesShippedAndUnshippedUnits() throws Exception {
     shop.engine.orders().ship(order.id(), NewShipment.of(mug, 1), "parcel").orElseThrow();
     String form = form("Refund");
-    assertThat(textOf(form)).contains("|Mug (shipped)|$10.00|1|", "|Mug (not shipped)|$10.00|2|");
+    assertThat(textOf(form))
+        .contains("|Mug|$10.00 each|of 1 shipped|of 2 not shipped|up to $30.00|");
 
-    shop.submitForm(form, "unshipped-" + item, "1");
+    shop.reviewAndSubmit(form, "unshipped-" + item, "1");
 
     assertThat(line().toShip()).isOne();
     assertThat(available()).isEqualTo(998);
@@ -162,9 +161,9 @@ final class ShippingAndItemRefundActionsTest {
     shop.user = "o".repeat(300);
     String field = "unshipped-" + item;
 
-    assertThat(textOf(shop.submitForm(form("Refund"), field, "1", "note", "n".repeat(201))))
+    assertThat(textOf(shop.reviewAndSubmit(form("Refund"), field, "1", "note", "n".repeat(201))))
         .contains("Nothing was changed. The note may have at most 200");
-    assertThat(textOf(shop.submitForm(form("Refund"), field, "1", "note", "n".repeat(200))))
+    assertThat(textOf(shop.reviewAndSubmit(form("Refund"), field, "1", "note", "n".repeat(200))))
         .contains("o (console): " + "n".repeat(200));
   }
 
@@ -174,8 +173,8 @@ final class ShippingAndItemRefundActionsTest {
     shop.engine.orders().acceptUnpaid(unpaid.id()).orElseThrow();
 
     assertThat(
-            shop.performAction(
-                "act?do=refund-items&id=" + unpaid.id(),
+            shop.reviewAndSubmit(
+                shop.page("act?do=refund-items&id=" + unpaid.id()),
                 "unshipped-" + unpaid.items().get(0).id(),
                 "1"))
         .contains("$10.00 of the refund reduced the amount due");

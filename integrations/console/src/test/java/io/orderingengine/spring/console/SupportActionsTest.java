@@ -81,7 +81,9 @@ final class SupportActionsTest {
             .id();
     orders.confirmPayment(id, "card").orElseThrow();
 
-    assertThat(untracked.performAction("act?do=cancel&id=" + id, "refundTo", "credit"))
+    assertThat(
+            untracked.reviewAndSubmit(
+                untracked.page("act?do=cancel&id=" + id), "refundTo", "credit"))
         .contains("50 was credited")
         .doesNotContain("yourself");
   }

@@ -20,6 +20,7 @@ record ActionForm(Message title, PageContext context) {
   private static final String REVIEWED = "reviewed";
   private static final String ENTERED = "entered";
   private static final String PREVIEW = "preview";
+  private static final Map<String, String> TO_PREVIEW = Map.of("formaction", "act?preview=true");
 
   /** The fields that the operator does not edit. */
   private static final Set<String> CONTROL_FIELDS =
@@ -31,10 +32,6 @@ record ActionForm(Message title, PageContext context) {
           PageContext.KEY,
           PageContext.PRESSED,
           LocalizedHtml.CONFIRMED);
-
-  /** The actions whose forms show the effect of the entered values on request. */
-  private static final Set<Message> WITH_PREVIEW =
-      Set.of(Message.REFUND_ORDER, Message.REFUND_ITEMS);
 
   /**
    * Returns whether the entity has changed since the form was rendered. The form field {@code seen}
@@ -70,7 +67,8 @@ record ActionForm(Message title, PageContext context) {
       return false;
     }
     boolean isPressed = context.isFromBrowser() || LocalizedHtml.needsButton(title);
-    return !shown.equals(action.review().text())
+    return (action.review().isRequired() && action.review().problem() != null)
+        || !shown.equals(action.review().text())
         || (isPressed && !context.parameter(ENTERED).equals(digestOfInputs()));
   }
 
@@ -104,27 +102,56 @@ record ActionForm(Message title, PageContext context) {
     fields.put(PageContext.SEEN, subject.seen());
     fields.put(REVIEWED, action.review().text());
     fields.put(ENTERED, digestOfInputs());
-    Html preview =
-        WITH_PREVIEW.contains(title)
-            ? tag(
-                "button",
-                Map.of("formaction", "act?" + PREVIEW + "=true"),
-                context.translate(Message.PREVIEW))
-            : Html.NOTHING;
-    Html buttons =
-        html.buttons(
-            title, context.translate(title), preview, html.link(subject.address(), Message.BACK));
-    return tag(
-        "div",
-        html.section(
-            title,
-            html.form(
-                "act",
-                fields,
+    Html content =
+        title == Message.REFUND_ITEMS
+            ? withSummary(action)
+            : tag(
+                "div",
                 subject.facts(),
                 tag("div", action.inputs(), action.review().render()),
-                buttons)),
-        subject.history());
+                buttons(action));
+    return tag("div", html.section(title, html.form("act", fields, content)), subject.history());
+  }
+
+  /** Puts the total and its button beside the inputs, where they stay in view. */
+  private Html withSummary(PreparedAction action) {
+    var html = new LocalizedHtml(context);
+    Review review = action.review();
+    boolean isReviewed = !review.text().isEmpty();
+    return tag(
+        "div",
+        Map.of("class", "with-summary"),
+        tag("div", action.target().facts(), action.inputs()),
+        tag(
+            "aside",
+            tag("h3", context.translate(Message.TOTAL_REFUND)),
+            isReviewed ? review.render() : html.hint(Message.REVIEW_FIRST),
+            isReviewed
+                ? buttons(action)
+                : html.buttons(
+                    Message.REVIEW_REFUND,
+                    TO_PREVIEW,
+                    context.translate(Message.REVIEW_REFUND),
+                    back(action)),
+            review.parts()));
+  }
+
+  /** After an edit, console.js gives a button that pays the label in {@code data-review}. */
+  private Html buttons(PreparedAction action) {
+    boolean pays = !action.payout().isEmpty();
+    return new LocalizedHtml(context)
+        .buttons(
+            title,
+            pays ? Map.of("data-review", context.translate(Message.REVIEW_REFUND)) : Map.of(),
+            context.translate(title) + (pays ? ": " + action.payout() : ""),
+            title == Message.REFUND_ORDER
+                ? tag("button", TO_PREVIEW, context.translate(Message.PREVIEW))
+                : Html.NOTHING,
+            back(action));
+  }
+
+  private Html back(PreparedAction action) {
+    return new LocalizedHtml(context).link(action.target().address(), Message.BACK);
   }
 
   Html withoutForm(ActionTarget subject, Html reason) {

@@ -27,6 +27,11 @@ public final class FormCodes {
     return POSTED.getOrDefault(action(code), code);
   }
 
+  /** Returns whether today's form posts this code, unlike a script or a released form. */
+  public static boolean isCurrent(String code) {
+    return code.equals(posted(code));
+  }
+
   /** Returns the action's own code, given any of its codes. */
   public static String action(String code) {
     return POSTED.keySet().stream()

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param inputs the input fields and the description of the action's effect, or null if the action
  *     is not available
  * @param review the effect of the entered values, which the form shows below the inputs
+ * @param payout the amount that the submit button pays, and where it goes; empty if it pays none
  * @param command makes the change, provided that the entity has not changed since it was displayed
  * @param replay looks up the result of an earlier submission of a stale form, without changing data
  * @param refusal why the action is not available, as text or markup
@@ -27,6 +28,7 @@ public record PreparedAction(
     ActionTarget target,
     @Nullable Html inputs,
     Review review,
+    String payout,
     Supplier<Outcome<ActionResult>> command,
     Supplier<Optional<ActionResult>> replay,
     Object refusal) {
@@ -49,20 +51,24 @@ public record PreparedAction(
 
   public PreparedAction(
       ActionTarget subject, @Nullable Html inputs, Supplier<Outcome<ActionResult>> command) {
-    this(subject, inputs, Review.NONE, command, Optional::empty, "");
+    this(subject, inputs, Review.NONE, "", command, Optional::empty, "");
   }
 
   public PreparedAction withReview(Review values) {
-    return new PreparedAction(target, inputs, values, command, replay, refusal);
+    return new PreparedAction(target, inputs, values, payout, command, replay, refusal);
+  }
+
+  public PreparedAction paying(String money) {
+    return new PreparedAction(target, inputs, review, money, command, replay, refusal);
   }
 
   public PreparedAction withReplay(Supplier<Optional<ActionResult>> earlier) {
-    return new PreparedAction(target, inputs, review, command, earlier, refusal);
+    return new PreparedAction(target, inputs, review, payout, command, earlier, refusal);
   }
 
   /** Returns a copy that shows a reason instead of the form. */
   public PreparedAction refused(Object reason) {
-    return new PreparedAction(target, null, Review.NONE, command, replay, reason);
+    return new PreparedAction(target, null, Review.NONE, "", command, replay, reason);
   }
 
   public PreparedAction offeredIf(boolean isOffered, String reason) {

@@ -11,20 +11,22 @@ import org.jspecify.annotations.Nullable;
  * @param text describes the effect; empty if there is nothing to show
  * @param isRequired whether the operator must see the text before the command runs
  * @param problem why the values have no effect to show, or null
+ * @param parts what the total consists of
  */
-public record Review(String text, boolean isRequired, @Nullable InvalidInputException problem) {
+public record Review(
+    String text, boolean isRequired, @Nullable InvalidInputException problem, Html parts) {
   public static final Review NONE = optional("");
 
   public static Review required(String text) {
-    return new Review(text, !text.isEmpty(), null);
+    return new Review(text, !text.isEmpty(), null, Html.NOTHING);
   }
 
   public static Review optional(String text) {
-    return new Review(text, false, null);
+    return new Review(text, false, null, Html.NOTHING);
   }
 
   public static Review failed(InvalidInputException problem) {
-    return new Review("", false, problem);
+    return new Review("", false, problem, Html.NOTHING);
   }
 
   @Nullable Html render() {

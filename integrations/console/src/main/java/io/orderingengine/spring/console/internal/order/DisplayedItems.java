@@ -1,7 +1,5 @@
 package io.orderingengine.spring.console.internal.order;
 
-import static io.orderingengine.spring.console.internal.text.Html.tag;
-
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.Order;
@@ -10,7 +8,6 @@ import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
-import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -60,31 +57,19 @@ public record DisplayedItems(Order order, List<Exchange> exchanges) {
         .sum();
   }
 
-  /** Returns the price of a form's row, or a list if the row has several items. */
-  public Object prices(OptionUnits units, PageContext context) {
-    List<Object> prices =
-        units.items().stream()
-            .filter(item -> units.count(item) > 0)
-            .map(item -> price(item, context))
-            .toList();
-    return prices.size() == 1
-        ? prices.get(0)
-        : tag(
-            "div",
-            prices.stream()
-                .map(
-                    price ->
-                        tag("div", price instanceof Money money ? context.format(money) : price))
-                .toList());
+  /** Describes the price of each item that has units left. */
+  public List<String> prices(List<OrderItem> items, PageContext context) {
+    return items.stream()
+        .filter(item -> item.quantity() > item.refunded())
+        .map(item -> price(item, context))
+        .toList();
   }
 
-  /** Returns the unit price, or a text with the value of a replacement. */
-  private Object price(OrderItem item, PageContext context) {
+  private String price(OrderItem item, PageContext context) {
     return exchanges.stream()
         .filter(exchange -> exchange.replacementItemId() == item.id())
         .findAny()
-        .<Object>map(
-            exchange -> context.translate(Message.REPLACEMENT, context.format(exchange.value())))
-        .orElse(item.unitPrice());
+        .map(exchange -> context.translate(Message.REPLACEMENT, context.format(exchange.value())))
+        .orElseGet(() -> context.translate(Message.EACH, context.format(item.unitPrice())));
   }
 }

@@ -6,6 +6,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.value.Money;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Tells from an order alone, without a query, which actions may apply to it. */
 public final class OrderStates {
@@ -69,5 +70,12 @@ public final class OrderStates {
 
   public static Money held(Order order) {
     return order.heldFromBalance().plus(order.heldFromProviders());
+  }
+
+  /** Returns what a cancellation refunds: the held amounts, without what the customer owes. */
+  public static Money heldForRefund(Order order) {
+    return Stream.of(order.heldFromBalance(), order.heldFromProviders())
+        .filter(Money::isPositive)
+        .reduce(Money.ZERO, Money::plus);
   }
 }

@@ -9,6 +9,7 @@ import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where a refund of provider money goes, as chosen in a form. */
@@ -49,6 +50,18 @@ public enum RefundDestination {
         context.translate(label),
         context.format(toBalance),
         context.format(throughProvider));
+  }
+
+  /** Returns the text for a button that pays: each amount that is not zero, and where it goes. */
+  public static String payout(
+      PageContext context, Money toBalance, Money throughProvider, Money offDue) {
+    return Stream.of(
+            Map.entry(Message.PAYS_THROUGH_PROVIDER, throughProvider),
+            Map.entry(Message.PAYS_TO_BALANCE, toBalance),
+            Map.entry(Message.PAYS_OFF_DUE, offDue))
+        .filter(part -> part.getValue().isPositive())
+        .map(part -> context.translate(part.getKey(), context.format(part.getValue())))
+        .collect(Collectors.joining(", "));
   }
 
   public static Html render(LocalizedHtml html) {

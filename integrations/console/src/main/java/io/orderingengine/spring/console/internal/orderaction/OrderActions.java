@@ -9,6 +9,7 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
+import io.orderingengine.spring.console.internal.action.Review;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.RefundDestination;
@@ -73,12 +74,16 @@ public record OrderActions(OrderingEngine engine) {
       OrderForm form, Preview<Order> preview, Html warning, Supplier<Outcome<Order>> command) {
     PageContext context = form.context();
     boolean tracksRefunds = engine.payments().tracksRefunds();
+    Money refund = refund(form, preview);
+    Money credited = credited(form, preview, RefundDestination.chosen(context));
+    boolean needsReview =
+        context.isFromBrowser() && RefundDestination.isCredit(context) && form.offersStoreCredit();
     Html inputs =
         tag(
             "div",
             form.items(),
             warning,
-            preview.result().map(after -> refundInputs(form, after)).orElse(null),
+            refundInputs(form, preview),
             OrderStates.canRecordLeft(form.order())
                 ? Html.note("review", context.translate(Message.REVERSED_ADVICE))
                 : null,
@@ -88,13 +93,27 @@ public record OrderActions(OrderingEngine engine) {
             form.target(),
             inputs,
             () -> ActionResult.from(command.get(), after -> result(form, after, tracksRefunds)))
+        .withReview(
+            needsReview
+                ? Review.required(
+                    RefundDestination.CREDIT.describe(context, credited, refund.minus(credited)))
+                : Review.NONE)
+        .paying(RefundDestination.payout(context, credited, refund.minus(credited), Money.ZERO))
         .offeredIf(preview, context);
   }
 
+  /** Returns a cancellation's refund. Without a dry run, that is all that the order holds. */
+  private static Money refund(OrderForm form, Preview<Order> preview) {
+    return preview
+        .result()
+        .map(form.preview()::released)
+        .orElse(OrderStates.heldForRefund(form.order()));
+  }
+
   /** Renders a cancellation's refund, and where each destination sends the money. */
-  private static Html refundInputs(OrderForm form, Order after) {
+  private static Html refundInputs(OrderForm form, Preview<Order> preview) {
     PageContext context = form.context();
-    Money refund = form.preview().released(after);
+    Money refund = refund(form, preview);
     Html total =
         Html.note("review", context.translate(Message.CANCEL_HINT, context.format(refund)));
     if (!form.offersStoreCredit()) {
@@ -102,21 +121,27 @@ public record OrderActions(OrderingEngine engine) {
     }
     List<Html> splits = new ArrayList<>();
     for (RefundDestination destination : RefundDestination.values()) {
-      Money credited = credited(form, after, destination);
+      Money credited = credited(form, preview, destination);
       splits.add(tag("p", destination.describe(context, credited, refund.minus(credited))));
     }
     return tag("div", total, splits, RefundDestination.render(form.html()));
   }
 
-  private static Money credited(OrderForm form, Order after, RefundDestination destination) {
+  private static Money credited(
+      OrderForm form, Preview<Order> preview, RefundDestination destination) {
     return destination == RefundDestination.CREDIT
-        ? form.preview().released(after)
-        : form.order().heldFromBalance().minus(after.heldFromBalance());
+        ? refund(form, preview)
+        : form.order()
+            .heldFromBalance()
+            .minus(preview.result().map(Order::heldFromBalance).orElse(Money.ZERO));
   }
 
   private static ActionResult result(OrderForm form, Order after, boolean tracksRefunds) {
     Money refund = form.preview().released(after);
-    Money credited = credited(form, after, RefundDestination.chosen(form.context()));
+    Money credited =
+        RefundDestination.isCredit(form.context())
+            ? refund
+            : form.order().heldFromBalance().minus(after.heldFromBalance());
     return form.withPending(ActionResult.of(after, tracksRefunds), refund.minus(credited))
         .withNotice(Message.REFUND_CREDITED, credited)
         .withDetail(form.context().format(refund));

@@ -24,6 +24,7 @@ import io.orderingengine.value.Money;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,7 +158,7 @@ public record BulkAction(
   /** Renders the form that applies a command to exactly these orders and versions. */
   static Html form(BulkCommand command, LocalizedHtml html, List<DisplayedOrder> shown, Html back) {
     Map<String, Object> state = Map.of("orders", DisplayedOrder.encode(shown));
-    return form(command, html, state, command.button, shown.size(), back);
+    return form(command, html, state, command.button, shown, back);
   }
 
   private static Html form(
@@ -165,16 +166,21 @@ public record BulkAction(
       LocalizedHtml html,
       Map<String, Object> state,
       Message button,
-      int orders,
+      Collection<DisplayedOrder> orders,
       Html back) {
     PageContext context = html.context();
     Map<String, Object> fields = new TreeMap<>(context.parameters(OrderListFilter.FIELDS));
     fields.putAll(state);
     fields.put("do", command.code);
     String count =
-        orders == 1
+        orders.size() == 1
             ? context.translate(Message.ONE_ORDER)
-            : context.translate(Message.ORDER_COUNT, orders);
+            : context.translate(Message.ORDER_COUNT, orders.size());
+    Money total = DisplayedOrder.sum(orders);
+    String payout =
+        total.isPositive()
+            ? ": " + context.translate(Message.PAYS_AS_PAID, context.format(total))
+            : "";
     return html.form(
         "act",
         fields,
@@ -183,7 +189,7 @@ public record BulkAction(
         button == Message.CANCEL_COUNT || button == Message.REFUND_COUNT
             ? html.note()
             : Html.NOTHING,
-        html.buttons(command.title, context.translate(button, count), back));
+        html.buttons(command.title, context.translate(button, count) + payout, back));
   }
 
   private Html back(LocalizedHtml html) {
@@ -255,7 +261,7 @@ public record BulkAction(
             run.refunded.isPositive() ? html.hint(Message.BULK_REFUND_HINT) : null,
             remaining == 0
                 ? back(html)
-                : form(command, html, run.fields(), Message.CONTINUE, remaining, back(html))),
+                : form(command, html, run.fields(), Message.CONTINUE, run.remaining, back(html))),
         run.untracked.isEmpty()
             ? null
             : html.section(

@@ -12,7 +12,6 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** A command that an operator can apply to many orders. */
 public enum BulkCommand {
@@ -70,10 +69,7 @@ public enum BulkCommand {
   DisplayedOrder toDisplayed(Order order) {
     Money refund =
         switch (this) {
-          case CANCEL ->
-              Stream.of(order.heldFromBalance(), order.heldFromProviders())
-                  .filter(Money::isPositive)
-                  .reduce(Money.ZERO, Money::plus);
+          case CANCEL -> OrderStates.heldForRefund(order);
           case REFUND -> order.refundableAmount();
           case SHIP -> Money.ZERO;
         };

@@ -5,6 +5,7 @@ import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  * @param refund the amount that the action refunds to the customer
  */
 public record DisplayedOrder(OrderId id, long version, Money refund) {
-  static Money sum(List<DisplayedOrder> orders) {
+  static Money sum(Collection<DisplayedOrder> orders) {
     return orders.stream().map(DisplayedOrder::refund).reduce(Money.ZERO, Money::plus);
   }
 

@@ -48,6 +48,11 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
         .section(
             Message.OPEN_WORK,
             DashboardTile.row(tiles),
+            work == null || work.deadLetters() == 0
+                ? null
+                : Html.note(
+                    "problem",
+                    new LocalizedHtml(context).link("events", Message.FOLLOW_UPS_FAILED)),
             work == null ? Html.note("notice", context.translate(Message.NO_REPORTS)) : null,
             warnings.isEmpty() ? null : tag("div", Map.of("class", "warnings"), warnings),
             isAllClear ? Html.note("hint", context.translate(Message.NO_WARNINGS)) : null,

@@ -61,7 +61,12 @@ public record OverviewWarnings(
     CompletedAudit last = audits.report();
     var html = new LocalizedHtml(context);
     return last == null
-        ? Html.note("notice", html.link("audit", Message.NO_AUDIT_YET))
+        ? Html.note(
+            "notice",
+            List.of(
+                context.translate(Message.NO_AUDIT_YET),
+                " ",
+                html.link("audit", Message.CHECK_NOW)))
         : tag(
             "p",
             Map.of("class", "hint"),
@@ -146,13 +151,14 @@ public record OverviewWarnings(
 
   private Optional<Html> audit(PageContext context) {
     CompletedAudit last = audits.report();
+    String advice = " " + context.translate(Message.ASK_DEVELOPER);
     if (last != null && !last.report().isClean()) {
       return warning(
-          "audit", context.translate(Message.DRIFTS, AuditPage.driftCount(last.report())));
+          "audit", context.translate(Message.DRIFTS, AuditPage.driftCount(last.report())) + advice);
     }
     return audits.failure() == null
         ? Optional.empty()
-        : warning("audit", context.translate(Message.AUDIT_FAILED));
+        : warning("audit", context.translate(Message.AUDIT_FAILED) + advice);
   }
 
   private Duration age(@Nullable Instant since) {

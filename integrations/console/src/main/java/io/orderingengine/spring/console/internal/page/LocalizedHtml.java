@@ -374,12 +374,17 @@ public record LocalizedHtml(PageContext context) {
 
   /** Renders an action's submit button, followed by other controls, such as the back link. */
   public Html buttons(Message action, String text, Html... others) {
+    return buttons(action, Map.of(), text, others);
+  }
+
+  public Html buttons(Message action, Map<String, ?> attributes, String text, Html... others) {
     return tag(
         "p",
         Map.of("class", "buttons"),
         tag(
             "button",
             Map.of("class", "primary " + style(action)),
+            attributes,
             action == Message.SUBMIT_AGAIN
                 ? null
                 : Map.of(

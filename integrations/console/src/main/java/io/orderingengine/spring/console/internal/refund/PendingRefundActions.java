@@ -87,18 +87,19 @@ public record PendingRefundActions(
 
   public PreparedAction retry() {
     return prepare(
-        LIST,
-        checkFirst(Message.RETRY_REFUND_HINT),
-        ActionResult.of(ActionResultType.RETRY_SCHEDULED),
-        payments -> {
-          Outcome<Order> outcome = payments.retryRefund(refund.id());
-          if (attempts != null && outcome.isAccepted()) {
-            // The result is ignored: if the refund job does not run in this process, another
-            // process sends the refund.
-            var unused = attempts.retry(refund.id());
-          }
-          return outcome;
-        });
+            LIST,
+            checkFirst(Message.RETRY_REFUND_HINT),
+            ActionResult.of(ActionResultType.RETRY_SCHEDULED),
+            payments -> {
+              Outcome<Order> outcome = payments.retryRefund(refund.id());
+              if (attempts != null && outcome.isAccepted()) {
+                // The result is ignored: if the refund job does not run in this process, another
+                // process sends the refund.
+                var unused = attempts.retry(refund.id());
+              }
+              return outcome;
+            })
+        .paying(form.context().translate(Message.PAYS_THROUGH_PROVIDER, amount()));
   }
 
   /** Prepares the credit. After an unknown outcome, the operator must first rule out a refund. */
@@ -107,13 +108,14 @@ public record PendingRefundActions(
     Preview<Order> preview = credit(form, refund);
     PreparedAction action =
         prepare(
-            EntityType.ORDER.url(form.order().id().value()),
-            Html.note("review", context.translate(Message.SETTLE_AS_CREDIT_HINT, amount())),
-            ActionResult.of(ActionResultType.CREDIT_ADDED, refund.amount().amount()),
-            payments -> {
-              form.requireCustomerForCredit();
-              return payments.settleAsStoreCredit(refund.id(), context.keyOrNew());
-            });
+                EntityType.ORDER.url(form.order().id().value()),
+                Html.note("review", context.translate(Message.SETTLE_AS_CREDIT_HINT, amount())),
+                ActionResult.of(ActionResultType.CREDIT_ADDED, refund.amount().amount()),
+                payments -> {
+                  form.requireCustomerForCredit();
+                  return payments.settleAsStoreCredit(refund.id(), context.keyOrNew());
+                })
+            .paying(context.translate(Message.PAYS_TO_BALANCE, amount()));
     if (form.isCustomerErased()) {
       return action.refused(context.translate(Message.CUSTOMER_ERASED));
     }

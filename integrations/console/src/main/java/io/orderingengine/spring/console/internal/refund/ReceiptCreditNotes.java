@@ -22,11 +22,20 @@ public record ReceiptCreditNotes(OrderForm form) {
     return IntStream.range(0, notes.size()).mapToObj(i -> note(i + 1, notes.get(i))).toList();
   }
 
+  /** Renders the note that a refund would get. */
+  Html draft(CreditNote note) {
+    return list(translate(Message.TOTAL), note);
+  }
+
   private Html note(int number, CreditNote note) {
-    List<Object> title =
+    return list(
         List.of(
             translate(Message.CREDIT_NOTE, number),
-            tag("small", LocalizedHtml.time(note.createdAt())));
+            tag("small", LocalizedHtml.time(note.createdAt()))),
+        note);
+  }
+
+  private Html list(Object title, CreditNote note) {
     return tag(
         "ul",
         Map.of("class", "credit-note"),

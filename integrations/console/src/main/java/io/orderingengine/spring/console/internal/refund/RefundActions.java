@@ -11,6 +11,7 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
+import io.orderingengine.spring.console.internal.action.FormCodes;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.action.Review;
@@ -46,8 +47,7 @@ public record RefundActions(OrderingEngine engine) {
             form.html().hint(Message.REFUND_HINT));
     Function<Orders, Outcome<Refund>> command =
         orders -> orders.refund(order.id(), amount(form), context.keyOrNew());
-    return confirmation(form, inputs, command)
-        .withReview(review(form, command, refund -> ""))
+    return reviewed(confirmation(form, inputs, command), form, command, null)
         .offeredIf(OrderStates.offersRefund(order), context.translate(Message.NOTHING_TO_REFUND));
   }
 
@@ -68,8 +68,11 @@ public record RefundActions(OrderingEngine engine) {
     var form = OrderForm.read(engine, context);
     var refund = new RefundForm(form);
     PreparedAction action =
-        confirmation(form, tag("div", refund.render(), warning(form)), refund::runIfPermitted)
-            .withReview(review(form, refund::run, refund::describe));
+        reviewed(
+            confirmation(form, tag("div", refund.render(), warning(form)), refund::runIfPermitted),
+            form,
+            refund::run,
+            refund);
     return refund.isOffered() ? action : action.refused(refund.refusal());
   }
 
@@ -96,29 +99,46 @@ public record RefundActions(OrderingEngine engine) {
   }
 
   /**
-   * Describes where the entered refund goes, or why it is not possible. Store credit takes effect
-   * only after the operator has seen its preview.
+   * Adds where the entered refund goes, or why it is not possible. The operator must see that first
+   * if the refund is store credit, or if she has not typed its total.
+   *
+   * @param items the form whose rows add up to the total, or null if the total is typed
    */
-  private Review review(
-      OrderForm form, Function<Orders, Outcome<Refund>> command, Function<Refund, String> total) {
+  private PreparedAction reviewed(
+      PreparedAction action,
+      OrderForm form,
+      Function<Orders, Outcome<Refund>> command,
+      @Nullable RefundForm items) {
     PageContext context = form.context();
+    boolean needsTotal =
+        items != null && context.isFromBrowser() && FormCodes.isCurrent(context.parameter("do"));
+    InvalidInputException problem;
     try {
       Preview<Refund> preview =
           Preview.of(engine.orders(), orders -> command.apply(form.refundingAsChosen(orders)));
+      if (needsTotal && !preview.isKnown()) {
+        return action.withReview(Review.required(context.translate(Message.TOTAL_UNKNOWN)));
+      }
       Refund refund =
           preview
               .result()
               .orElseThrow(() -> new InvalidInputException("amount", preview.refusal(context)));
+      Money sent = throughProvider(refund);
       String destination =
-          RefundDestination.chosen(context)
-              .describe(context, refund.toBalance(), throughProvider(refund));
-      String text = (total.apply(refund) + " " + destination).strip();
-      return RefundDestination.isCredit(context) ? Review.required(text) : Review.optional(text);
+          RefundDestination.chosen(context).describe(context, refund.toBalance(), sent);
+      boolean isRequired = needsTotal || RefundDestination.isCredit(context);
+      return action
+          .withReview(
+              items == null
+                  ? new Review(destination, isRequired, null, Html.NOTHING)
+                  : items.review(refund, destination, isRequired))
+          .paying(RefundDestination.payout(context, refund.toBalance(), sent, refund.deducted()));
     } catch (InvalidInputException invalid) {
-      return Review.failed(invalid);
+      problem = invalid;
     } catch (InvalidArgumentException invalid) {
-      return Review.failed(new InvalidInputException(context.describe(invalid)));
+      problem = new InvalidInputException(context.describe(invalid));
     }
+    return action.withReview(new Review("", needsTotal, problem, Html.NOTHING));
   }
 
   /** Describes a refund. Refunding the last unit of an unpaid order can cancel that order. */

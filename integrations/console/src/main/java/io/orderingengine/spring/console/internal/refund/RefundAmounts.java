@@ -12,7 +12,6 @@ import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.ActionRules;
-import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
@@ -23,6 +22,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,28 +31,32 @@ record RefundAmounts(OrderForm form) {
   private static final String FEE = "fee";
   private static final String REDUCTION = "reduction-";
 
-  /** A row of the form. The option is null for the fee. */
-  private record Part(@Nullable ProductOptionId option, Money left) {}
+  /** What is left to refund. The option is null for the fee. */
+  record Part(@Nullable ProductOptionId option, Money left) {}
 
   boolean areOffered() {
     return !offered().isEmpty();
   }
 
-  @Nullable Html render() {
-    LocalizedHtml html = form.html();
-    List<List<Object>> rows = offered().stream().map(this::row).toList();
-    return rows.isEmpty()
-        ? null
-        : tag(
-            "div",
-            Map.of("class", "amounts"),
-            html.table(List.of(Message.REFUND_FOR, Message.LEFT_TO_REFUND, Message.AMOUNT), rows),
-            html.hint(Message.REFUND_AMOUNTS_HINT));
+  /** Renders the field of an option, or of the fee. Returns null if it is not among the parts. */
+  @Nullable Html input(@Nullable ProductOptionId option, List<Part> parts) {
+    return parts.stream()
+        .filter(part -> Objects.equals(part.option(), option))
+        .findAny()
+        .map(this::input)
+        .orElse(null);
   }
 
-  private List<Object> row(Part part) {
-    String label = label(part.option());
-    return List.of(label, part.left(), form.html().amount(field(part.option()), label));
+  /** The fee's button needs console.js, which shows it. */
+  private Html input(Part part) {
+    PageContext context = form.context();
+    Map<String, String> fill =
+        Map.of("type", "button", "hidden", "", "data-fee", context.money().plain(part.left()));
+    return tag(
+        "div",
+        form.html().amount(field(part.option()), label(part.option())),
+        tag("small", context.translate(Message.UP_TO, context.format(part.left()))),
+        part.option() == null ? tag("button", fill, context.translate(Message.ALL)) : null);
   }
 
   /** The waive limit cannot count a reduction that comes with units, so any limit forbids it. */
@@ -62,7 +66,7 @@ record RefundAmounts(OrderForm form) {
         && !(rules.restrictsWaivers() && OrderStates.wouldWaive(form.order()));
   }
 
-  private List<Part> offered() {
+  List<Part> offered() {
     if (!areAllowed() || !form.order().refundableAmount().isPositive()) {
       return List.of();
     }
@@ -99,7 +103,7 @@ record RefundAmounts(OrderForm form) {
       throw new InvalidInputException(field, context.translate(Message.ONLY_UNITS_ALLOWED));
     }
     String code = context.parameter("do");
-    if (amount.isPositive() && !code.equals(FormCodes.posted(code))) {
+    if (amount.isPositive() && !FormCodes.isCurrent(code)) {
       throw new InvalidInputException(
           field, context.translate(Message.FIELD_NEEDS_CODE, field, FormCodes.posted(code)));
     }

@@ -2,6 +2,7 @@ package io.orderingengine.spring.console.internal.refund;
 
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderChanged;
@@ -11,6 +12,7 @@ import io.orderingengine.order.Refund;
 import io.orderingengine.order.RefundPartTooLarge;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spring.console.internal.action.Preview;
+import io.orderingengine.spring.console.internal.action.Review;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
@@ -21,11 +23,21 @@ import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Outcome;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The fields of the Refund form, and the command for their values. */
 public record RefundForm(OrderForm form, RefundAmounts amounts) {
+  private static final List<Message> COLUMNS =
+      List.of(Message.ITEM, Message.UNITS_TO_REFUND, Message.REDUCTION_COLUMN);
+
   public RefundForm(OrderForm form) {
     this(form, new RefundAmounts(form));
   }
@@ -43,37 +55,58 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
   }
 
   Html render() {
+    LocalizedHtml html = form.html();
+    Map<ProductOptionId, List<OptionUnits>> options =
+        OptionUnits.remaining(form.order())
+            .collect(
+                Collectors.groupingBy(
+                    units -> units.first().optionId(), LinkedHashMap::new, Collectors.toList()));
+    List<RefundAmounts.Part> parts = amounts.offered();
+    var items = DisplayedItems.of(form.engine(), form.order());
+    List<List<@Nullable Object>> rows = new ArrayList<>();
+    options.forEach((option, units) -> rows.add(row(units, items, amounts.input(option, parts))));
+    Html fee = amounts.input(null, parts);
+    if (fee != null) {
+      rows.add(Arrays.asList(tag("b", form.context().translate(Message.PART_FEE)), null, fee));
+    }
+    int columns = parts.isEmpty() ? 2 : 3;
     return tag(
         "div",
-        units(),
-        amounts.render(),
+        html.table(
+            COLUMNS.subList(0, columns),
+            rows.stream().map(row -> row.subList(0, columns)).toList()),
+        options.isEmpty() ? null : html.hint(Message.REFUND_ITEMS_HINT),
+        parts.isEmpty() ? null : html.hint(Message.REFUND_AMOUNTS_HINT),
+        options.isEmpty() ? null : RestockField.render(html),
         form.order().status() == OrderStatus.PLACED
             ? form.html().hint(Message.REFUND_MAY_CANCEL)
             : null);
   }
 
-  private List<Html> units() {
-    LocalizedHtml html = form.html();
-    PageContext context = form.context();
-    var items = DisplayedItems.of(form.engine(), form.order());
-    List<List<Object>> rows =
-        OptionUnits.remaining(form.order())
-            .map(
-                units ->
-                    List.of(
-                        units.label(context),
-                        items.prices(units, context),
-                        units.count(),
-                        units.input(html)))
-            .toList();
-    List<Message> columns =
-        List.of(Message.ITEM, Message.PRICE, Message.REFUNDABLE_UNITS, Message.UNITS_TO_REFUND);
-    return rows.isEmpty()
-        ? List.of()
-        : List.of(
-            html.table(columns, rows),
-            html.hint(Message.REFUND_ITEMS_HINT),
-            RestockField.render(html));
+  /** Returns an option's row. It has two fields for units if only some of them have shipped. */
+  private List<@Nullable Object> row(
+      List<OptionUnits> units, DisplayedItems items, @Nullable Html reduction) {
+    OptionUnits first = units.get(0);
+    return Arrays.asList(
+        tag(
+            "div",
+            tag("b", first.name()),
+            items.prices(first.items(), form.context()).stream()
+                .map(price -> tag("small", price))
+                .toList()),
+        tag("div", units.stream().map(this::input).toList()),
+        reduction);
+  }
+
+  private Html input(OptionUnits units) {
+    Message limit =
+        units.origin() == ReturnedItem.Origin.FROM_CUSTOMER
+            ? Message.OF_SHIPPED
+            : Message.OF_UNSHIPPED;
+    return tag(
+        "div",
+        units.input(form.html()),
+        tag("small", form.context().translate(limit, units.count())));
   }
 
   private NewRefund entered() {
@@ -128,15 +161,24 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
     return check.rejection().orElse(null) instanceof OrderChanged;
   }
 
-  /** Describes the total of a previewed refund, with its tax if that is known. */
-  String describe(Refund refund) {
+  /** Describes the total of a previewed refund, with its tax and its lines if those are known. */
+  Review review(Refund refund, String destination, boolean isRequired) {
     PageContext context = form.context();
     String total = context.format(refund.amount());
-    return Preview.of(
-            form.engine().orders(), orders -> orders.quoteRefund(form.order().id(), entered()))
-        .result()
-        .map(CreditNote::tax)
-        .map(tax -> context.translate(Message.REFUND_WITH_TAX, total, context.format(tax.tax())))
-        .orElseGet(() -> context.translate(Message.REFUND_SUM, total));
+    Optional<CreditNote> quote =
+        Preview.of(
+                form.engine().orders(), orders -> orders.quoteRefund(form.order().id(), entered()))
+            .result();
+    String text =
+        quote
+            .map(CreditNote::tax)
+            .map(
+                tax -> context.translate(Message.REFUND_WITH_TAX, total, context.format(tax.tax())))
+            .orElseGet(() -> context.translate(Message.REFUND_SUM, total));
+    return new Review(
+        text + " " + destination,
+        isRequired,
+        null,
+        quote.map(new ReceiptCreditNotes(form)::draft).orElse(Html.NOTHING));
   }
 }
