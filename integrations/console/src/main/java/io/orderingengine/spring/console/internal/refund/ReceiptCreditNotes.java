@@ -24,7 +24,7 @@ public record ReceiptCreditNotes(OrderForm form) {
 
   /** Renders the note that a refund would get. */
   Html draft(CreditNote note) {
-    return list(translate(Message.TOTAL), note);
+    return list(translate(Message.TOTAL_REFUND), note);
   }
 
   private Html note(int number, CreditNote note) {
