@@ -87,8 +87,8 @@ main.addEventListener('submit', event => {
   }
 });
 
-// An edit outdates the review and the payout on the button, which then only asks for a new review.
-main.addEventListener('input', event => {
+/** Marks the review as outdated after an edit. A button that paid then only asks for a new review. */
+function outdate(event) {
   const hasReview = main.querySelector('.effect');
   main.querySelectorAll('.effect, aside ul').forEach(shown => shown.classList.add('is-outdated'));
   const button = main.querySelector('[data-review]');
@@ -96,7 +96,9 @@ main.addEventListener('input', event => {
     Object.assign(button, { textContent: button.dataset.review, formAction: 'act?preview=true' });
     button.classList.remove('destructive');
   }
-});
+}
+
+for (const type of ['input', 'change']) main.addEventListener(type, outdate);
 
 // The second click of a double click can land on the next page.
 main.querySelector('[data-review]')?.addEventListener('click', event => {

@@ -79,9 +79,10 @@ final class OverviewPageTest {
     var restarted = new ConsoleFixture(store);
     for (String page : List.of("", "audit")) {
       assertThat(restarted.page(page))
-          .contains("have not been checked for errors since the last restart", "Check them now.")
+          .contains("have not been checked for errors since the last restart")
           .doesNotContain("class=\"good\"");
     }
+    assertThat(restarted.page("")).contains("<a href=\"audit\">Check them now.</a>");
   }
 
   @Test

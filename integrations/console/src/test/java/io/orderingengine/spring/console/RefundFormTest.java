@@ -11,6 +11,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
@@ -85,6 +86,17 @@ final class RefundFormTest {
             "|Refund: $31.40 through the provider|",
             "|Return: 1 × Mug|$21.40|Price reduction: Mug|$10.00|");
     assertThat(refunded()).isZero();
+  }
+
+  @Test
+  void buttonNamesWhatAChargebackHasAlreadyReturned() throws Exception {
+    shop.engine
+        .payments()
+        .record(order.id(), PaymentEvent.reversed("card", "dispute", Money.of(1_000)))
+        .orElseThrow();
+
+    assertThat(submit(mugs, "1"))
+        .contains(">Refund: $11.40 through the provider, $10.00 that the customer already has<");
   }
 
   @Test

@@ -54,11 +54,12 @@ public enum RefundDestination {
 
   /** Returns the text for a button that pays: each amount that is not zero, and where it goes. */
   public static String payout(
-      PageContext context, Money toBalance, Money throughProvider, Money offDue) {
+      PageContext context, Money toBalance, Money throughProvider, Money offDue, Money notSent) {
     return Stream.of(
             Map.entry(Message.PAYS_THROUGH_PROVIDER, throughProvider),
             Map.entry(Message.PAYS_TO_BALANCE, toBalance),
-            Map.entry(Message.PAYS_OFF_DUE, offDue))
+            Map.entry(Message.PAYS_OFF_DUE, offDue),
+            Map.entry(Message.PAYS_NOT_SENT, notSent))
         .filter(part -> part.getValue().isPositive())
         .map(part -> context.translate(part.getKey(), context.format(part.getValue())))
         .collect(Collectors.joining(", "));

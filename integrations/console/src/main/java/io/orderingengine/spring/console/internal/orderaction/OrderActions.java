@@ -98,7 +98,9 @@ public record OrderActions(OrderingEngine engine) {
                 ? Review.required(
                     RefundDestination.CREDIT.describe(context, credited, refund.minus(credited)))
                 : Review.NONE)
-        .paying(RefundDestination.payout(context, credited, refund.minus(credited), Money.ZERO))
+        .paying(
+            RefundDestination.payout(
+                context, credited, refund.minus(credited), Money.ZERO, Money.ZERO))
         .offeredIf(preview, context);
   }
 

@@ -132,7 +132,9 @@ public record RefundActions(OrderingEngine engine) {
               items == null
                   ? new Review(destination, isRequired, null, Html.NOTHING)
                   : items.review(refund, destination, isRequired))
-          .paying(RefundDestination.payout(context, refund.toBalance(), sent, refund.deducted()));
+          .paying(
+              RefundDestination.payout(
+                  context, refund.toBalance(), sent, refund.deducted(), refund.alreadyReturned()));
     } catch (InvalidInputException invalid) {
       problem = invalid;
     } catch (InvalidArgumentException invalid) {
