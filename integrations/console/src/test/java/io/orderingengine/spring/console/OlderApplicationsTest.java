@@ -34,6 +34,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -320,6 +321,31 @@ final class OlderApplicationsTest {
 
     assertThat(shop.orderPage(invoice.id())).doesNotContain("do=write-off");
     assertThat(shop.exported("Written off")).isEqualTo("50");
+  }
+
+  /** Forwards every method, also newer ones, but hides the metadata. */
+  private static <T> T masking(Class<T> type, Object target) {
+    return proxy(
+        type,
+        (proxy, method, arguments) -> {
+          Object result =
+              method.getName().equals("metadata") ? Map.of() : method.invoke(target, arguments);
+          return result instanceof Orders ? masking(Orders.class, result) : result;
+        });
+  }
+
+  @Test
+  void proxyThatHidesMetadataAlsoHidesItOnTheOrdersPage() {
+    var shop =
+        new ConsoleFixture(
+            InMemoryStore.create(),
+            builder -> builder.repayments(true),
+            new MoneyFormat(null),
+            engine -> masking(OrderingEngine.class, engine));
+    Checkout cart = Checkout.by(shop.customer("Ada", 0)).item(shop.mug(50), 1);
+    Order order = shop.payByCard(cart.metadata("address", "Mill Road"), "card");
+
+    assertThat(shop.orderPage(order.id())).contains("Mug").doesNotContain("Mill Road");
   }
 
   /** Records each accepted command, as a proxy that sends mail would, and wraps every view. */

@@ -79,16 +79,19 @@ public record OrderContents(
     OrderTax tax =
         TolerantReads.<Map<OrderId, OrderTax>>orElse(() -> orders.taxes(List.of(id)), Map::of)
             .get(id);
+    Optional<List<TaxedRefund>> refunds =
+        tax == null
+            ? Optional.empty()
+            : TolerantReads.orElse(
+                () -> Optional.of(withTax(orders.refunds(id), tax)), Optional::empty);
     return new OrderContents(
         order,
         reads.metadata(id),
         orders.shipments(id),
         reads.exchanges(order),
         notes,
-        tax == null ? null : tax.order(),
-        tax == null
-            ? List.of()
-            : TolerantReads.orElse(() -> withTax(orders.refunds(id), tax), List::of));
+        tax == null || refunds.isEmpty() ? null : tax.order(),
+        refunds.orElse(List.of()));
   }
 
   private static List<TaxedRefund> withTax(List<ItemizedRefund> refunds, OrderTax tax) {
