@@ -8,7 +8,7 @@ import io.orderingengine.contract.books.ShopFacade;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.rows.QueryTimer;
+import io.orderingengine.jdbi.query.QueryTimer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
