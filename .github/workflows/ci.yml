@@ -61,14 +61,17 @@ jobs:
           apt-get -qq update
           apt-get -qq install -y bzip2 git maven openjdk-17-jdk procps unzip libaio1 libncurses5 libnuma1 liburing2
       - uses: actions/checkout@v7
-      - name: Install JDK 25 for the tests of virtual threads
+      - name: Install JDK 21 and 25 for the tests of virtual threads
         uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 25
+          java-version: |
+            21
+            25
       - name: Select JDK 17
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          ln -s "$JAVA_HOME_21_X64" /usr/lib/jvm/temurin-21
           ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
           echo JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64 >>"$GITHUB_ENV"
           echo /usr/lib/jvm/java-17-openjdk-amd64/bin >>"$GITHUB_PATH"

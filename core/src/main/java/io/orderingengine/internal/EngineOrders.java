@@ -325,8 +325,10 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   @Override
   public List<Order> searchByShipmentReference(String text, int limit) {
-    Require.text("text", text, Require.TEXT);
     Require.within(1, PageRequest.MAX_SIZE, "limit", limit);
+    if (!Require.canMatch("text", text)) {
+      return List.of();
+    }
     long[] ids = gateway.read(queries -> queries.ordersByShipmentReference(text, limit)).toArray();
     return LongStream.of(ids)
         .boxed()
@@ -338,7 +340,9 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   @Override
   public Optional<Order> findByPaymentReference(String reference) {
-    Require.text("reference", reference, Require.TEXT);
+    if (!Require.canMatch("reference", reference)) {
+      return Optional.empty();
+    }
     return calls.find(
         queries ->
             Optional.ofNullable(queries.find(Table.OUTSIDE_PAYMENTS.key(reference)))

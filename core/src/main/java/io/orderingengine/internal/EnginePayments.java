@@ -209,8 +209,10 @@ public final class EnginePayments implements Payments {
 
   @Override
   public Optional<Order> findByOpenedPayment(String paymentId) {
-    UniqueKey<OpenPaymentRow> key =
-        Table.OPEN_PAYMENTS.key(Require.text("paymentId", paymentId, Require.TEXT));
+    if (!Require.canMatch("paymentId", paymentId)) {
+      return Optional.empty();
+    }
+    UniqueKey<OpenPaymentRow> key = Table.OPEN_PAYMENTS.key(paymentId);
     return calls.find(
         queries ->
             OptionalTables.read(

@@ -48,8 +48,10 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
 
   @Override
   public Optional<Order> findByKey(String key) {
-    UniqueKey<CommandKeyRow> used =
-        Table.COMMAND_KEYS.key(calls.scope(), PlaceOrder.KIND, Require.key(key));
+    if (!Require.canMatch("key", key)) {
+      return Optional.empty();
+    }
+    UniqueKey<CommandKeyRow> used = Table.COMMAND_KEYS.key(calls.scope(), PlaceOrder.KIND, key);
     return calls.findByKey(used);
   }
 

@@ -74,9 +74,8 @@ public final class EngineUsers implements Users {
 
   @Override
   public List<User> search(String text, int limit) {
-    Require.text("text", text, Require.TEXT);
     Require.within(1, PageRequest.MAX_SIZE, "limit", limit);
-    if (SearchText.foldName(text).isEmpty()) {
+    if (!Require.canMatch("text", text) || SearchText.foldName(text).isEmpty()) {
       return List.of();
     }
     return gateway.read(queries -> queries.users(text, limit)).stream()

@@ -84,6 +84,28 @@ public final class Require {
    * unchanged.
    */
   public static String text(String field, String value, int max) {
+    int i = indexOfUnstorable(length(field, value, max));
+    if (i >= 0) {
+      String rule = "must not contain the character U+%04X, but does at index %d";
+      throw new InvalidArgumentException(field, value, rule.formatted((int) value.charAt(i), i));
+    }
+    return value;
+  }
+
+  /**
+   * Requires a lookup's text to have 1 to 255 characters and not to be blank, and returns whether
+   * any stored text can match it.
+   */
+  public static boolean canMatch(String field, String value) {
+    return isStorable(length(field, value, TEXT));
+  }
+
+  /** Returns whether every database can store the characters unchanged. */
+  public static boolean isStorable(String value) {
+    return indexOfUnstorable(value) < 0;
+  }
+
+  private static String length(String field, String value, int max) {
     present(field, value);
     if (value.isBlank()) {
       throw invalid(field, quoted(value), "must not be blank");
@@ -93,28 +115,19 @@ public final class Require {
       throw new InvalidArgumentException(
           field, value, rule.formatted(max, value.length(), quoted(value)));
     }
-    for (int i = 0; i < value.length(); i++) {
-      i = checkStorable(field, value, i);
-    }
     return value;
   }
 
-  /**
-   * Rejects the character at index {@code i} if it is an unpaired surrogate, or NUL, which
-   * PostgreSQL cannot store. Returns the index of the code point's last {@code char}.
-   */
-  private static int checkStorable(String field, String value, int i) {
-    char c = value.charAt(i);
-    if (Character.isHighSurrogate(c)
-        && i + 1 < value.length()
-        && Character.isLowSurrogate(value.charAt(i + 1))) {
-      return i + 1;
+  /** Finds an unpaired surrogate, or NUL, which PostgreSQL cannot store. Returns -1 for none. */
+  private static int indexOfUnstorable(String value) {
+    for (int i = 0; i < value.length(); ) {
+      int point = value.codePointAt(i);
+      if (point == 0 || (Character.isBmpCodePoint(point) && Character.isSurrogate((char) point))) {
+        return i;
+      }
+      i += Character.charCount(point);
     }
-    if (c == 0 || Character.isSurrogate(c)) {
-      String rule = "must not contain the character U+%04X, but does at index %d";
-      throw new InvalidArgumentException(field, value, rule.formatted((int) c, i));
-    }
-    return i;
+    return -1;
   }
 
   /** Requires a duration from 1 microsecond to 100 years, and truncates it to microseconds. */

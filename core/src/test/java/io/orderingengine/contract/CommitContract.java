@@ -3,6 +3,7 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductId;
@@ -25,6 +26,7 @@ import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventRow;
+import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.ProductOptionRow;
@@ -49,6 +51,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -88,6 +91,29 @@ public abstract class CommitContract extends StoreContract {
     assertCommitFails(changes().update(Table.BALANCES, balance, balance.plus(-6, START)));
     assertCommitFails(changes().update(Table.COUPONS, coupon, coupon.plus(-6, START)));
     assertCommitFails(stockChange(option(10, 5), -6));
+  }
+
+  /** Otherwise, the stock history's foreign key locks the option out of order on MySQL. */
+  @Test
+  void discardingShippedUnitsLocksTheirOption() {
+    OrderId order = engine.orders().place(cart(user(0), option(10, 1), 1)).orElseThrow().id();
+    engine.orders().acceptUnpaid(order).orElseThrow();
+    engine.orders().ship(order).orElseThrow();
+    List<Table<?>> locked = new CopyOnWriteArrayList<>();
+    var recording =
+        new ForwardingStore(fixture.open()) {
+          @Override
+          public void commit(Changes changes) {
+            locked.addAll(changes.updated());
+            super.commit(changes);
+          }
+        };
+
+    try (OrderingEngine other = engine(recording, clock)) {
+      other.orders().withoutRestocking().returnAllUnpaid(order).orElseThrow();
+    }
+
+    assertThat(locked).contains(Table.PRODUCT_OPTIONS);
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -113,5 +114,32 @@ public abstract class IdSearchContract extends StoreContract {
     assertThat(tracked("1z-ab", 1)).containsExactly(third);
     assertThat(tracked("1z-abc", 9)).containsExactly(longer);
     assertThat(tracked("1z", 9)).isEmpty();
+  }
+
+  @Test
+  void textThatCannotBeStoredFindsNothing() {
+    String stored = "a?"; // what drivers make of an unpaired surrogate
+    shipped(stored, stored);
+    UserId user =
+        engine.users().register(NewUser.named(stored).externalId(stored)).orElseThrow().id();
+
+    for (String text : List.of("a\0", "a\ud800")) {
+      assertThat(engine.users().findByExternalId(text)).isEmpty();
+      assertThat(engine.users().searchByExternalId(text)).isEmpty();
+      assertThat(engine.users().search(text, 5)).isEmpty();
+      assertThat(engine.catalog().findByExternalId(text)).isEmpty();
+      assertThat(engine.catalog().findOptionByExternalId(text)).isEmpty();
+      assertThat(engine.catalog().findOptionsByExternalId(List.of(text, "b"))).isEmpty();
+      assertThat(engine.catalog().searchByExternalId(text)).isEmpty();
+      assertThat(engine.catalog().searchOptionsByExternalId(text)).isEmpty();
+      assertThat(engine.coupons().findByExternalId(text)).isEmpty();
+      assertThat(engine.coupons().searchByExternalId(text)).isEmpty();
+      assertThat(engine.orders().findByExternalId(text)).isEmpty();
+      assertThat(engine.orders().searchByExternalId(text)).isEmpty();
+      assertThat(engine.orders().findByPaymentReference(text)).isEmpty();
+      assertThat(engine.orders().forUser(user).findByKey(text)).isEmpty();
+      assertThat(engine.payments().findByOpenedPayment(text)).isEmpty();
+      assertThat(tracked(text, 5)).isEmpty();
+    }
   }
 }

@@ -11,7 +11,9 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -66,5 +68,30 @@ class ReferenceIndexTest {
         return count;
       }
     }
+  }
+
+  @OnEachDatabase(MARIADB)
+  void openTransactionCostsOneAttemptPerIndex(DatabaseKind kind) throws SQLException {
+    DataSource database = kind.newDatabase();
+    Schema.in(refusingTheIndex(database)).withoutForeignKeys().migrate();
+    var attempts = new AtomicInteger();
+    DataSource counting =
+        JdbcProxy.statements(
+            database,
+            (sql, proceed) -> {
+              attempts.addAndGet(sql.contains("CREATE INDEX") ? 1 : 0);
+              return proceed.call();
+            });
+    try (Connection backup = database.getConnection();
+        Statement statement = backup.createStatement()) {
+      backup.setAutoCommit(false);
+      statement.execute("SELECT * FROM ordering_refund");
+      Schema.in(counting).withoutForeignKeys().migrate();
+      backup.rollback();
+    }
+    assertThat(attempts).hasValue(1);
+
+    Schema.in(database).withoutForeignKeys().migrate();
+    assertThat(indexesOfOrderId(database)).isOne();
   }
 }

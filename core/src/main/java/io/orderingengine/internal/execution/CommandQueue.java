@@ -2,6 +2,7 @@ package io.orderingengine.internal.execution;
 
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.spi.Grouping;
+import io.orderingengine.support.WorkerPool;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

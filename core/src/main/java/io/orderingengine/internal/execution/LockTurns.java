@@ -7,6 +7,7 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.WorkerPool;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -7,6 +7,7 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
+import io.orderingengine.support.CallerStackTraces;
 import io.orderingengine.support.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.execution;
 
 import io.orderingengine.support.ThrottledLogger;
+import io.orderingengine.support.WorkerPool;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -274,13 +274,17 @@ public final class CommandGateway {
    */
   public <R, T> Optional<T> findByExternalId(
       Table<R> table, String externalId, Function<? super R, ? extends T> view) {
-    Require.present("externalId", externalId);
+    if (!Require.isStorable(Require.present("externalId", externalId))) {
+      return Optional.empty();
+    }
     return find(queries -> queries.find(table.key(externalId)), view);
   }
 
   /** Finds the rows with any spelling of an external id, in the order of their ids. */
   public <R extends Row> Stream<R> searchByExternalId(Table<R> table, String text) {
-    Require.text("text", text, Require.TEXT);
+    if (!Require.canMatch("text", text)) {
+      return Stream.empty();
+    }
     return read(queries -> queries.searchByExternalId(table, text)).stream()
         .sorted(Comparator.comparingLong(Row::id));
   }

@@ -174,7 +174,9 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
 
   @Override
   public List<Repayment> findByReference(String reference) {
-    Require.text("reference", reference, Require.TEXT);
+    if (!Require.canMatch("reference", reference)) {
+      return List.of();
+    }
     return all(queries -> queries.repayments(reference));
   }
 

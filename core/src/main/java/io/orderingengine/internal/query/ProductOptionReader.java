@@ -65,7 +65,9 @@ public final class ProductOptionReader {
   public Map<String, ProductOption> findAllByExternalId(Collection<String> externalIds) {
     Map<String, UniqueKey<ProductOptionRow>> keys = new LinkedHashMap<>();
     for (String id : externalIds) {
-      keys.put(id, Table.PRODUCT_OPTIONS.key(Require.text("externalIds", id, Require.TEXT)));
+      if (Require.canMatch("externalIds", id)) {
+        keys.put(id, Table.PRODUCT_OPTIONS.key(id));
+      }
     }
     if (keys.isEmpty()) {
       return Map.of();

@@ -118,6 +118,10 @@ public record StockEditor(long optionId, DecisionContext context) {
    * @param reserved how many of the units had not been shipped
    */
   public void discard(long units, long reserved, long orderId, @Nullable String reason) {
+    if (reserved == 0 && units > 0) {
+      // On InnoDB, the entries' foreign key would otherwise lock the option after the order.
+      context.guard(Table.PRODUCT_OPTIONS, row());
+    }
     lose(reserved);
     record(units, new Cause(orderId, null, -reserved));
     record(-units, new Cause(null, reason == null ? NOT_RESTOCKED : reason, 0));

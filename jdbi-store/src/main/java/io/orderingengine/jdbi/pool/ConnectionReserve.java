@@ -19,8 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +58,8 @@ final class ConnectionReserve {
 
   private static final Map<Object, WeakReference<ConnectionReserve>> BY_POOL = new WeakHashMap<>();
 
-  private static final long LOCK_POLL_NANOS = 100_000;
+  /** Ends a wait if the pool has no timeout. */
+  private static final Duration LONGEST_WAIT = Duration.ofDays(1);
 
   private final DataSource pool;
   private final Database database;
@@ -68,8 +67,11 @@ final class ConnectionReserve {
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final ThrottledLogger logger = new ThrottledLogger(LOG);
 
-  /** Guards the fields below. */
-  private final ReentrantLock lock = new ReentrantLock();
+  /**
+   * Guards the fields below. A monitor needs no heap, and is never passed to a virtual thread that
+   * has no carrier.
+   */
+  private final Object lock = new Object();
 
   /**
    * The open stores. They are referenced weakly, because applications are not required to close
@@ -145,7 +147,7 @@ final class ConnectionReserve {
       throw refused.getCause() instanceof SQLException e ? e : new SQLException(refused.getCause());
     } catch (OutOfMemoryError e) {
       if (!result.complete(null) && !result.isCompletedExceptionally()) {
-        release(result.join()); // the request was served before it could be withdrawn
+        release(result.getNow(null)); // the request was served before it could be withdrawn
       }
       throw e;
     }
@@ -153,16 +155,18 @@ final class ConnectionReserve {
 
   private Connection await(CompletableFuture<Connection> result, @Nullable Duration timeout)
       throws SQLException {
-    if (timeout != null && !result.isDone()) {
+    if (!result.isDone()) {
       var done = new CountDownLatch(1);
       var unused = result.whenComplete((connection, failure) -> done.countDown());
-      if (!TimedWait.uninterruptibly(timeout, nanos -> done.await(nanos, TimeUnit.NANOSECONDS))
+      if (!TimedWait.uninterruptibly(
+              timeout == null ? LONGEST_WAIT : timeout,
+              nanos -> done.await(nanos, TimeUnit.NANOSECONDS))
           && update(() -> allocator.withdraw(result))) {
         throw new SQLTransientConnectionException(
             "none became available within the call's timeout");
       }
     }
-    return result.join();
+    return result.getNow(null);
   }
 
   private Connection borrowDirectly() throws SQLException {
@@ -189,27 +193,13 @@ final class ConnectionReserve {
 
   void release(Connection connection) throws SQLException {
     boolean isReserved;
-    lock();
-    try {
+    synchronized (lock) {
       isReserved = allocator.release(connection);
-    } finally {
-      lock.unlock();
     }
     if (!isReserved) {
       connection.close();
     }
     update(() -> true);
-  }
-
-  /** Takes the lock, even if there is no memory to join its queue. */
-  private void lock() {
-    try {
-      lock.lock();
-    } catch (OutOfMemoryError e) {
-      while (!lock.tryLock()) {
-        LockSupport.parkNanos(LOCK_POLL_NANOS);
-      }
-    }
   }
 
   /**
@@ -220,19 +210,19 @@ final class ConnectionReserve {
     List<BorrowedConnection> toReturn = new ArrayList<>(0);
     State state = monitor.state();
     ReserveThreads retired = null;
-    lock.lock();
     try {
-      boolean result = change.getAsBoolean();
-      if (stores.isEmpty() || state == State.CLOSED || cannotDetectClosedPool()) {
-        retired = threads;
-        threads = null;
-        drain(state, toReturn);
-      } else {
-        serve(state, toReturn);
+      synchronized (lock) {
+        boolean result = change.getAsBoolean();
+        if (stores.isEmpty() || state == State.CLOSED || cannotDetectClosedPool()) {
+          retired = threads;
+          threads = null;
+          drain(state, toReturn);
+        } else {
+          serve(state, toReturn);
+        }
+        return result;
       }
-      return result;
     } finally {
-      lock.unlock();
       returnToPool(toReturn, state);
       if (retired != null) {
         retired.close();
@@ -319,15 +309,12 @@ final class ConnectionReserve {
       refusal = e;
     }
     boolean isReported = true;
-    lock();
-    try {
+    synchronized (lock) {
       if (borrowed != null) {
         allocator.borrowSucceeded(borrowed);
       } else if (refusal != null) {
         isReported = allocator.borrowFailed(last, refusal) || threads == null;
       }
-    } finally {
-      lock.unlock();
     }
     update(() -> true);
     if (refusal != null && !isReported && monitor.state() == State.OPEN) {

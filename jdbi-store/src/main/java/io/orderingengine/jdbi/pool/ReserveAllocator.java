@@ -68,7 +68,7 @@ final class ReserveAllocator {
 
   /** Returns whether the pool's limits leave room for a reserve. */
   boolean canReserve() {
-    return reserveSizeWithReports(0) > 0;
+    return reserveSize(limits, 0) > 0;
   }
 
   /** Returns whether the reserve has no waiting calls, no connections and no pending borrows. */
@@ -241,10 +241,10 @@ final class ReserveAllocator {
 
   /** Returns the number of connections that the reserve should keep. */
   private int reserveSize() {
-    return reserveSizeWithReports(reportConnections);
+    return reserveSize(limits, reportConnections);
   }
 
-  private int reserveSizeWithReports(int reports) {
+  static int reserveSize(PoolInfo limits, int reports) {
     return limits.mayBeEmpty()
         ? 0
         : Math.max(0, Math.min(MAX_RESERVED, (limits.size() - reports) / 2));
@@ -274,6 +274,6 @@ final class ReserveAllocator {
   private boolean canLend(ConnectionPurpose purpose) {
     return held() - queryConnections >= reserveSize()
         && (purpose != ConnectionPurpose.REPORT
-            || held() > reserveSizeWithReports(reportConnections + 1));
+            || held() > reserveSize(limits, reportConnections + 1));
   }
 }

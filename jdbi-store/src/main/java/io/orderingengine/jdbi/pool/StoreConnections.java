@@ -66,9 +66,16 @@ public final class StoreConnections implements AutoCloseable {
     return PoolShare.orDefault(monitor.limits().size());
   }
 
-  /** Returns whether the pool is large enough for this kind of work. */
-  public boolean hasRoomFor(PoolShare share) {
-    return share.of(monitor.limits().size()) > 0;
+  /** Returns whether other threads borrow the connections, so that none depends on its caller. */
+  public boolean hasReserve() {
+    return reserve != null
+        && !monitor.hasRefusedAsClosed()
+        && ReserveAllocator.reserveSize(monitor.limits(), 0) > 0;
+  }
+
+  /** Returns the number of connections that this kind of work may use. */
+  public int sizeOf(PoolShare share) {
+    return share.of(monitor.limits().size());
   }
 
   private Connection borrow() throws SQLException {

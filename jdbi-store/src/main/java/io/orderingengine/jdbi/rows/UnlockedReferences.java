@@ -4,7 +4,6 @@ import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CustomerLimitRow;
 import io.orderingengine.spi.Row;
-import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.Table;
 import java.util.HashSet;
 import java.util.List;
@@ -31,9 +30,6 @@ final class UnlockedReferences {
           // the first option of a shared limit, which the cart need not contain
           new Reference<>(
               Table.CUSTOMER_LIMITS, CustomerLimitRow::productDetailId, Table.PRODUCT_OPTIONS),
-          // the option of discarded units, whose stock does not change
-          new Reference<>(
-              Table.STOCK_ADJUSTMENTS, StockAdjustmentRow::productDetailId, Table.PRODUCT_OPTIONS),
           // the coupon that an order redeemed when it was placed
           new Reference<>(
               Table.BALANCE_HISTORIES, BalanceHistoryRow::issuedCouponId, Table.ISSUED_COUPONS));

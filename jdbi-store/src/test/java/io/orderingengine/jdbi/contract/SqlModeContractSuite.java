@@ -6,7 +6,6 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.SqlModes;
 import io.orderingengine.jdbi.fixture.TestDatabase;
-import io.orderingengine.spi.OrderingStore;
 import org.junit.jupiter.api.AfterAll;
 
 /**
@@ -23,18 +22,8 @@ abstract class SqlModeContractSuite extends ReducedContractSuite {
 
   @Override
   protected StoreFixture newFixture() {
-    var tables = (TestDatabase) super.newFixture();
-    return new StoreFixture() {
-      @Override
-      public OrderingStore open() {
-        return JdbiStore.of(pool).tablePrefix(tables.prefix()).build();
-      }
-
-      @Override
-      public void close() {
-        tables.close();
-      }
-    };
+    return ((TestDatabase) super.newFixture())
+        .openedBy(prefix -> JdbiStore.of(pool).tablePrefix(prefix).build());
   }
 
   @AfterAll

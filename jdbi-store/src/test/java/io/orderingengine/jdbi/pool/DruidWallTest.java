@@ -6,7 +6,6 @@ import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.alibaba.druid.pool.DruidDataSource;
 import com.alibaba.druid.wall.WallConfig;
@@ -21,6 +20,7 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.SpringTransactionalStore;
+import io.orderingengine.jdbi.fixture.StoreWarningCollector;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.SQLException;
 import java.util.List;
@@ -67,7 +67,8 @@ class DruidWallTest {
               Schema.in(pool)::validate)) {
         assertThatThrownBy(start::run)
             .isInstanceOf(IllegalStateException.class)
-            .hasMessageContainingAll("wall filter", "filters", "strictSyntaxCheck=false");
+            .hasMessageContainingAll("wall filter", "filters", "throwException=false")
+            .hasMessageNotContaining("strictSyntaxCheck");
       }
     }
   }
@@ -85,17 +86,13 @@ class DruidWallTest {
   @OnEachDatabase(
       value = {H2, POSTGRESQL, MARIADB, MYSQL},
       soakOnly = MARIADB)
-  void noStatementIsBlockedWithRecommendedSettings(DatabaseKind kind) throws SQLException {
+  void relaxedWallStartsWithAWarning(DatabaseKind kind) throws SQLException {
     String prefix = kind.newPrefix();
     String url = kind == H2 ? newH2() : kind.url();
-    Throwable refusal;
-    try (DruidDataSource pool = pool(url)) {
-      refusal = catchThrowable(Schema.in(pool).tablePrefix(prefix)::migrate);
-      assertThat(refusal).hasMessageContaining("WallConfig");
-    }
-    try (DruidDataSource pool = pool(url)) {
+    try (DruidDataSource pool = pool(url);
+        var warnings = new StoreWarningCollector()) {
       pool.init();
-      applyAdvice(refusal.getMessage(), wall(pool).getConfig());
+      relax(kind, wall(pool).getConfig());
       Schema schema = Schema.in(pool).tablePrefix(prefix);
       OlderSchemaFixture.create(schema, 4);
       schema.migrate();
@@ -108,13 +105,14 @@ class DruidWallTest {
       try (OrderingStore joined = new SpringTransactionalStore(pool, prefix)) {
         assertThat(DataFidelityScenario.in(joined)).hasSameSizeAs(seen);
       }
+      assertThat(warnings.containing("wall filter")).isNotEmpty();
       assertThat(wall(pool).getViolationCount()).isZero();
     }
   }
 
-  private static void applyAdvice(String advice, WallConfig config) {
-    config.setStrictSyntaxCheck(!advice.contains("strictSyntaxCheck=false"));
-    config.setNoneBaseStatementAllow(advice.contains("noneBaseStatementAllow=true"));
-    config.setMultiStatementAllow(advice.contains("multiStatementAllow=true"));
+  private static void relax(DatabaseKind kind, WallConfig config) {
+    config.setStrictSyntaxCheck(false);
+    config.setNoneBaseStatementAllow(kind != MARIADB);
+    config.setMultiStatementAllow(kind != MARIADB && kind != H2);
   }
 }

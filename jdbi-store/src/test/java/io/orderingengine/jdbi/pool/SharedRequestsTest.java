@@ -19,10 +19,12 @@ import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderSnapshot;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import io.orderingengine.support.TransparentProxy;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
@@ -32,6 +34,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,26 +44,33 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
-/** Tests reads that share requests, on a pool with one connection. */
+/** Tests reads that share requests, on a pool of two connections, of which the test holds one. */
 @Tag("everything")
 class SharedRequestsTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int CUSTOMERS = 6;
+  private static final String BLOCKER = "blocker";
 
   private final HikariDataSource pool = new HikariDataSource();
-  private final AtomicInteger borrowed = new AtomicInteger();
+  private final AtomicInteger executed = new AtomicInteger();
   private final List<Customer> customers = new ArrayList<>();
   private volatile JdbcProxy.Interceptor statements = (sql, proceed) -> proceed.call();
+  private final Semaphore blockerMayEnd = new Semaphore(0);
+  private final List<Connection> opened = new CopyOnWriteArrayList<>();
+  private Connection held;
   private TestDatabase database;
+  private OrderingStore store;
   private OrderingEngine engine;
   private OrderingEngine otherProcess;
 
@@ -74,24 +84,40 @@ class SharedRequestsTest {
     }
   }
 
-  private void open(DatabaseKind kind, UnaryOperator<OrderingStore> decorator) {
+  private void open(DatabaseKind kind, UnaryOperator<OrderingStore> decorator) throws SQLException {
     database = kind.take();
-    pool.setMaximumPoolSize(1);
+    pool.setMaximumPoolSize(2);
     pool.setConnectionTimeout(LIMIT.toMillis());
-    pool.setDataSource(
-        JdbcProxy.statements(database.unpooled(), (sql, proceed) -> statements.call(sql, proceed)));
-    var counting =
+    DataSource recording =
         JdbcProxy.of(
             DataSource.class,
-            pool,
+            database.unpooled(),
             (method, proceed) -> {
-              borrowed.addAndGet(method.equals("getConnection") ? 1 : 0);
-              return proceed.call();
+              Object result = proceed.call();
+              if (result instanceof Connection connection) {
+                opened.add(connection);
+              }
+              return result;
             });
-    OrderingStore store = database.store(counting).reserveConnections(false).build();
+    pool.setMinimumIdle(1);
+    pool.setDataSource(JdbcProxy.statements(recording, this::execute));
+    held = pool.getConnection();
+    store = database.store(pool).build();
     engine = OrderingEngine.builder().store(decorator.apply(store)).commandTimeout(LIMIT).build();
     otherProcess = OrderingEngine.builder().store(database.open()).build();
     IntStream.range(0, CUSTOMERS).forEach(this::addCustomer);
+  }
+
+  private Object execute(String sql, Callable<Object> proceed) throws Exception {
+    if (!sql.contains(database.prefix())) {
+      return proceed.call();
+    }
+    if (Thread.currentThread().getName().equals(BLOCKER)) {
+      blockerMayEnd.acquire();
+      return proceed.call();
+    }
+    executed.incrementAndGet();
+    return statements.call(sql, proceed);
   }
 
   private void addCustomer(int number) {
@@ -112,7 +138,8 @@ class SharedRequestsTest {
   }
 
   @AfterEach
-  void close() {
+  void close() throws SQLException {
+    held.close();
     engine.close();
     otherProcess.close();
     pool.close();
@@ -152,15 +179,15 @@ class SharedRequestsTest {
   }
 
   /** Starts each customer's call while the connection is taken, and returns the results. */
-  @SuppressWarnings("try") // the connection is only held
-  private List<Object> together(Function<Customer, Object> read) throws SQLException {
-    List<Future<Object>> calls;
-    try (Connection unused = pool.getConnection()) {
-      calls =
-          customers.stream()
-              .map(each -> start("order " + each.order, () -> read.apply(each)))
-              .toList();
-    }
+  private List<Object> together(Function<Customer, Object> read) {
+    Future<?> blocker = start(BLOCKER, () -> engine.users().find(customers.get(0).user.id()));
+    Waits.await("the connection is taken").until(blockerMayEnd::hasQueuedThreads);
+    List<Future<Object>> calls =
+        customers.stream()
+            .map(each -> start("order " + each.order, () -> read.apply(each)))
+            .toList();
+    blockerMayEnd.release();
+    assertThat(blocker).succeedsWithin(LIMIT);
     return calls.stream()
         .<Object>map(call -> assertThat(call).succeedsWithin(LIMIT).actual())
         .toList();
@@ -171,13 +198,19 @@ class SharedRequestsTest {
     open(kind, UnaryOperator.identity());
     for (Map.Entry<String, Function<Customer, Object>> read : reads().entrySet()) {
       List<Object> alone = customers.stream().map(read.getValue()).toList();
-      borrowed.set(0);
+      executed.set(0);
+      var unused = read.getValue().apply(customers.get(0));
+      int ofOneCaller = executed.getAndSet(0);
 
       assertThat(together(read.getValue())).as(read.getKey()).isEqualTo(alone);
+      if (kind == DatabaseKind.H2 && read.getKey().equals("unused key")) {
+        continue; // H2 has no round trips, and runs a statement for each key of several columns
+      }
       // The first search has its turn at once, and then waits for the connection.
-      assertThat(borrowed)
+      assertThat(executed)
           .as(read.getKey())
-          .hasValueLessThanOrEqualTo(read.getKey().equals("search") ? 4 : 1);
+          .hasValueLessThanOrEqualTo(
+              read.getKey().equals("search") ? 2 * ofOneCaller : ofOneCaller);
     }
   }
 
@@ -199,9 +232,7 @@ class SharedRequestsTest {
     List<String> sent = new CopyOnWriteArrayList<>();
     statements =
         (sql, proceed) -> {
-          if (sql.contains(database.prefix())) {
-            sent.add(sql);
-          }
+          sent.add(sql);
           return proceed.call();
         };
     Function<Customer, Object> add =
@@ -220,7 +251,7 @@ class SharedRequestsTest {
 
   /** The first reader's request has run, but she has not yet received its rows. */
   @OnEachDatabase
-  void readerSeesACommitThatFollowsARunningRequest(DatabaseKind kind) {
+  void readerSeesACommitThatFollowsARunningRequest(DatabaseKind kind) throws SQLException {
     open(kind, UnaryOperator.identity());
     Customer ada = customers.get(0);
     for (String name :
@@ -231,7 +262,7 @@ class SharedRequestsTest {
       statements =
           (sql, proceed) -> {
             Object result = proceed.call();
-            if (sql.contains(database.prefix()) && !hasRun.getAndSet(true)) {
+            if (!hasRun.getAndSet(true)) {
               resume.join();
             }
             return result;
@@ -240,7 +271,7 @@ class SharedRequestsTest {
       Waits.await("the request has run").untilTrue(hasRun);
       otherProcess
           .catalog()
-          .changePrice(ada.option(), Money.of(30 + name.length() + borrowed.get()))
+          .changePrice(ada.option(), Money.of(30 + name.length() + executed.get()))
           .orElseThrow();
       otherProcess.orders().refund(ada.order, Money.of(1)).orElseThrow();
 
@@ -258,15 +289,11 @@ class SharedRequestsTest {
     for (String name : List.of("product", "quote", "details")) {
       Function<Customer, Object> read = reads().get(name);
       List<Object> alone = customers.stream().map(read).toList();
-      Connection physical;
-      try (Connection pooled = pool.getConnection()) {
-        physical = pooled.unwrap(Connection.class);
-      }
       var isCut = new AtomicBoolean();
       statements =
           (sql, proceed) -> {
-            if (sql.contains(database.prefix()) && !isCut.getAndSet(true)) {
-              kind.kill(physical, database.unpooled());
+            if (!isCut.getAndSet(true)) {
+              kind.kill(opened.get(opened.size() - 1), database.unpooled());
             }
             return proceed.call();
           };
@@ -290,10 +317,10 @@ class SharedRequestsTest {
           }
         };
     List<Object> alone = customers.stream().map(find).toList();
-    borrowed.set(0);
+    executed.set(0);
 
     assertThat(together(find)).isEqualTo(alone).contains(Optional.of(customers.get(5).user));
-    assertThat(borrowed).hasValueLessThanOrEqualTo(3);
+    assertThat(executed).hasValueLessThanOrEqualTo(3);
   }
 
   /** Hides each order from all threads but the one that is named after it. */
@@ -329,12 +356,32 @@ class SharedRequestsTest {
   @OnEachDatabase(DatabaseKind.POSTGRESQL)
   void decoratorAnswersEachCallerOnHerOwnThread(DatabaseKind kind) throws SQLException {
     open(kind, OwnOrdersOnly::new);
-    borrowed.set(0);
+    executed.set(0);
 
     assertThat(together(each -> engine.orders().details(each.order).isPresent()))
         .containsOnly(true);
-    assertThat(borrowed).hasValue(1);
+    assertThat(executed).hasValue(1);
     assertThat(together(each -> engine.orders().details(customers.get(0).order).isPresent()))
         .containsExactly(true, false, false, false, false, false);
+  }
+
+  @OnEachDatabase(DatabaseKind.POSTGRESQL)
+  void decoratorMayChangeItsLists(DatabaseKind kind) throws SQLException {
+    open(kind, UnaryOperator.identity());
+    StoreQueries queries = store.queries();
+    Customer ada = customers.get(0);
+    RowIds order = RowIds.of(ada.order.value());
+    List<Supplier<Collection<?>>> lists =
+        List.of(
+            () -> queries.products(new Keyset(true, null, 5)),
+            () -> queries.searchProducts(ProductQuery.all()).page(),
+            () -> queries.find(Table.PRODUCT_OPTIONS, RowIds.of(ada.option().value())),
+            () -> queries.users("Ada", 5),
+            () -> queries.orderSnapshot(order, List.of(Table.REFUNDS)).rows().keySet(),
+            () -> queries.orderSnapshot(order, List.of(Table.REFUNDS)).orders().get(0).items());
+    for (Supplier<Collection<?>> list : lists) {
+      assertThat(list.get().removeIf(row -> true)).isTrue();
+      assertThat(together(each -> list.get().removeIf(row -> true))).containsOnly(true);
+    }
   }
 }

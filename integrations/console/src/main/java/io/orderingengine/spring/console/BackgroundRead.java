@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +34,16 @@ public final class BackgroundRead<T> {
    *     if the timeout elapses
    */
   public T get(Duration timeout) {
+    CompletableFuture<T> running = start();
+    var done = new CountDownLatch(1); // the future's own wait could run other tasks
+    var unused = running.whenComplete((result, failure) -> done.countDown());
     try {
-      return start().get(timeout.toMillis(), MILLISECONDS);
-    } catch (ExecutionException e) {
-      throw new CompletionException(e.getCause());
-    } catch (TimeoutException e) {
+      if (done.await(timeout.toMillis(), MILLISECONDS)) {
+        return running.getNow(null);
+      }
       throw new CompletionException(
-          "the database has not responded for " + timeout.toMillis() / 1_000.0 + " s", e);
+          "the database has not responded for " + timeout.toMillis() / 1_000.0 + " s",
+          new TimeoutException());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CompletionException(e);

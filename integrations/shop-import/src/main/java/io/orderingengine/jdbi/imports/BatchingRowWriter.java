@@ -6,11 +6,10 @@ import io.orderingengine.spi.Table;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -31,7 +30,7 @@ final class BatchingRowWriter implements AutoCloseable {
 
   private final @Nullable Consumer<List<RowGroup<?>>> consumer;
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
-  private Future<?> writing = CompletableFuture.completedFuture(null);
+  private @Nullable FutureTask<?> writing;
   private List<RowGroup<?>> batch = new ArrayList<>();
   private int rows;
 
@@ -85,7 +84,8 @@ final class BatchingRowWriter implements AutoCloseable {
       return;
     }
     List<RowGroup<?>> full = batch;
-    writing = thread.submit(() -> consumer.accept(full));
+    writing = new FutureTask<>(() -> consumer.accept(full), true);
+    thread.execute(writing);
     batch = new ArrayList<>();
     rows = 0;
   }
@@ -98,7 +98,9 @@ final class BatchingRowWriter implements AutoCloseable {
 
   private void await() {
     try {
-      writing.get();
+      if (writing != null) {
+        writing.get();
+      }
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException failure
           ? failure

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -122,17 +123,26 @@ final class BulkActionProgress {
       while (!remaining.isEmpty()
           && failure == null
           && System.nanoTime() - start < time.toNanos()) {
-        Stream.generate(remaining::remove)
-            .limit(Math.min(CHUNK_SIZE, remaining.size()))
-            .toList()
-            .stream()
-            .map(order -> CompletableFuture.runAsync(() -> process(order, orders), threads))
-            .toList()
-            .forEach(CompletableFuture::join);
+        List<DisplayedOrder> chunk =
+            Stream.generate(remaining::remove)
+                .limit(Math.min(CHUNK_SIZE, remaining.size()))
+                .toList();
+        awaitAll(
+            chunk.stream()
+                .map(order -> CompletableFuture.runAsync(() -> process(order, orders), threads)));
       }
     } finally {
       threads.shutdown();
     }
+  }
+
+  /** Waits without {@code join}, which could run other tasks on this thread. */
+  private static void awaitAll(Stream<CompletableFuture<?>> tasks) {
+    var done = new Semaphore(0);
+    var all = CompletableFuture.allOf(tasks.toArray(CompletableFuture<?>[]::new));
+    var unused = all.whenComplete((result, thrown) -> done.release());
+    done.acquireUninterruptibly();
+    all.getNow(null); // throws a task's failure
   }
 
   private void process(DisplayedOrder order, Orders orders) {

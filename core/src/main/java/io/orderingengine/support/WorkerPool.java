@@ -1,6 +1,5 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.support;
 
-import io.orderingengine.support.ThrottledLogger;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * wait for a worker can pin all carrier threads. A virtual thread that is next in line for the lock
  * could then never run.
  */
-final class WorkerPool {
+public final class WorkerPool {
   /** The value that the work function returns when there is nothing to do. */
-  static final long NOTHING_TO_DO = Long.MAX_VALUE;
+  public static final long NOTHING_TO_DO = Long.MAX_VALUE;
 
   private static final long FAILURE_PAUSE_NANOS = Duration.ofMillis(100).toNanos();
   private static final long IDLE_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
@@ -58,7 +57,7 @@ final class WorkerPool {
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /** Creates a pool in which all workers may work at the same time. */
-  WorkerPool(String name, int maxThreads, LongSupplier work) {
+  public WorkerPool(String name, int maxThreads, LongSupplier work) {
     this(name, maxThreads, () -> maxThreads, work);
   }
 
@@ -71,7 +70,7 @@ final class WorkerPool {
    * @param work performs one unit of work, and returns the delay in nanoseconds until it should run
    *     again
    */
-  WorkerPool(String name, int maxThreads, IntSupplier limit, LongSupplier work) {
+  public WorkerPool(String name, int maxThreads, IntSupplier limit, LongSupplier work) {
     this.name = name;
     this.work = work;
     this.limit = limit;
@@ -81,7 +80,7 @@ final class WorkerPool {
   }
 
   /** Returns whether the calling thread belongs to this pool. */
-  boolean ownsCurrentThread() {
+  public boolean ownsCurrentThread() {
     return Thread.currentThread() instanceof WorkerThread thread && thread.workers == this;
   }
 
@@ -90,7 +89,7 @@ final class WorkerPool {
    *
    * @return false if no worker has a thread and no thread can be started
    */
-  boolean wake() {
+  public boolean wake() {
     wakeUps.incrementAndGet();
     boolean hasThread = false;
     int maxThreads = limit.getAsInt();
@@ -105,7 +104,7 @@ final class WorkerPool {
   }
 
   /** Returns whether a worker is available. Workers above the concurrency limit do not count. */
-  boolean hasFreeWorker() {
+  public boolean hasFreeWorker() {
     int maxThreads = limit.getAsInt();
     for (int i = 0; i < maxThreads; i++) {
       if (workers[i].state.get() != State.WORKING) {
@@ -116,7 +115,7 @@ final class WorkerPool {
   }
 
   /** Returns whether an idle worker will soon poll for work without being woken. */
-  boolean hasPollingWorker() {
+  public boolean hasPollingWorker() {
     for (Worker worker : workers) {
       if (worker.state.get() == State.POLLING) {
         return true;
@@ -129,7 +128,7 @@ final class WorkerPool {
    * Ends each thread as soon as it is idle, and waits briefly for the threads to end. Later work is
    * not lost, because {@link #wake} still starts a thread.
    */
-  void close() {
+  public void close() {
     closed = true;
     for (Worker worker : workers) {
       worker.resume();
@@ -145,6 +144,11 @@ final class WorkerPool {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Lets idle threads wait for work again after {@link #close}. */
+  public void reopen() {
+    closed = false;
   }
 
   private static final class WorkerThread extends Thread {

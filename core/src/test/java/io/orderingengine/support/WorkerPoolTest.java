@@ -1,7 +1,8 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.internal.execution.ReliableExecutor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.support;
 
 import java.lang.reflect.Constructor;
 import java.util.Arrays;
@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the waiting caller's stack frames to an exception that was thrown on a commit thread. The
- * caller's frames follow the commit thread's frames. They are captured on the caller's thread, and
- * only after a failure.
+ * Adds the waiting caller's stack frames to an exception that was thrown on an engine's thread. The
+ * caller's frames follow that thread's frames. They are captured on the caller's thread, and only
+ * after a failure.
  */
-final class CallerStackTraces {
+public final class CallerStackTraces {
   /**
    * The maximum number of suppressed exceptions to attach to one exception. Without a limit, the
    * list would keep growing if a store threw the same instance repeatedly.
@@ -20,16 +20,16 @@ final class CallerStackTraces {
   private CallerStackTraces() {}
 
   /** Appends the caller's frames to an exception that is thrown to only one caller. */
-  static RuntimeException forSingleCaller(RuntimeException failure) {
+  public static RuntimeException forSingleCaller(RuntimeException failure) {
     return appendCallerFrames(failure, failure.getStackTrace());
   }
 
   /**
-   * Copies the exception that failed a group commit, and appends the current caller's stack frames
-   * to the copy. If the exception cannot be copied, returns the original and attaches the frames as
-   * a suppressed exception.
+   * Copies the exception that failed a group of calls, and appends the current caller's stack
+   * frames to the copy. If the exception cannot be copied, returns the original and attaches the
+   * frames as a suppressed exception.
    */
-  static RuntimeException forGroupMember(RuntimeException failure) {
+  public static RuntimeException forGroupMember(RuntimeException failure) {
     RuntimeException copy = copy(failure);
     if (copy == null) {
       if (failure.getSuppressed().length < MAX_SUPPRESSED) {
@@ -42,10 +42,10 @@ final class CallerStackTraces {
   }
 
   private static RuntimeException appendCallerFrames(
-      RuntimeException failure, StackTraceElement[] commitThreadFrames) {
+      RuntimeException failure, StackTraceElement[] engineFrames) {
     StackTraceElement[] caller = new Exception().getStackTrace();
     failure.setStackTrace(
-        Stream.concat(Arrays.stream(commitThreadFrames), Arrays.stream(caller))
+        Stream.concat(Arrays.stream(engineFrames), Arrays.stream(caller))
             .toArray(StackTraceElement[]::new));
     return failure;
   }
