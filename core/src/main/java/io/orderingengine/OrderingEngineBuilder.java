@@ -86,6 +86,9 @@ public final class OrderingEngineBuilder {
    * is 10 seconds. A command that times out fails and writes nothing. A command that is already
    * running may take longer, depending on the database's timeouts. This timeout also limits how
    * long {@link OrderingEngine#close} waits for running calls.
+   *
+   * <p>Once more checkouts arrive than can run in time, the engine refuses the excess at once, with
+   * a {@link io.orderingengine.exception.ShopOverloadedException}.
    */
   public OrderingEngineBuilder commandTimeout(Duration timeout) {
     commandTimeout = Require.positive("commandTimeout", timeout);

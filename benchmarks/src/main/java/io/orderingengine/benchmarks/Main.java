@@ -2,6 +2,7 @@ package io.orderingengine.benchmarks;
 
 import io.orderingengine.benchmarks.report.InterleavedJmhRunner;
 import io.orderingengine.benchmarks.report.PerformanceReport;
+import io.orderingengine.benchmarks.report.RushReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,15 +14,15 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 /**
  * The entry point of the benchmark jar. Runs {@link PerformanceReport} if the first argument is
- * {@code report}, or {@link InterleavedJmhRunner} if it is {@code turns}. Any other command line is
- * passed to JMH.
+ * {@code report}, {@link RushReport} if it is {@code rush}, or {@link InterleavedJmhRunner} if it
+ * is {@code turns}. Any other command line is passed to JMH.
  */
 public final class Main {
   private Main() {}
 
   public static void main(String[] args) throws IOException {
-    if (args.length > 0 && args[0].equals("report")) {
-      report(List.of(args).subList(1, args.length));
+    if (args.length > 0 && (args[0].equals("report") || args[0].equals("rush"))) {
+      report(args[0], List.of(args).subList(1, args.length));
       return;
     }
     try {
@@ -62,9 +63,13 @@ public final class Main {
     }
   }
 
-  private static void report(List<String> args) {
+  private static void report(String name, List<String> args) {
     try {
-      PerformanceReport.run(args);
+      if (name.equals("rush")) {
+        RushReport.run(args);
+      } else {
+        PerformanceReport.run(args);
+      }
     } catch (IllegalArgumentException | IOException e) {
       System.err.println("ERROR: " + e);
       System.exit(1);

@@ -122,6 +122,7 @@ public final class EngineEvents implements Events {
   @Override
   public boolean retry(DelayedEvents events) {
     Require.present("events", events);
+    outbox.probe().expectRetries();
     return gateway.run(new RetrySubjectEvents(events.subjectId(), events.eventId())).orElseThrow();
   }
 
@@ -141,6 +142,7 @@ public final class EngineEvents implements Events {
   }
 
   private int retry(List<EventDelayRow> delays) {
+    outbox.probe().expectRetries();
     return delays.isEmpty() ? 0 : gateway.run(new RetryDelayedEvents(delays)).orElseThrow();
   }
 

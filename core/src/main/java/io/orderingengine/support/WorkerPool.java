@@ -1,6 +1,7 @@
 package io.orderingengine.support;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -146,6 +147,21 @@ public final class WorkerPool {
     }
   }
 
+  /**
+   * Lets a store mark the calling worker as waiting for its connection pool, so that timeouts can
+   * name that cause. Does nothing on other threads.
+   */
+  public static void setWaitingForConnection(boolean isWaiting) {
+    if (Thread.currentThread() instanceof WorkerThread thread) {
+      thread.waitsForConnection = isWaiting;
+    }
+  }
+
+  public boolean waitsForConnection() {
+    return Arrays.stream(workers)
+        .anyMatch(each -> each.thread instanceof WorkerThread thread && thread.waitsForConnection);
+  }
+
   /** Lets idle threads wait for work again after {@link #close}. */
   public void reopen() {
     closed = false;
@@ -153,6 +169,7 @@ public final class WorkerPool {
 
   private static final class WorkerThread extends Thread {
     private final WorkerPool workers;
+    private volatile boolean waitsForConnection;
 
     WorkerThread(Worker worker, WorkerPool workers) {
       super(null, worker, workers.name, 0, false);

@@ -8,6 +8,7 @@ import io.orderingengine.benchmarks.shop.CartGenerator;
 import io.orderingengine.benchmarks.shop.Implementation;
 import io.orderingengine.benchmarks.shop.SeedData;
 import io.orderingengine.benchmarks.shop.ShopOperations;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.Table;
@@ -53,10 +54,7 @@ record StoredRowVerifier(BenchmarkStore shop, CartGenerator carts) {
       requireEqual("updates", completed, sold);
       return;
     }
-    List<Drift> drifts = OrderingEngine.builder().store(shop.rows()).build().audit().drifts();
-    if (!drifts.isEmpty()) {
-      throw new IllegalStateException(drifts.size() + " rows are wrong: " + drifts.get(0));
-    }
+    audit();
     boolean hasEvents = kind != Implementation.SILENT && kind != Implementation.RELAYED;
     requireEqual("orders", completed, countNew(Table.ORDERS));
     requireEqual("issued coupons", issued, countNew(Table.ISSUED_COUPONS));
@@ -87,6 +85,23 @@ record StoredRowVerifier(BenchmarkStore shop, CartGenerator carts) {
             .mapToLong(ShipmentItemRow::orderId)
             .distinct()
             .count());
+  }
+
+  /** Audits the rows of a rush, in which an interrupted call may also have committed. */
+  void verifyPaid(long acknowledged) {
+    audit();
+    long stored =
+        rows(Table.ORDERS, carts.rows().lastId())
+            .filter(row -> row.status() == OrderStatus.PAID)
+            .count();
+    requireEqual("paid orders", acknowledged, Math.min(stored, acknowledged));
+  }
+
+  private void audit() {
+    List<Drift> drifts = OrderingEngine.builder().store(shop.rows()).build().audit().drifts();
+    if (!drifts.isEmpty()) {
+      throw new IllegalStateException(drifts.size() + " rows are wrong: " + drifts.get(0));
+    }
   }
 
   private long countOrdersWithAddress(Implementation kind) throws SQLException {

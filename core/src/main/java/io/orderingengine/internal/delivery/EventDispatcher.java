@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /**
@@ -29,6 +30,7 @@ final class EventDispatcher {
   private static final int MAX_STUCK_THREADS = 100;
 
   private final IntFunction<Claim> source;
+  private final BooleanSupplier mayHaveEvents;
   private final int threads;
   private final Delivery delivery;
   private final Executor executor;
@@ -45,12 +47,19 @@ final class EventDispatcher {
    * Creates a dispatcher.
    *
    * @param source a function that claims events from the outbox, given the maximum number to claim
+   * @param mayHaveEvents a cheaper test than {@code source}
    * @param threads the maximum number of concurrent handler calls
    */
   EventDispatcher(
-      Outbox outbox, IntFunction<Claim> source, int threads, Delivery delivery, Executor executor) {
+      Outbox outbox,
+      IntFunction<Claim> source,
+      BooleanSupplier mayHaveEvents,
+      int threads,
+      Delivery delivery,
+      Executor executor) {
     this.outbox = outbox;
     this.source = source;
+    this.mayHaveEvents = mayHaveEvents;
     this.threads = threads;
     this.delivery = delivery;
     this.executor = executor;
@@ -62,6 +71,11 @@ final class EventDispatcher {
    */
   boolean isBusy() {
     return foundEvents || !slow.isEmpty();
+  }
+
+  /** Returns false if a round would find nothing to do. */
+  boolean needsRound() {
+    return isBusy() || delivering || mayHaveEvents.getAsBoolean();
   }
 
   /** Returns whether events are being delivered. May be called from any thread. */

@@ -86,6 +86,7 @@ public final class Outbox {
   private final IdAllocator ids;
   private final RetryPolicy retry;
   private final UndelayedEventReader undelayedEvents;
+  private final OutboxProbe probe;
   private final RecoveryDetector recoveryDetector = new RecoveryDetector();
   private final ThrottledLogger throttledLogger = new ThrottledLogger(LOGGER);
 
@@ -95,6 +96,11 @@ public final class Outbox {
     this.ids = ids;
     this.retry = retry;
     undelayedEvents = new UndelayedEventReader(store);
+    probe = new OutboxProbe(store, clock);
+  }
+
+  public OutboxProbe probe() {
+    return probe;
   }
 
   private static RowKeys keysOfBuckets() {
@@ -272,6 +278,9 @@ public final class Outbox {
       delivered += progress.delivered().size();
       recoveryDetector.recordResult(batch.delay(), progress);
       updateDelay(batch, progress, delivery, now, changes);
+      if (batch.delay() != null || !recoveryDetector.isEmpty()) {
+        probe.expectRetries();
+      }
     }
     for (EventBucketRow bucket : buckets) {
       changes.update(Table.EVENT_BUCKETS, bucket, bucket.leasedUntil(FREE));

@@ -61,8 +61,19 @@ public final class OutboxRelay {
     dispatchers =
         List.of(
             new EventDispatcher(
-                outbox, outbox::claimUndelayed, delivery.threads() - retries, delivery, executor),
-            new EventDispatcher(outbox, outbox::claimDelayed, retries, delivery, executor));
+                outbox,
+                outbox::claimUndelayed,
+                outbox.probe()::mayHaveNewEvents,
+                delivery.threads() - retries,
+                delivery,
+                executor),
+            new EventDispatcher(
+                outbox,
+                outbox::claimDelayed,
+                outbox.probe()::mayHaveRetries,
+                retries,
+                delivery,
+                executor));
   }
 
   private final class RelayThread extends Thread {
@@ -174,7 +185,7 @@ public final class OutboxRelay {
    */
   private Duration round(EventDispatcher dispatcher) throws InterruptedException {
     try {
-      return dispatcher.runRound() > 0 ? BUSY_PAUSE : IDLE_PAUSE;
+      return dispatcher.needsRound() && dispatcher.runRound() > 0 ? BUSY_PAUSE : IDLE_PAUSE;
     } catch (InterruptedException ended) {
       throw ended;
     } catch (Throwable failure) {

@@ -43,13 +43,18 @@ public final class CommandMonitor<T> {
 
   /** Runs the command without blocking the caller, and reports its outcome to the listeners. */
   public CompletionStage<Outcome<T>> submit(ExecutionStrategy execution, Deadline deadline) {
-    return execution
-        .submit(call, deadline)
-        .whenComplete(
-            (outcome, failure) ->
-                end(
-                    failure == null ? outcome.rejection().orElse(null) : null,
-                    failure instanceof CompletionException ? failure.getCause() : failure));
+    try {
+      return execution
+          .submit(call, deadline)
+          .whenComplete(
+              (outcome, failure) ->
+                  end(
+                      failure == null ? outcome.rejection().orElse(null) : null,
+                      failure instanceof CompletionException ? failure.getCause() : failure));
+    } catch (RuntimeException refused) {
+      end(null, refused);
+      throw refused;
+    }
   }
 
   private void end(@Nullable Rejection rejection, @Nullable Throwable failure) {

@@ -5,9 +5,8 @@ import io.orderingengine.spi.Grouping;
 import io.orderingengine.support.WorkerPool;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The queue of waiting commands, and the commit threads that run them in groups. A {@link
- * CommitThreadLimit} sets how many of the threads may work at once.
+ * CommitThreadLimit} sets how many of the threads may work at once. {@link WaitingCommands} orders
+ * the commands, and {@link LoadShedder} refuses those that would only time out.
  *
  * <p>A commit thread takes as many commands as fit into one commit. Another thread is woken when
  * the number of waiting commands reaches half the number of running commands. As a result, two
@@ -25,13 +25,18 @@ import java.util.stream.Stream;
  * <p>Thread-safe. Only commit threads take the lock.
  */
 final class CommandQueue {
+  /** Applies to each class, so that new demand cannot take the others' places. */
   private static final int MAX_WAITING = 100_000;
 
   /** How often an idle commit thread polls for commands that are waiting behind a busy thread. */
   private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
 
-  private final Queue<QueuedCommand<?>> waiting = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger size = new AtomicInteger();
+  private static final Comparator<QueuedCommand<?>> BY_ARRIVAL =
+      Comparator.comparingLong(command -> command.position);
+
+  private final WaitingCommands waiting;
+  private final LoadShedder shedder;
+  private final LateCallers lateCallers;
   private final AtomicInteger running = new AtomicInteger();
   private final ReentrantLock takeLock = new ReentrantLock();
 
@@ -48,13 +53,21 @@ final class CommandQueue {
   private volatile boolean closed;
 
   CommandQueue(
-      CommandContext context, RowCache rowCache, Grouping grouping, CompositeListener listeners) {
+      CommandContext context,
+      RowCache rowCache,
+      Grouping grouping,
+      Duration timeout,
+      CompositeListener listeners) {
     maxRowsPerGroup = grouping.rows();
     locked = new LockedRowTracker(context.store());
-    groupCommit = new GroupCommit(context, rowCache, locked, listeners);
+    waiting = new WaitingCommands(maxRowsPerGroup);
+    shedder = new LoadShedder(timeout, System.nanoTime());
+    lateCallers = new LateCallers(timeout, System.nanoTime());
     limit = new CommitThreadLimit(grouping, System.nanoTime());
     commitThreads =
         new WorkerPool("ordering-engine-lane", grouping.lanes(), limit::threads, this::runGroup);
+    var diagnosis = new TimeoutDiagnosis(shedder, commitThreads::waitsForConnection);
+    groupCommit = new GroupCommit(context, rowCache, locked, listeners, diagnosis);
     turns =
         new LockTurns(context.store(), locked, groupCommit, maxRowsPerGroup, commitThreads::wake);
   }
@@ -71,12 +84,17 @@ final class CommandQueue {
       throw new IllegalStateException(
           "the engine was called from inside its own store or clock: reentrant calls are not allowed");
     }
-    if (size.get() + locked.size() >= MAX_WAITING) {
-      throw new StoreUnavailableException(
-          MAX_WAITING + " commands are already waiting: try again later");
+    int ahead = waiting.sizeOfClass(command);
+    if (command.isArrival()) {
+      long now = System.nanoTime();
+      shedder.admit(ahead, waiting.oldestArrivalAt(now), now);
     }
-    add(command);
-    if (closed && remove(command)) {
+    if (ahead + locked.size() >= MAX_WAITING) {
+      throw new StoreUnavailableException(
+          MAX_WAITING + " commands are already waiting: try again later", shedder.warnOfOverload());
+    }
+    waiting.add(command);
+    if (closed && waiting.remove(command)) {
       throw closedException();
     }
     if (!wake()) {
@@ -86,8 +104,8 @@ final class CommandQueue {
 
   /** Fails all queued commands. Called when no commit thread exists and none can be started. */
   private void failAll() {
-    for (QueuedCommand<?> next : waiting) {
-      if (remove(next)) {
+    for (QueuedCommand<?> next : waiting.all().toList()) {
+      if (waiting.remove(next)) {
         next.fail(
             new StoreUnavailableException(
                 "no thread can be started to run the command:"
@@ -96,25 +114,12 @@ final class CommandQueue {
     }
   }
 
-  private void add(QueuedCommand<?> command) {
-    size.incrementAndGet();
-    waiting.add(command);
-  }
-
-  private boolean remove(QueuedCommand<?> command) {
-    boolean removed = waiting.remove(command);
-    if (removed) {
-      size.decrementAndGet();
-    }
-    return removed;
-  }
-
   /**
    * Wakes a commit thread if enough commands are waiting. Returns false if no commit thread exists
    * and none can be started.
    */
   private boolean wake() {
-    boolean shouldWake = 2 * size.get() >= running.get() || !commitThreads.hasPollingWorker();
+    boolean shouldWake = 2 * waiting.ready() >= running.get() || !commitThreads.hasPollingWorker();
     if (!shouldWake || !wakeUpPending.compareAndSet(false, true)) {
       return true;
     }
@@ -133,7 +138,7 @@ final class CommandQueue {
    * found.
    */
   private boolean withdraw(QueuedCommand<?> command) {
-    return remove(command) || locked.withdraw(command);
+    return waiting.remove(command) || locked.withdraw(command);
   }
 
   /**
@@ -141,11 +146,27 @@ final class CommandQueue {
    * command may be in no queue, if memory ran out while it was deferred or released.
    */
   boolean failTimedOut(QueuedCommand<?> command) {
-    boolean isIdle = withdraw(command) || command.runningGroups.get() == 0;
+    // Searching a long queue for a running command would take time from the commit threads.
+    boolean isIdle =
+        command.runningGroups.get() > 0
+            ? locked.withdraw(command)
+            : (withdraw(command) || command.runningGroups.get() == 0);
     if (isIdle) {
-      command.fail(groupCommit.timeoutException(command));
+      groupCommit.timeOut(command);
     }
     return isIdle;
+  }
+
+  /** Adds the command of a blocked caller, who must later call {@link #recordWakeUp}. */
+  void enqueueBlocking(QueuedCommand<?> command) {
+    command.lateCallers = lateCallers;
+    enqueue(command);
+  }
+
+  /** Records that the caller of a completed command runs again. */
+  void recordWakeUp(QueuedCommand<?> command) {
+    command.pickUp();
+    shedder.recordWakeUp(command.completedAt, System.nanoTime());
   }
 
   private long runGroup() {
@@ -172,25 +193,30 @@ final class CommandQueue {
           : 0; // no command is waiting for a locked row
     }
     List<QueuedCommand<?>> released = locked.release();
-    released.forEach(this::add);
+    released.forEach(waiting::add);
     turns.wake();
     if (!group.isEmpty() || !released.isEmpty()) {
       return 0;
     }
     boolean isBusy =
         running.get() > 0
+            || waiting.holdsDemand()
             || !locked.isEmpty()
             || System.nanoTime() - lastTaken < POLL_INTERVAL_NANOS;
     return isBusy ? POLL_INTERVAL_NANOS : WorkerPool.NOTHING_TO_DO;
   }
 
-  /** Moves the oldest queued commands into {@code group}, as many as fit into one commit. */
+  /**
+   * Moves as many commands as fit into one commit into {@code group}, in the order of their
+   * arrival.
+   */
   private void take(List<QueuedCommand<?>> group) {
     takeLock.lock();
     try {
       wakeUpPending.set(false);
+      waiting.holdDemand(lateCallers.areMany(System.nanoTime()));
       long sum = 0;
-      for (QueuedCommand<?> next = waiting.peek(); next != null; next = waiting.peek()) {
+      for (QueuedCommand<?> next = waiting.next(); next != null; next = waiting.next()) {
         sum += next.rows();
         if (sum > maxRowsPerGroup && !group.isEmpty()) {
           break;
@@ -198,7 +224,7 @@ final class CommandQueue {
         group.add(next); // before dequeuing, because add() can run out of memory
         running.incrementAndGet();
         next.runningGroups.incrementAndGet();
-        if (!remove(next)) {
+        if (!waiting.take(next)) {
           group.remove(group.size() - 1);
           running.decrementAndGet();
           next.runningGroups.decrementAndGet();
@@ -210,9 +236,10 @@ final class CommandQueue {
     } finally {
       takeLock.unlock();
     }
-    if (!waiting.isEmpty()) {
+    if (waiting.ready() > 0) {
       wake();
     }
+    group.sort(BY_ARRIVAL);
   }
 
   /**
@@ -221,7 +248,7 @@ final class CommandQueue {
    */
   void close() {
     closed = true;
-    Stream.concat(waiting.stream(), locked.waiting().stream())
+    Stream.concat(waiting.all(), locked.waiting().stream())
         .filter(this::withdraw)
         .forEach(command -> command.fail(closedException()));
     turns.close();

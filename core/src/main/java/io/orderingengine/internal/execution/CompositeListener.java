@@ -2,8 +2,10 @@ package io.orderingengine.internal.execution;
 
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.monitoring.EngineListener;
+import io.orderingengine.support.CallerContext;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -20,6 +22,16 @@ public final class CompositeListener implements EngineListener {
   /** Returns whether a listener is registered or Flight Recorder is recording command events. */
   public boolean isEnabled() {
     return !listeners.isEmpty() || new CommandJfrEvent().isEnabled();
+  }
+
+  /** Returns the listeners for an async call that this thread is starting. */
+  public CompositeListener forAsyncCall() {
+    List<EngineListener> captured = new ArrayList<>();
+    notifyListeners(
+        each ->
+            captured.add(
+                each instanceof CallerContext context ? (EngineListener) context.capture() : each));
+    return new CompositeListener(captured);
   }
 
   @Override

@@ -36,12 +36,15 @@ public record Deadline(Duration timeout, long nanoTime) {
   /**
    * Returns the exception for a command that timed out before it ran.
    *
-   * @param reason the cause of the exception, or null
+   * @param reason what the command was waiting for
    */
-  StoreTimeoutException timeoutException(@Nullable StoreTimeoutException reason) {
+  StoreTimeoutException timeoutException(String reason, @Nullable Throwable cause) {
     return new StoreTimeoutException(
-        "the command did not run within its timeout of " + timeout.toMillis() / 1_000.0 + " s",
-        reason);
+        "the command did not run within its timeout of "
+            + timeout.toMillis() / 1_000.0
+            + " s: "
+            + reason,
+        cause);
   }
 
   Duration remaining() {

@@ -34,6 +34,7 @@ final class GroupCommit {
   private final LockedRowTracker locked;
   private final CompositeListener listeners;
   private final RowCache rowCache;
+  private final TimeoutDiagnosis diagnosis;
 
   /** The most recent connection failure, or null. Cleared when an attempt succeeds. */
   private volatile @Nullable StoreUnavailableException unreachable;
@@ -42,7 +43,9 @@ final class GroupCommit {
       CommandContext context,
       RowCache rowCache,
       LockedRowTracker locked,
-      CompositeListener listeners) {
+      CompositeListener listeners,
+      TimeoutDiagnosis diagnosis) {
+    this.diagnosis = diagnosis;
     this.rowCache = rowCache;
     this.listeners = listeners;
     this.context = context;
@@ -86,12 +89,16 @@ final class GroupCommit {
   }
 
   /**
-   * Returns the exception for a command that timed out before it ran. If the store is unreachable,
-   * returns the connection failure instead of a timeout.
+   * Fails a command that timed out before it ran. If the store is unreachable, the command gets the
+   * connection failure instead of a timeout.
    */
-  StoreException timeoutException(QueuedCommand<?> member) {
+  void timeOut(QueuedCommand<?> member) {
     StoreException reason = unreachable;
-    return reason == null ? member.timeoutException() : reason;
+    if (reason == null) {
+      member.timeOut(diagnosis.of(member));
+    } else {
+      member.fail(reason);
+    }
   }
 
   private void runParts(List<QueuedCommand<?>> members) {
@@ -182,8 +189,18 @@ final class GroupCommit {
         event.commands = members.size();
         event.commit();
         listeners.groupEnded(members.size());
+        diagnosis.shedder().recordGroup(members.size(), answeredDemand(), System.nanoTime());
         members.forEach(QueuedCommand::complete);
       }
+    }
+
+    /** Allocates nothing, because the commit has succeeded. */
+    private int answeredDemand() {
+      int count = 0;
+      for (int i = 0; i < members.size(); i++) {
+        count += members.get(i).isNewDemand() && !members.get(i).isUndecided() ? 1 : 0;
+      }
+      return count;
     }
 
     private void readDecideCommit() {
@@ -235,7 +252,7 @@ final class GroupCommit {
       List<QueuedCommand<?>> runnable = new ArrayList<>(members.size());
       for (QueuedCommand<?> member : members) {
         if (member.deadline().isExpired()) {
-          member.fail(timeoutException(member));
+          timeOut(member);
         } else if (!member.isCompleted()) {
           runnable.add(member);
         }

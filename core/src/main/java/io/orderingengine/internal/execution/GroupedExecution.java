@@ -36,7 +36,7 @@ public final class GroupedExecution implements ExecutionStrategy {
       CompositeListener listeners) {
     this.context = context;
     this.executor = executor;
-    queue = new CommandQueue(context, rowCache, grouping, listeners);
+    queue = new CommandQueue(context, rowCache, grouping, timeout, listeners);
     retry = new RetryPolicy(timeout);
   }
 
@@ -54,8 +54,9 @@ public final class GroupedExecution implements ExecutionStrategy {
   private <T> Decision<T> decide(CommandCall<T> call, Deadline deadline) {
     Thread caller = Thread.currentThread();
     var queued = new QueuedCommand<>(call, deadline, completed -> LockSupport.unpark(caller));
-    queue.enqueue(queued);
+    queue.enqueueBlocking(queued);
     await(queued);
+    queue.recordWakeUp(queued);
     return queued.decisionForCaller();
   }
 

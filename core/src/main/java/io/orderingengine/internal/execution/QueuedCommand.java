@@ -29,6 +29,8 @@ final class QueuedCommand<T> {
   private final RowKeys keys;
   private final Deadline deadline;
   private final int rows;
+  private final boolean isNewDemand;
+  private final boolean isFirstTurn;
   private final Consumer<QueuedCommand<T>> onComplete;
   private @Nullable Decision<T> decision;
   private @Nullable Throwable failure;
@@ -36,9 +38,11 @@ final class QueuedCommand<T> {
   /** True if this command itself threw {@code failure}, false if the whole group failed. */
   private boolean isOwnFailure;
 
-  private @Nullable StoreTimeoutException deferralReason;
+  private @Nullable StoreTimeoutException timeout;
+  private volatile @Nullable Deferral deferral;
   private int soloAttempts;
-  private long nextAttemptAt = System.nanoTime();
+  private final long queuedAt = System.nanoTime();
+  private long nextAttemptAt = queuedAt;
   private volatile boolean completed;
 
   /** The number of running groups that have taken this command. */
@@ -48,6 +52,20 @@ final class QueuedCommand<T> {
    * The turns in which another of the command's rows was locked. Only {@link LockTurns} uses it.
    */
   int missedTurns;
+
+  /** Increases with each command that is queued. */
+  long position;
+
+  /** The {@link System#nanoTime} of the completion. */
+  long completedAt;
+
+  /** Counts the result until a blocked caller picks it up. Null for an async call. */
+  @Nullable LateCallers lateCallers;
+
+  private @Nullable AtomicInteger sleepers;
+
+  /** The rows that were known to be locked when a command was deferred, and the store's timeout. */
+  record Deferral(RowKeys lockedRows, @Nullable StoreTimeoutException cause) {}
 
   /**
    * Creates a queued command.
@@ -60,6 +78,25 @@ final class QueuedCommand<T> {
     this.onComplete = onComplete;
     keys = call.keys();
     rows = call.command().estimatedRows(keys);
+    isNewDemand = call.command().isNewDemand();
+    isFirstTurn = call.attempts() == 0;
+  }
+
+  long queuedAt() {
+    return queuedAt;
+  }
+
+  boolean hasRun() {
+    return call.attempts() > 0;
+  }
+
+  boolean isNewDemand() {
+    return isNewDemand;
+  }
+
+  /** Returns whether this is new demand that is queued for the first time. */
+  boolean isArrival() {
+    return isNewDemand && isFirstTurn && deferral == null;
   }
 
   RowKeys keys() {
@@ -72,9 +109,12 @@ final class QueuedCommand<T> {
 
   /**
    * Returns the command's estimated row count, which limits the size of a group. Returns {@code
-   * Integer.MAX_VALUE} if the command must run alone.
+   * Integer.MAX_VALUE} if the command must run alone, and 0 if it has timed out.
    */
   int rows() {
+    if (deadline.isExpired()) {
+      return 0;
+    }
     return soloAttempts == 0 ? rows : Integer.MAX_VALUE;
   }
 
@@ -109,11 +149,12 @@ final class QueuedCommand<T> {
     return decision instanceof Decision.Undecided;
   }
 
-  /**
-   * Records why the command was deferred. The reason becomes the cause if the command times out.
-   */
-  void setDeferralReason(@Nullable StoreTimeoutException reason) {
-    deferralReason = reason;
+  void setDeferral(Deferral latest) {
+    deferral = latest;
+  }
+
+  @Nullable Deferral deferral() {
+    return deferral;
   }
 
   /**
@@ -131,15 +172,18 @@ final class QueuedCommand<T> {
     return System.nanoTime() - nextAttemptAt >= 0;
   }
 
-  /** Returns the exception to throw if the command times out before it runs. */
-  StoreTimeoutException timeoutException() {
-    return deadline.timeoutException(deferralReason);
-  }
-
   /** Completes the command and notifies the caller. Any changes must already be committed. */
   void complete() {
+    completedAt = System.nanoTime();
+    sleepers = lateCallers == null ? null : lateCallers.addResult();
     completed = true;
     onComplete.accept(this);
+  }
+
+  void pickUp() {
+    if (sleepers != null) {
+      sleepers.decrementAndGet();
+    }
   }
 
   /** Completes the command with a failure, unless it is already complete. */
@@ -152,6 +196,12 @@ final class QueuedCommand<T> {
     }
   }
 
+  /** Fails the command like {@link #fail}, with an exception that no other command has. */
+  void timeOut(StoreTimeoutException cause) {
+    timeout = cause;
+    fail(cause);
+  }
+
   boolean isCompleted() {
     return completed;
   }
@@ -162,6 +212,10 @@ final class QueuedCommand<T> {
    */
   Decision<T> decisionForCaller() {
     if (decision == null && failure instanceof RuntimeException thrown) {
+      if (thrown.equals(timeout)) {
+        // An overload has thousands of timeouts per second, and merging two traces is expensive.
+        throw (RuntimeException) thrown.fillInStackTrace();
+      }
       throw isOwnFailure
           ? CallerStackTraces.forSingleCaller(thrown)
           : CallerStackTraces.forGroupMember(thrown);

@@ -169,20 +169,21 @@ public final class CommandGateway {
   }
 
   public <T> CompletionStage<Outcome<T>> submit(Command<T> command) {
-    return submit(new CommandCall<>(command), deadline());
+    return submit(new CommandCall<>(command), deadline(), listeners.forAsyncCall());
   }
 
   /**
    * Runs a command without blocking the calling thread. If the command cannot be submitted, returns
    * a failed stage.
    */
-  private <T> CompletionStage<Outcome<T>> submit(CommandCall<T> call, Deadline deadline) {
+  private <T> CompletionStage<Outcome<T>> submit(
+      CommandCall<T> call, Deadline deadline, CompositeListener ofCall) {
     requireNoTransaction();
     try {
       return lifecycle.trackAsync(
           () ->
               listeners.isEnabled()
-                  ? new CommandMonitor<>(call, listeners).submit(ownExecution, deadline)
+                  ? new CommandMonitor<>(call, ofCall).submit(ownExecution, deadline)
                   : ownExecution.submit(call, deadline));
     } catch (RuntimeException refused) {
       return CompletableFuture.failedStage(refused);
@@ -199,10 +200,12 @@ public final class CommandGateway {
    */
   public <T> CompletionStage<Outcome<T>> submit(CommandLookup<T> lookup) {
     requireNoTransaction();
+    CompositeListener ofCall = listeners.forAsyncCall();
     return CompletableFuture.supplyAsync(
             () -> {
               Deadline deadline = deadline();
-              return submit(new CommandCall<>(read(lookup::command, deadline), lookup), deadline);
+              return submit(
+                  new CommandCall<>(read(lookup::command, deadline), lookup), deadline, ofCall);
             },
             executor)
         .thenCompose(outcome -> outcome);

@@ -8,6 +8,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,7 +132,7 @@ class CommandQueueOverloadTest {
 
   @Test
   @Tag("everything")
-  void fullQueueRejectsNewCommands() throws Exception {
+  void fullQueueRejectsOnlyCommandsOfItsClass() throws Exception {
     OrderingEngine engine = engine(Grouping.of(1, 1_000), ForkJoinPool.commonPool());
     CompletableFuture<Outcome<?>> first = blockCommitThread(engine);
     List<CompletableFuture<Outcome<IssuedCoupon>>> stages = flood(engine, MAX_WAITING);
@@ -138,16 +140,21 @@ class CommandQueueOverloadTest {
         .failsWithin(Duration.ofSeconds(TIMEOUT_SECONDS))
         .withThrowableThat()
         .withCauseInstanceOf(StoreUnavailableException.class);
-    assertThatThrownBy(() -> engine.balances().topUp(UNKNOWN_USER, Money.of(1)))
+    assertThatThrownBy(() -> engine.coupons().issue(UNKNOWN_COUPON, UNKNOWN_USER))
         .isInstanceOf(StoreUnavailableException.class)
         .hasMessageContaining("already waiting");
+    var other = new FutureTask<>(() -> engine.balances().topUp(UNKNOWN_USER, Money.of(1)));
+    var caller = new Thread(other);
+    caller.start();
+    Waits.await("the other command is queued")
+        .until(() -> other.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
     assertThat(stages.stream().anyMatch(CompletableFuture::isDone))
         .as("whether one of those before is answered")
         .isFalse();
     clock.released.countDown();
     assertThat(first.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).isAccepted()).isFalse();
     assertAllRejected(stages);
-    assertThat(engine.balances().topUp(UNKNOWN_USER, Money.of(1)).isAccepted()).isFalse();
+    assertThat(other.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).isAccepted()).isFalse();
     engine.close();
   }
 }

@@ -52,7 +52,7 @@ class SimulationTest {
       simulated(ConcurrentClientsSimulation.class);
 
   @SuppressWarnings("unchecked") // the class is reloaded by another class loader
-  private static <T> T simulated(Class<? extends T> simulation) {
+  static <T> T simulated(Class<? extends T> simulation) {
     try {
       return (T)
           new SimulationClassLoader(SimulationTest.class.getClassLoader())

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Meter.MeterProvider;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.orderingengine.exception.ShopOverloadedException;
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.monitoring.EngineListener;
 
@@ -15,6 +16,7 @@ final class CommandMetrics implements EngineListener {
   private final MeterProvider<Timer> commands;
   private final MeterProvider<Timer> waits;
   private final MeterProvider<Counter> retries;
+  private final Counter refusals;
   private final DistributionSummary groups;
 
   CommandMetrics(MeterRegistry registry) {
@@ -30,6 +32,10 @@ final class CommandMetrics implements EngineListener {
         Counter.builder("ordering.engine.retries")
             .description("Retries of commands after conflicts with concurrent commands")
             .withRegistry(registry);
+    refusals =
+        Counter.builder("ordering.engine.refusals")
+            .description("Commands that were refused because the shop was overloaded")
+            .register(registry);
     groups =
         DistributionSummary.builder("ordering.engine.groups")
             .description("Commands per group commit")
@@ -43,6 +49,9 @@ final class CommandMetrics implements EngineListener {
         .withTags(COMMAND, command.kind(), "outcome", outcome(command), "code", command.result())
         .record(command.time());
     waits.withTag(COMMAND, command.kind()).record(command.waited());
+    if (command.failure() instanceof ShopOverloadedException) {
+      refusals.increment();
+    }
     if (command.attempts() > 1) {
       retries.withTag(COMMAND, command.kind()).increment(command.attempts() - 1.0);
     }

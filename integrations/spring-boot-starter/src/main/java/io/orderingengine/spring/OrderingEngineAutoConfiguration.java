@@ -144,6 +144,7 @@ class OrderingEngineAutoConfiguration {
       builder.repayments(!Boolean.FALSE.equals(repayments));
     }
     listeners.orderedStream().forEach(builder::listener);
+    CommandTracing.of(beans).ifPresent(builder::listener);
     return builder;
   }
 

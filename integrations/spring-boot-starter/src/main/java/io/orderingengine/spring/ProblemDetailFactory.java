@@ -2,6 +2,7 @@ package io.orderingengine.spring;
 
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.ShopOverloadedException;
 import io.orderingengine.support.Truncate;
 import io.orderingengine.value.RejectedException;
 import io.orderingengine.value.Rejection;
@@ -67,7 +68,13 @@ final class ProblemDetailFactory {
    */
   static ResponseEntity<ProblemDetail> unavailable(
       RuntimeException failure, HttpMethod method, HttpHeaders headers) {
-    LOGGER.log(Level.WARNING, "responding with status 503: " + Truncate.failure(failure));
+    // The engine logs one warning for a whole overload.
+    boolean isOverload =
+        failure instanceof ShopOverloadedException
+            || failure.getCause() instanceof ShopOverloadedException;
+    LOGGER.log(
+        isOverload ? Level.DEBUG : Level.WARNING,
+        () -> "responding with status 503: " + Truncate.failure(failure));
     if (SAFE_METHODS.contains(method)) {
       return tryAgain("The shop is busy. Try again in a moment.");
     }

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.ShopOverloadedException;
+import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.monitoring.EndedCommand;
 import java.nio.file.Path;
@@ -56,5 +58,17 @@ class GrafanaDashboardTest {
                             METRIC.matcher(query).results().map(MatchResult::group).toList()))
                     .isNotEmpty()
                     .allSatisfy(name -> assertThat(metrics).contains("\n" + name)));
+  }
+
+  @Test
+  void refusalsCountOnlyOverload() {
+    var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    var listener = new CommandMetrics(registry);
+    for (var failure :
+        List.of(new ShopOverloadedException("busy"), new StoreUnavailableException("down"))) {
+      listener.commandEnded(
+          new EndedCommand("order", null, failure, Duration.ZERO, Duration.ZERO, 0, null, null));
+    }
+    assertThat(registry.scrape()).contains("ordering_engine_refusals_total 1.0");
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.ShopOverloadedException;
+import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Order;
@@ -99,6 +101,20 @@ final class ProblemResponsesTest {
     assertThat(unknown.getProperties()).containsEntry("code", "OUTCOME_UNKNOWN");
     assertThat(unknown.getDetail()).contains("Check before you send it again");
     client.post().uri("/unknown").exchange().expectHeader().doesNotExist("Retry-After");
+  }
+
+  @Test
+  void overloadAsksForARetryWithoutAWarningPerRequest() {
+    var refusal = new ShopOverloadedException("overloaded");
+    try (var log = new StarterLogCapture()) {
+      for (var failure : List.of(refusal, new StoreTimeoutException("overloaded", refusal))) {
+        var response =
+            ProblemDetailFactory.unavailable(failure, HttpMethod.POST, new HttpHeaders());
+        assertThat(response.getStatusCode().value()).isEqualTo(503);
+        assertThat(response.getHeaders().getFirst(HttpHeaders.RETRY_AFTER)).isEqualTo("1");
+      }
+      assertThat(log.messages()).noneMatch(line -> line.contains("overloaded"));
+    }
   }
 
   @Test

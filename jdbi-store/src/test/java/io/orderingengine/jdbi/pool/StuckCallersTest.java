@@ -1,7 +1,9 @@
 package io.orderingengine.jdbi.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.ChildJvm;
@@ -12,6 +14,9 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
+import io.orderingengine.spi.Grouping;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +24,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -189,6 +197,36 @@ class StuckCallersTest {
       Map<Integer, Object> cache = new ConcurrentHashMap<>();
       for (int i = 0; i < times; i++) {
         assertThat(isCached ? cache.computeIfAbsent(i, key -> read.get()) : read.get()).isNotNull();
+      }
+    }
+  }
+
+  @OnEachDatabase(DatabaseKind.H2)
+  void timeoutBehindAnExhaustedPoolNamesThePool(DatabaseKind kind) {
+    var connections = new Semaphore(Integer.MAX_VALUE);
+    try (TestDatabase database = kind.take()) {
+      DataSource gated =
+          JdbcProxy.of(
+              DataSource.class,
+              database.dataSource(),
+              (method, proceed) -> {
+                connections.acquire(method.equals("getConnection") ? 1 : 0);
+                return proceed.call();
+              });
+      try (OrderingEngine engine =
+          OrderingEngine.builder()
+              .store(database.store(gated).reserveConnections(false).build())
+              .grouping(Grouping.of(1, 100))
+              .commandTimeout(Duration.ofSeconds(3))
+              .build()) {
+        Callable<?> topUp = () -> engine.balances().topUp(UserId.of(1), Money.of(1));
+        int permits = connections.drainPermits();
+        Future<?> running = Storefront.start(1, topUp).get(0);
+        Waits.await("the commit thread waits").until(connections::hasQueuedThreads);
+
+        assertThatThrownBy(topUp::call).hasMessageEndingWith("a connection from the pool");
+        connections.release(permits);
+        assertThat(running).succeedsWithin(LIMIT);
       }
     }
   }

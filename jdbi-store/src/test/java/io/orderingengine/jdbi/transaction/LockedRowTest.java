@@ -117,7 +117,8 @@ class LockedRowTest {
 
   private static void assertCheckoutTimesOut(OrderingEngine engine, Checkout cart) {
     assertThatThrownBy(() -> engine.orders().checkout(cart))
-        .isInstanceOf(StoreTimeoutException.class);
+        .isInstanceOf(StoreTimeoutException.class)
+        .hasMessageContaining("locked");
   }
 
   /**

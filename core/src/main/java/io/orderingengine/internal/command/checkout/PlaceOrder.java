@@ -150,6 +150,11 @@ public record PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTr
   }
 
   @Override
+  public boolean isNewDemand() {
+    return true;
+  }
+
+  @Override
   public RowKeys keys() {
     RowKeys.Builder keys = RowKeys.builder();
     if (debits()) {

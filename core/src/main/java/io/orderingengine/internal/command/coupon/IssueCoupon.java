@@ -43,6 +43,11 @@ public record IssueCoupon(CouponId couponId, UserId userId)
   }
 
   @Override
+  public boolean isNewDemand() {
+    return true;
+  }
+
+  @Override
   public RowKeys keys() {
     return RowKeys.builder()
         .row(Table.COUPONS, couponId.value())

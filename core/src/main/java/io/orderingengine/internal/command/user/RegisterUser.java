@@ -40,6 +40,11 @@ public record RegisterUser(NewUser user) implements IdempotentCommand<User> {
   }
 
   @Override
+  public boolean isNewDemand() {
+    return true;
+  }
+
+  @Override
   public RowKeys keys() {
     return assignedIds().addKeys(RowKeys.builder()).build();
   }

@@ -1,0 +1,57 @@
+package io.orderingengine.spring;
+
+import io.orderingengine.monitoring.EndedCommand;
+import io.orderingengine.monitoring.EngineListener;
+import io.orderingengine.support.CallerContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Adds a span for each command to its caller's trace. A command outside any trace, as in
+ * maintenance, gets none. Thread-safe.
+ *
+ * @param tracers the tracing libraries on the class path; the first that has a current span is used
+ */
+record CommandTracing(List<SpanSource> tracers) implements EngineListener, CallerContext {
+  /** A tracing library. */
+  interface SpanSource {
+    /** Returns a function that adds a child to the calling thread's span, or null without one. */
+    @Nullable Consumer<CommandSpan> currentParent();
+  }
+
+  static Optional<EngineListener> of(BeanFactory beans) {
+    ClassLoader loader = CommandTracing.class.getClassLoader();
+    List<SpanSource> tracers = new ArrayList<>();
+    if (ClassUtils.isPresent("io.micrometer.tracing.Tracer", loader)) {
+      tracers.add(new MicrometerSpans(beans));
+    }
+    if (ClassUtils.isPresent("io.opentelemetry.api.OpenTelemetry", loader)) {
+      tracers.add(new OpenTelemetrySpans(beans));
+    }
+    return tracers.isEmpty() ? Optional.empty() : Optional.of(new CommandTracing(tracers));
+  }
+
+  @Override
+  public void commandEnded(EndedCommand command) {
+    capture().commandEnded(command);
+  }
+
+  @Override
+  public EngineListener capture() {
+    Optional<Consumer<CommandSpan>> parent =
+        tracers.stream().flatMap(each -> Stream.ofNullable(each.currentParent())).findFirst();
+    return new EngineListener() {
+      @Override
+      public void commandEnded(EndedCommand command) {
+        parent.ifPresent(span -> span.accept(new CommandSpan(command, Instant.now())));
+      }
+    };
+  }
+}
