@@ -80,7 +80,8 @@ public abstract class GroupsContract extends GroupContract {
     assertThat(accepted(calls)).containsOnly(true);
     List<Long> ids = ids(users);
     assertThat(userIdsByGroup())
-        .containsExactly(ids.subList(0, 1), ids.subList(1, 2), ids.subList(2, 4));
+        .as("users by group; a checkout yields to the other commands")
+        .containsExactly(List.of(ids.get(0), ids.get(2)), ids.subList(3, 4), ids.subList(1, 2));
   }
 
   @Test

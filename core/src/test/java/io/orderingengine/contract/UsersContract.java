@@ -250,7 +250,7 @@ public abstract class UsersContract extends StoreContract {
     assertThat(names).allSatisfy(name -> assertFound(name, name));
     assertThat(search(longest.substring(1) + "x")).isEmpty();
     assertBadArgument(() -> engine.users().search(longest + "k"), "text", "at most 255");
-    assertBadArgument(() -> engine.users().search("\uD83D"), "text", "U+D83D");
+    assertThat(search("\uD83D")).isEmpty();
   }
 
   @Test

@@ -27,7 +27,8 @@ final class OpenTelemetrySpans implements CommandTracing.SpanSource {
 
   /** Reads the global instance only inside a trace, because it cannot be set after a read. */
   private void add(Context parent, CommandSpan command) {
-    OpenTelemetry telemetry = bean == null ? GlobalOpenTelemetry.get() : bean;
+    OpenTelemetry telemetry =
+        bean == null || isFromAgent(parent) ? GlobalOpenTelemetry.get() : bean;
     Span span =
         telemetry
             .getTracer("io.orderingengine")
@@ -38,5 +39,10 @@ final class OpenTelemetrySpans implements CommandTracing.SpanSource {
     command.attributes().forEach(span::setAttribute);
     command.error().ifPresent(message -> span.setStatus(StatusCode.ERROR, message));
     span.end(command.end());
+  }
+
+  /** Spring Boot can create a bean beside the agent, and that bean then exports nothing. */
+  private static boolean isFromAgent(Context parent) {
+    return Span.fromContext(parent).getClass().getName().startsWith("io.opentelemetry.javaagent.");
   }
 }

@@ -29,6 +29,7 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +78,7 @@ class CommandTracingTest {
             : runner.withBean(OpenTelemetry.class, () -> telemetry);
     Span request = telemetry.getTracer("shop").spanBuilder("request").startSpan();
 
+    List<SpanData> spans = new ArrayList<>();
     runner.run(
         context -> {
           OrderingEngine engine = context.getBean(OrderingEngine.class);
@@ -84,9 +86,9 @@ class CommandTracingTest {
           Checkout cart =
               Checkout.by(user).item(ShopFixtures.over(engine).product("Mug", 1, 9).id(), 1);
           Context.root().with(request).wrap(() -> buy(engine.orders(), cart)).run();
+          spans.addAll(exporter.getFinishedSpanItems()); // closing the SDK discards them
         });
 
-    List<SpanData> spans = exporter.getFinishedSpanItems();
     assertThat(spans)
         .map(span -> span.getName() + " " + attribute(span, "ordering.result"))
         .containsExactly(

@@ -1,5 +1,7 @@
 package io.orderingengine.jdbi.pool;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -25,13 +27,13 @@ final class ReadPace {
 
   /** Takes a lane without waiting. Returns the semaphore to release, or null. */
   @Nullable Semaphore tryLane() {
-    Semaphore free = lanes.get();
+    Semaphore free = requireNonNull(lanes.get());
     return free.tryAcquire() ? free : null;
   }
 
   /** Waits for a lane. Returns the semaphore to release, or null after a timeout. */
   @Nullable Semaphore awaitLane() {
-    Semaphore free = lanes.get();
+    Semaphore free = requireNonNull(lanes.get());
     if (TimedWait.uninterruptibly(
         LANE_TIMEOUT, nanos -> free.tryAcquire(nanos, TimeUnit.NANOSECONDS))) {
       return free;

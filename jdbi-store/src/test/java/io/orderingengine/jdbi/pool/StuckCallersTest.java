@@ -149,7 +149,9 @@ class StuckCallersTest {
       Storefront shop = open(arguments);
       shop.reads.forEach(
           (name, read) ->
-              assertThat(CompletableFuture.supplyAsync(() -> fanOut(read)).thenCompose(all -> all))
+              assertThat(
+                      CompletableFuture.completedFuture(read)
+                          .thenComposeAsync(CommonPoolMain::fanOut))
                   .as(name)
                   .succeedsWithin(LIMIT));
     }
@@ -193,6 +195,7 @@ class StuckCallersTest {
       }
     }
 
+    @SuppressWarnings("UnnecessaryAsync") // this map's computeIfAbsent pins the thread
     private static void repeat(Supplier<Object> read, int times, boolean isCached) {
       Map<Integer, Object> cache = new ConcurrentHashMap<>();
       for (int i = 0; i < times; i++) {

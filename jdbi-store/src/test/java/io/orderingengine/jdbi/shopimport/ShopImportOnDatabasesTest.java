@@ -271,7 +271,7 @@ class ShopImportOnDatabasesTest {
       """;
 
   @OnEachDatabase(soakOnly = DatabaseKind.MYSQL)
-  void uuidKeysBecomeExternalIds(DatabaseKind kind) {
+  void uuidKeysBecomeExternalIdsAndNameTheFindings(DatabaseKind kind) {
     boolean isInnoDb = kind == DatabaseKind.MARIADB || kind.isMySql();
     String uuid = "'a0000000-0000-0000-0000-00000000000$1'";
     String id = isInnoDb ? "UNHEX(REPLACE(" + uuid + ", '-', ''))" : uuid;
@@ -292,6 +292,18 @@ class ShopImportOnDatabasesTest {
       assertThat(engine.balances().find(ada.id()).orElseThrow().amount())
           .isEqualTo(Money.of(5_000));
     }
+
+    run(kind, database, "UPDATE orders SET status = 'ON_HOLD'");
+    run(kind, database, "UPDATE balance_history SET order_id = NULL, amount = amount + 1");
+    run(kind, database, "ALTER TABLE payment ADD porto BIGINT DEFAULT 3");
+    assertThat(
+            ShopImport.from(database)
+                .without(Table.COUPONS, Table.ISSUED_COUPONS)
+                .check()
+                .findings())
+        .map(finding -> finding.row().replace("a0000000-0000-0000-0000-00000000000", "uuid-"))
+        .contains("order uuid-6", "balance_history uuid-2", "payment uuid-1")
+        .allMatch(row -> row.contains(" uuid-") || row.startsWith("table "));
   }
 
   /**
