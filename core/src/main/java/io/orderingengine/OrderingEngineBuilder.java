@@ -209,6 +209,9 @@ public final class OrderingEngineBuilder {
    * proportion to the amounts paid. By default, the provider payment is refunded first, and any
    * remainder is credited to the balance. Each order keeps the setting that applied when it was
    * placed.
+   *
+   * <p>With {@code true}, do not repeat a refund from the provider's dashboard in the engine. The
+   * provider has paid all of it, and the engine would add the balance's share.
    */
   public OrderingEngineBuilder sharedRefunds(boolean shared) {
     sharesRefunds = shared;

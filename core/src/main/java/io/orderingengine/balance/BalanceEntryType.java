@@ -8,7 +8,7 @@ public enum BalanceEntryType {
   USE,
   /** A paid order was cancelled or refunded, and the amount was credited to the balance. */
   REFUND,
-  /** Money was withdrawn; the amount is negative. */
+  /** Money was withdrawn, or store credit went back to the card; the amount is negative. */
   WITHDRAWAL,
   /** Money that an order had received through a provider was refunded to the balance. */
   STORE_CREDIT

@@ -6,10 +6,11 @@ import io.orderingengine.value.SearchText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.stream.Stream;
 
 /**
- * Answers a {@link ProductQuery} by reading the whole catalog. Keeps only the matches up to the end
- * of the requested page in memory. Not thread-safe.
+ * Answers a {@link ProductQuery} by reading the whole catalog, or the few products that it names.
+ * Keeps only the matches up to the end of the requested page in memory. Not thread-safe.
  */
 final class ProductScan {
   private static final PageRequest CHUNK = PageRequest.oldestFirst(500);
@@ -43,7 +44,7 @@ final class ProductScan {
   }
 
   ProductPage in(Catalog catalog) {
-    Page.stream(CHUNK, catalog::page).forEach(product -> query.match(product).ifPresent(this::add));
+    candidates(catalog).forEach(product -> query.match(product).ifPresent(this::add));
     List<ProductMatch> page =
         best.stream()
             .sorted(order)
@@ -51,6 +52,13 @@ final class ProductScan {
             .map(Candidate::match)
             .toList();
     return new ProductPage(page, query.pageNumber(), query.pageSize(), total);
+  }
+
+  private Stream<Product> candidates(Catalog catalog) {
+    List<ProductId> ids = query.ids();
+    return ids != null && ids.size() <= CHUNK.size()
+        ? ids.stream().distinct().flatMap(id -> catalog.find(id).stream())
+        : Page.stream(CHUNK, catalog::page);
   }
 
   private void add(ProductMatch match) {

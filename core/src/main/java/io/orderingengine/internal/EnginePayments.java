@@ -158,6 +158,14 @@ public final class EnginePayments implements Payments {
   }
 
   @Override
+  public Outcome<Order> refundStoreCredit(OrderId orderId, String key) {
+    Require.key(key);
+    gateway.requireTable(Table.STORE_CREDITS);
+    tracking.requireOn();
+    return calls.run(orderId, PaymentOperations.refundStoreCredit(), key);
+  }
+
+  @Override
   public Outcome<Order> confirmRefundNotMade(long refundId) {
     return onRefund(refundId, PaymentOperations.confirmRefundNotMade(refundId), null);
   }

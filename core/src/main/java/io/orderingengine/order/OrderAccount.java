@@ -12,7 +12,8 @@ import io.orderingengine.value.Money;
  * @param refunds the money of the sale that the customer got back, through refunds, a cancellation
  *     or the provider's dashboard
  * @param storeCredit the provider money that was {@linkplain Orders#asStoreCredit credited to the
- *     balance}; a part of the refunds if the order was a sale
+ *     balance}, less what {@code refundStoreCredit} has taken back; a part of the refunds if the
+ *     order was a sale
  * @param chargebacks the chargebacks and other reversals, minus reinstatements
  * @param recovered the part of the chargebacks that the shop did not lose
  * @param net the revenue: {@code sales - refunds - chargebacks + recovered}

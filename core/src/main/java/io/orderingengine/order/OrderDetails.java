@@ -63,6 +63,27 @@ public final class OrderDetails {
     return lines;
   }
 
+  /**
+   * Returns how many units of an item the customer can return: those that were shipped to her, and
+   * have not come back. Use this number for a return form. It is zero if the order is cancelled.
+   *
+   * @param itemId a line's {@link OrderLine#itemId itemId}, which is the id of its order item
+   * @throws IllegalArgumentException if the order has no such item
+   */
+  public long returnable(long itemId) {
+    OrderItem item =
+        order.items().stream()
+            .filter(each -> each.id() == itemId)
+            .findAny()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "order %s has no item with the id %s".formatted(order.id(), itemId)));
+    return order.status() == OrderStatus.CANCELLED
+        ? 0
+        : item.quantity() - item.refunded() - item.toShip();
+  }
+
   /** Returns the order's {@linkplain Orders#metadata(OrderId) metadata}. */
   public Map<String, String> metadata() {
     return metadata;

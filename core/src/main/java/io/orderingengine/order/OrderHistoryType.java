@@ -99,5 +99,12 @@ public enum OrderHistoryType {
    * The order's {@linkplain Orders#changeMetadata metadata changed}. The reference lists the keys,
    * shortened to about 250 characters, but never the values.
    */
-  METADATA_CHANGED
+  METADATA_CHANGED,
+
+  /**
+   * Store credit was taken back from the balance, to be {@linkplain
+   * io.orderingengine.payment.Payments#refundStoreCredit refunded to the card}. The reference is
+   * the id of the balance's entry.
+   */
+  STORE_CREDIT_WITHDRAWN
 }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param itemId the {@linkplain OrderItem#id order item}
  * @param optionId the item's option
  * @param name the item's {@linkplain OrderItem#name name}, or null
- * @param quantity the units that were not exchanged, including those that were refunded. For a
- *     return form, use the {@link OrderItem}
+ * @param quantity the units that were not exchanged, including those that were refunded; see also
+ *     {@link OrderDetails#returnable}
  * @param unitPrice the price before discounts. A replacement has that of the units that it replaced
  * @param taxPercent the tax rate, or null if the order has no rates
  * @param refundable what is left to refund for the remaining units, by their return or as a

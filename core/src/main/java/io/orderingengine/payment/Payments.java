@@ -163,6 +163,37 @@ public interface Payments {
   }
 
   /**
+   * Turns an order's {@linkplain io.orderingengine.order.Orders#asStoreCredit store credit} into a
+   * refund to the card. In one commit, the call takes all of the order's credit from the balance,
+   * and whatever the card has not yet got becomes a pending refund. After a refund in the
+   * provider's dashboard or a chargeback, that can be less than the credit, or nothing. An order
+   * without store credit is left unchanged.
+   *
+   * <p>Credit notes and earlier days stay the same. On this day, the totals move the amount from
+   * the balance's refunds to those of the provider. If the card already has a part, this day's
+   * refunds fall by that part, because it no longer counts twice. What you have already {@linkplain
+   * #collect collected} of the credit is not taken a second time.
+   *
+   * <p>Credit from {@link #settleAsStoreCredit} is included, and its refund gets a new idempotency
+   * key. If the provider refuses that refund again, {@linkplain #recordManualRefund pay it
+   * manually}, or settle it as credit again.
+   *
+   * <p>The call takes all of the credit or nothing, and is rejected if the balance holds less. If
+   * the customer has spent the credit, cancel or refund the order that it has paid, which returns
+   * the credit to her balance. If the money has left in another way, {@code topUp} the missing
+   * amount when she has paid it back. Then repeat the call.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * io.orderingengine.balance.InsufficientBalance}.
+   *
+   * @param key an idempotency key; for a note, use {@link #withReason}
+   * @throws UnsupportedOperationException if the store lacks the table of store credits
+   */
+  default Outcome<Order> refundStoreCredit(OrderId orderId, String key) {
+    throw new UnsupportedOperationException("these payments cannot refund store credit");
+  }
+
+  /**
    * Records that an operator has looked at the provider, and found no refund that the engine has
    * not recorded. This ends the {@linkplain RefundOutcomeUnknown unknown outcome} of a refund that
    * {@linkplain PendingRefund.Status#NEEDS_OPERATOR needs an operator}. Unlike {@link

@@ -10,10 +10,13 @@ import org.jspecify.annotations.Nullable;
  * stored as a manually paid refund and a top-up, so that processes of schema version 8 get the
  * right sums.
  *
- * @param balanceHistoryId the entry that raised the balance
+ * <p>Credit that goes back to the card gets a second row with the negative amount, the same {@code
+ * repaymentId}, and a withdrawal as its balance entry. The ledger entry is then marked as failed.
+ *
+ * @param balanceHistoryId the entry that changed the balance
  * @param repaymentId the ledger entry that lowered the provider payment
- * @param refundId the refund that caused the credit, or null for a cancellation, and for a pending
- *     refund that was credited later
+ * @param refundId the refund that caused the credit, or null for a cancellation, for a pending
+ *     refund that was credited later, and for a withdrawal
  */
 public record StoreCreditRow(
     long id,

@@ -687,6 +687,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class CreditToCard extends CreditToCardContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Replacements extends ReplacementsContract {
     @Override
     protected StoreFixture newFixture() {

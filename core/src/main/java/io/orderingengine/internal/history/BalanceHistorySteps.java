@@ -11,7 +11,6 @@ import static io.orderingengine.order.OrderHistoryType.REINSTATED;
 import static io.orderingengine.order.OrderHistoryType.RETURNED_TO_BALANCE;
 
 import io.orderingengine.internal.order.model.OrderFacts;
-import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OrderRow;
 import java.time.Instant;
@@ -96,7 +95,7 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
       case COUPON_CHANGED ->
           credit.amount
               == earlier.stream().mapToLong(each -> each.balanceChange - each.priceChange).sum();
-      case PAYMENT_RECEIVED, REINSTATED, REFUND_FAILED ->
+      case PAYMENT_RECEIVED, REINSTATED, REFUND_FAILED, STORE_CREDIT_WITHDRAWN ->
           earlier.stream().anyMatch(this::mayHaveSettled);
       default -> false;
     };
@@ -104,8 +103,7 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
 
   private boolean mayHaveSettled(HistoryStep step) {
     return step.is(CHARGED_BACK)
-        || step.is(OrderHistoryType.STORE_CREDIT)
-        || step.is(OrderHistoryType.REFUND_PAID_MANUALLY)
+        || step.bypassesProvider()
         || (step.balanceChange > 0 && isAfterPayment(step.time));
   }
 

@@ -37,6 +37,7 @@ final class CollectedCredit {
       case CHARGED_BACK -> chargedBack += amount;
       case REINSTATED -> chargedBack -= amount;
       case STORE_CREDIT -> credited += amount;
+      case STORE_CREDIT_WITHDRAWN -> credited -= amount;
       default -> {}
     }
     long reversed = Math.max(0, chargedBack);

@@ -4,7 +4,6 @@ import static io.orderingengine.order.OrderHistoryType.COUPON_CHANGED;
 import static io.orderingengine.order.OrderHistoryType.PAID;
 import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
 import static io.orderingengine.order.OrderHistoryType.PLACED;
-import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
 import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
 import static io.orderingengine.order.OrderHistoryType.UNEXPLAINED;
 
@@ -181,9 +180,7 @@ final class HistoryReplay {
             Money.of(step.balanceChange),
             Money.of(providerChange),
             step.units,
-            step.is(REFUND_PAID_MANUALLY) || step.is(OrderHistoryType.STORE_CREDIT)
-                ? null
-                : step.paymentId,
+            step.bypassesProvider() ? null : step.paymentId,
             step.reference,
             step.reason));
   }

@@ -84,11 +84,14 @@ record HistoryRows(LoadedOrder loaded, PrefetchedOrder prefetched) {
     return times.stream().filter(Objects::nonNull).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns whether a {@code STORE_CREDIT} entry gave back a duplicate or late payment. */
+  /** Returns whether an entry of store credit concerns a duplicate or late payment. */
   boolean creditsUnusablePayment(OrderHistoryEntry entry) {
     return prefetched.ledger().entries().stream()
         .filter(row -> row.reason().equals(RepaymentReason.UNUSABLE_PAYMENT.name()))
-        .flatMap(row -> prefetched.credits().ofLedgerEntry(row.id()).stream())
+        .flatMap(
+            row ->
+                prefetched.credits().rows().stream()
+                    .filter(credit -> credit.repaymentId() == row.id()))
         .anyMatch(credit -> Long.toString(credit.balanceHistoryId()).equals(entry.reference()));
   }
 

@@ -7,7 +7,6 @@ import static io.orderingengine.order.OrderHistoryType.COUPON_RETURNED;
 import static io.orderingengine.order.OrderHistoryType.EXPIRED;
 import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
 import static io.orderingengine.order.OrderHistoryType.REFUNDED;
-import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
 import static io.orderingengine.order.OrderHistoryType.SHIPMENT_VOIDED;
 import static io.orderingengine.order.OrderHistoryType.SHIPPED;
 
@@ -61,6 +60,9 @@ final class HistoryStep {
    */
   boolean wasOwed;
 
+  /** The refund that has failed, or the store credit that was withdrawn. Otherwise null. */
+  @Nullable HistoryStep undoes;
+
   HistoryStep(OrderHistoryType type, Instant time, long id) {
     this.type = type;
     this.time = time;
@@ -85,6 +87,12 @@ final class HistoryStep {
     return is(CANCELLED) || is(EXPIRED);
   }
 
+  boolean bypassesProvider() {
+    return is(OrderHistoryType.REFUND_PAID_MANUALLY)
+        || is(OrderHistoryType.STORE_CREDIT)
+        || is(OrderHistoryType.STORE_CREDIT_WITHDRAWN);
+  }
+
   boolean precedesPayment() {
     return is(COUPON_CHANGED) || is(ACCEPTED);
   }
@@ -99,7 +107,7 @@ final class HistoryStep {
       case SHIPPED ->
           (is(SHIPMENT_VOIDED) && id == other.id) || is(COUPON_RETURNED) || isCancellation();
       case SHIPMENT_VOIDED, REFUNDED, EXCHANGED -> isCancellation();
-      case REFUND_SENT -> is(REFUND_FAILED) && id == other.id;
+      case REFUND_SENT, STORE_CREDIT -> other.equals(undoes);
       default -> false;
     };
   }

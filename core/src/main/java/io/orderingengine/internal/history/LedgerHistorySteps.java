@@ -6,6 +6,7 @@ import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
 import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
 import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
 import static io.orderingengine.order.OrderHistoryType.REINSTATED;
+import static io.orderingengine.order.OrderHistoryType.STORE_CREDIT_WITHDRAWN;
 
 import io.orderingengine.internal.order.ledger.LedgerEntry;
 import io.orderingengine.internal.order.ledger.ProviderRefund;
@@ -120,7 +121,14 @@ final class LedgerHistorySteps {
     sent.wasOwed = refund.reason() != RepaymentReason.RETURNED_ELSEWHERE;
     Instant failedAt = refund.progress().voidedAt();
     if (failedAt != null) {
-      HistoryStep failed = add(REFUND_FAILED, failedAt, refund, refund.providerId());
+      HistoryStep failed =
+          source
+              .prefetched()
+              .credits()
+              .withdrawalOf(refund.id())
+              .map(row -> addCredit(STORE_CREDIT_WITHDRAWN, failedAt, refund, row))
+              .orElseGet(() -> add(REFUND_FAILED, failedAt, refund, refund.providerId()));
+      failed.undoes = sent;
       failed.sent = -refund.amount();
     }
   }
@@ -130,10 +138,14 @@ final class LedgerHistorySteps {
       return add(REFUND_SENT, sentAt, refund, refund.providerId());
     }
     StoreCreditRow credit = source.prefetched().credits().ofLedgerEntry(refund.id()).orElse(null);
-    if (credit == null) {
-      return add(REFUND_PAID_MANUALLY, sentAt, refund, null);
-    }
-    var step = new HistoryStep(OrderHistoryType.STORE_CREDIT, sentAt, credit.id());
+    return credit == null
+        ? add(REFUND_PAID_MANUALLY, sentAt, refund, null)
+        : addCredit(OrderHistoryType.STORE_CREDIT, sentAt, refund, credit);
+  }
+
+  private HistoryStep addCredit(
+      OrderHistoryType type, Instant time, ProviderRefund refund, StoreCreditRow credit) {
+    var step = new HistoryStep(type, time, credit.id());
     step.paymentId = refund.paymentId();
     step.reference = Long.toString(credit.balanceHistoryId());
     steps.add(step.amount(refund.amount()));

@@ -31,6 +31,7 @@ final class OrderRevenue {
           OrderHistoryType.REFUND_SENT,
           OrderHistoryType.REFUND_PAID_MANUALLY,
           OrderHistoryType.STORE_CREDIT,
+          OrderHistoryType.STORE_CREDIT_WITHDRAWN,
           OrderHistoryType.REFUND_FAILED,
           OrderHistoryType.CANCELLED,
           OrderHistoryType.EXPIRED,
@@ -123,10 +124,12 @@ final class OrderRevenue {
 
   private void apply(OrderHistoryEntry entry) {
     held = held.plus(new Amounts(entry.balanceChange(), entry.providerChange()));
-    if (entry.type() == OrderHistoryType.STORE_CREDIT) {
-      storeCredit = storeCredit.plus(entry.amount());
+    boolean isWithdrawn = entry.type() == OrderHistoryType.STORE_CREDIT_WITHDRAWN;
+    if (entry.type() == OrderHistoryType.STORE_CREDIT || isWithdrawn) {
+      Money credit = isWithdrawn ? Money.ZERO.minus(entry.amount()) : entry.amount();
+      storeCredit = storeCredit.plus(credit);
       refundedAsCredit =
-          refundedAsCredit.plus(rows.creditsUnusablePayment(entry) ? Money.ZERO : entry.amount());
+          refundedAsCredit.plus(rows.creditsUnusablePayment(entry) ? Money.ZERO : credit);
     }
     isCancelled |=
         entry.type() == OrderHistoryType.CANCELLED || entry.type() == OrderHistoryType.EXPIRED;

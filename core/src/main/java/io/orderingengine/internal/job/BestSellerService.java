@@ -1,15 +1,20 @@
 package io.orderingengine.internal.job;
 
 import io.orderingengine.catalog.BestSeller;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.internal.sales.SalesLedger;
 import io.orderingengine.internal.sales.SalesLedger.Sales;
+import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.ProductSearchRows;
 import io.orderingengine.spi.SalesRow;
 import io.orderingengine.spi.StoreQueries;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -105,20 +110,30 @@ public final class BestSellerService {
     Sales sales =
         ledger.between(
             query.from(now), query.end(now), query.limit, queries, gateway.isJoined() ? null : now);
-    List<BestSeller> products =
-        sales.top().stream()
-            .flatMap(product -> bestSeller(product.getKey(), product.getValue(), queries))
-            .toList();
+    List<BestSeller> products = withProducts(sales, queries);
     if (sales.rows() > CACHE_THRESHOLD_ROWS && !gateway.isJoined()) {
       addToCache(query, new CachedResult(now, products, new AtomicBoolean()));
     }
     return products;
   }
 
-  /** Returns the product's best-seller entry, or an empty stream if the product was deleted. */
-  private static Stream<BestSeller> bestSeller(long product, long units, StoreQueries queries) {
-    return Stream.ofNullable(queries.product(product))
-        .map(rows -> new BestSeller(RowConverter.product(rows), units));
+  /** Reads the products with one query if the store can search. Leaves out deleted products. */
+  private static List<BestSeller> withProducts(Sales sales, StoreQueries queries) {
+    List<ProductId> ids = sales.top().stream().map(each -> ProductId.of(each.getKey())).toList();
+    ProductSearchRows found =
+        ids.size() < 2
+            ? null
+            : queries.searchProducts(ProductQuery.all().among(ids).page(1, ids.size()));
+    Map<Long, ProductRows> byId = new HashMap<>();
+    if (found != null) {
+      found.page().forEach(rows -> byId.put(rows.product().id(), rows));
+    }
+    return sales.top().stream()
+        .flatMap(
+            sold ->
+                Stream.ofNullable(byId.computeIfAbsent(sold.getKey(), queries::product))
+                    .map(rows -> new BestSeller(RowConverter.product(rows), sold.getValue())))
+        .toList();
   }
 
   private void addToCache(Query query, CachedResult result) {

@@ -14,18 +14,23 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the rows of a balance's history, and recognises the top-ups that are store credit. */
+/** Converts the rows of a balance's history, and recognises the entries of store credit. */
 public final class BalanceEntries {
+  private static final Set<BalanceEntryType> OF_CREDIT =
+      Set.of(BalanceEntryType.TOP_UP, BalanceEntryType.WITHDRAWAL);
+
   private BalanceEntries() {}
 
   public static List<BalanceEntry> of(List<BalanceHistoryRow> rows, StoreQueries queries) {
-    List<BalanceHistoryRow> topUps =
-        rows.stream().filter(row -> row.transactionType() == BalanceEntryType.TOP_UP).toList();
+    List<BalanceHistoryRow> candidates =
+        rows.stream().filter(row -> OF_CREDIT.contains(row.transactionType())).toList();
     Map<Long, StoreCreditRow> credits =
-        OptionalTables.findByKeys(Table.STORE_CREDITS, RowIds.of(topUps, Row::id), queries).stream()
+        OptionalTables.findByKeys(Table.STORE_CREDITS, RowIds.of(candidates, Row::id), queries)
+            .stream()
             .collect(Collectors.toMap(StoreCreditRow::balanceHistoryId, credit -> credit));
     return rows.stream().map(row -> entry(row, credits.get(row.id()))).toList();
   }
@@ -34,7 +39,9 @@ public final class BalanceEntries {
     Long order = credit == null ? row.orderId() : Long.valueOf(credit.orderId());
     return new BalanceEntry(
         row.id(),
-        credit == null ? row.transactionType() : BalanceEntryType.STORE_CREDIT,
+        credit == null || credit.amount() < 0
+            ? row.transactionType()
+            : BalanceEntryType.STORE_CREDIT,
         Money.of(row.amount()),
         RowConverter.issuedCouponId(row.issuedCouponId()),
         row.createdAt(),

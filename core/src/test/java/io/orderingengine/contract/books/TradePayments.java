@@ -50,7 +50,9 @@ import java.util.function.Supplier;
 record TradePayments(TradeSession trade, TradedOrder order) {
   /** Makes a random action, which is usually one that the order's amounts invite. */
   void act() {
-    if (order.owed() > 0 && !oneIn(4)) {
+    if (order.credited > 0 && oneIn(6)) {
+      refundCredit();
+    } else if (order.owed() > 0 && !oneIn(4)) {
       trade
           .any(List.<Runnable>of(this::refundManually, this::settle, this::send, this::send))
           .run();
@@ -145,6 +147,17 @@ record TradePayments(TradeSession trade, TradedOrder order) {
         .as("refunds that moved to the balance")
         .isBetween(order.isPaid && order.isPlain ? whole : 0, order.wasSale() ? whole : 0);
     trade.count(SETTLED_AS_CREDIT, true);
+  }
+
+  private void refundCredit() {
+    Money refunds = today().refunds().total();
+    boolean isPlain = order.isPlain && order.due() == 0 && order.collected == 0;
+    trade.expect(true, "refund credit", payments().refundStoreCredit(order.id, trade.key()));
+    order.credited = 0;
+    if (isPlain) {
+      assertThat(today().refunds().total()).as("the day's refunds").isEqualTo(refunds);
+    }
+    trade.count(TradeSituation.CREDIT_REFUNDED_TO_CARD, true);
   }
 
   private static String code(Outcome<Order> outcome) {

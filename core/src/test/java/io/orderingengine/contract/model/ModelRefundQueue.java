@@ -86,6 +86,15 @@ final class ModelRefundQueue {
     return add(new Pending(owed - sum(), wasAttempted ? replaced.since : now));
   }
 
+  /** Adds a pending refund for each amount, as long as all together stay within {@code owed}. */
+  void addUpTo(long owed, List<Long> amounts, Instant now) {
+    for (long amount : amounts) {
+      if (sum() < owed) {
+        add(new Pending(Math.min(amount, owed - sum()), now));
+      }
+    }
+  }
+
   private Pending add(Pending refund) {
     all.add(refund);
     all.sort(Comparator.comparing(each -> each.since));

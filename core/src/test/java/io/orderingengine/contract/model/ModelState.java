@@ -259,6 +259,9 @@ final class ModelState {
     /** The provider money that was refunded as store credit. */
     long credited;
 
+    /** The parts of {@link #credited}, each of which has its own balance entry. */
+    final List<Long> credits = new ArrayList<>();
+
     boolean isCancelledAsCredit;
 
     /** The amount that was due at the latest write-off. */

@@ -69,6 +69,7 @@ final class PaymentRules {
     long credit = model.isCrediting ? surplus(order) - owedBefore : 0;
     if (credit > 0) {
       order.credited += credit;
+      order.credits.add(credit);
       model.move(order.user, credit, "TOP_UP", null, null);
     }
     return credit;

@@ -55,6 +55,12 @@ final class RefundSendingDriver {
       return onRefund("manual", c.order(), c.isOldest(), engine.payments()::recordManualRefund);
     } else if (call instanceof Call.SettleAsCredit c) {
       return onRefund("settled", c.order(), c.isOldest(), this::settleTwice);
+    } else if (call instanceof Call.RefundCredit c) {
+      String key = "refund credit " + ++keys;
+      Outcome<Order> first = engine.payments().refundStoreCredit(id(c.order()), key);
+      return answer(
+          "uncredited",
+          first.isAccepted() ? engine.payments().refundStoreCredit(id(c.order()), key) : first);
     } else if (call instanceof Call.ConfirmNotMade c) {
       return onRefund(
           "confirmed", c.order(), c.isOldest(), engine.payments()::confirmRefundNotMade);

@@ -48,6 +48,8 @@ final class RefundSendingRules {
       return onRefund("manual", c.order(), c.isOldest(), this::payManually);
     } else if (call instanceof Call.SettleAsCredit c) {
       return onRefund("settled", c.order(), c.isOldest(), this::settle);
+    } else if (call instanceof Call.RefundCredit c) {
+      return refundCredit(model.rows.orders.get(c.order()));
     } else if (call instanceof Call.ConfirmNotMade c) {
       return onRefund("confirmed", c.order(), c.isOldest(), this::confirmNotMade);
     }
@@ -237,10 +239,38 @@ final class RefundSendingRules {
     }
     order.pending.paid(refund);
     order.credited += refund.amount;
+    order.credits.add(refund.amount);
     model.move(order.user, refund.amount, "TOP_UP", null, null);
     order.touch(model);
     model.writeEvent("ORDER_MONEY_CHANGED", order, payments.due(order));
     return null;
+  }
+
+  private String refundCredit(Order order) {
+    if (order == null) {
+      return ResultFormat.rejection("ORDER_NOT_FOUND");
+    }
+    long credit = order.credited;
+    order.credited = 0;
+    long released = payments.releasable(order);
+    if (order.user.balance + released < credit) {
+      order.credited = credit;
+      return ResultFormat.rejection("INSUFFICIENT_BALANCE");
+    }
+    if (credit > 0) {
+      if (released > 0) {
+        order.settled -= released;
+        model.refund(order, released);
+      }
+      order.credits.sort(Comparator.reverseOrder());
+      order.credits.forEach(each -> model.move(order.user, -each, "WITHDRAWAL", null, null));
+      order.pending.addUpTo(payments.owed(order).longValueExact(), order.credits, model.now);
+      order.credits.clear();
+      order.touch(model);
+      model.writeEvent("ORDER_MONEY_CHANGED", order, payments.due(order));
+      updatePending(order, null);
+    }
+    return ResultFormat.line("uncredited", pending());
   }
 
   private String confirmNotMade(Order order, Pending refund) {

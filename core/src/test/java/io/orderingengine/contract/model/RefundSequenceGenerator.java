@@ -43,7 +43,7 @@ final class RefundSequenceGenerator {
   }
 
   private void step(long order) {
-    switch (random.nextInt(31)) {
+    switch (random.nextInt(36)) {
       case 0, 1, 2, 3 -> calls.add(new Call.RefundMoney(order, oneOf(5, 10, 10, 40), null));
       case 4 -> calls.add(new Call.Cancel(null, order, null));
       case 5 -> calls.add(received(order, oneOf(110, 130)));
@@ -58,6 +58,8 @@ final class RefundSequenceGenerator {
       case 21 -> refundInDashboard(order);
       case 22 ->
           calls.add(new Call.Collect(order, random.nextBoolean() ? null : 4L, "k" + calls.size()));
+      case 23, 24 -> calls.add(new Call.AsCredit(new Call.RefundMoney(order, oneOf(5, 40), null)));
+      case 25, 26, 27 -> calls.add(new Call.RefundCredit(order));
       default -> send(1, oneOf(0, 59, 60, 299, 300, 300, 3_300, 4_000));
     }
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Collects or writes off amounts due, and settles pending refunds as store credit. */
+/** Collects or writes off amounts due, and turns pending refunds into store credit and back. */
 record Cashier(SmallShop shop) {
   /** Bounds the wait for a refund to need an operator, and keeps the wait below an hour. */
   private static final int MAX_ROUNDS = 4;
@@ -73,6 +73,24 @@ record Cashier(SmallShop shop) {
     shop.require(
         shop.pointsSpent() == points - credit && shop.owed() == owed - credit,
         "a credited refund moves its amount to the balance");
+  }
+
+  /** Turns the store credit into a refund to the card. */
+  void refundCredit() {
+    long credit = shop.bill.credit;
+    long points = shop.pointsSpent();
+    long owed = shop.owed();
+    shop.mustAccept(
+        shop.payments.refundStoreCredit(shop.id, shop.newId()),
+        "unspent credit can go to the card");
+    shop.bill.credit = 0;
+    long taken = shop.pointsSpent() - points;
+    shop.require(
+        taken <= credit && shop.owed() - owed <= taken,
+        "the card gets at most what the balance gives back");
+    shop.require(
+        shop.orders.account(shop.id).orElseThrow().storeCredit().equals(Money.ZERO),
+        "no store credit is left");
   }
 
   /** Sends refunds over a network that loses every request or every response. */

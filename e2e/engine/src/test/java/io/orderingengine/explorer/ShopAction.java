@@ -78,6 +78,7 @@ enum ShopAction {
   COLLECT_SOME,
   COLLECT_ALL,
   CREDIT_PENDING_REFUND,
+  CREDIT_TO_CARD,
   CONFIRM_REFUND_NOT_MADE,
   MAINTENANCE,
   PROVIDER_REFUSES,
@@ -153,6 +154,7 @@ enum ShopAction {
       case COLLECT_SOME, COLLECT_ALL -> shop.hasSchema(10) && isDue(shop);
       case CREDIT_PENDING_REFUND, REFUND_REQUEST_LOST, REFUND_RESPONSE_LOST ->
           shop.hasSchema(10) && shop.owed() > 0;
+      case CREDIT_TO_CARD -> shop.bill.credit > 0;
       case CONFIRM_REFUND_NOT_MADE -> provider.hasTimedOut && shop.owed() > 0;
       default -> true;
     };
@@ -227,6 +229,7 @@ enum ShopAction {
       case COLLECT_SOME -> new Cashier(shop).collect(SOME);
       case COLLECT_ALL -> new Cashier(shop).collectAll();
       case CREDIT_PENDING_REFUND -> new Cashier(shop).creditRefund();
+      case CREDIT_TO_CARD -> new Cashier(shop).refundCredit();
       case CONFIRM_REFUND_NOT_MADE -> new Cashier(shop).confirmRefundNotMade();
       case REFUND_REQUEST_LOST -> new Cashier(shop).timeOut(Provider.Loss.REQUEST);
       case REFUND_RESPONSE_LOST -> new Cashier(shop).timeOut(Provider.Loss.RESPONSE);

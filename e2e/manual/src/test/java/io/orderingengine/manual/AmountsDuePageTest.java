@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
@@ -110,79 +109,31 @@ final class AmountsDuePageTest {
   }
 
   @Test
-  void creditOfAFullyRefundedOrderMovesToTheCard() {
-    ship(1, true);
-    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
-    PaymentEvent webhook = PaymentEvent.refunded("pi_1", "re_1", PRICE);
-    // tag::creditToCard[]
-    payments.record(orderId, webhook).orElseThrow(); // the dashboard refund: 1,000 are now due
-    payments.collect(orderId, orderId + "/credit-to-card").orElseThrow();
-    // end::creditToCard[]
-    assertEnd(1_000, 0);
-  }
-
-  @Test
-  void spentCreditLeavesADebtAfterTheDashboardRefund() {
-    ship(1, true);
-    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
-    engine.balances().withdraw(ada.id(), PRICE, "spent").orElseThrow();
-    payments.record(orderId, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
-
-    assertThat(payments.collect(orderId, "credit-to-card").rejection())
-        .containsInstanceOf(InsufficientBalance.class);
-    assertThat(engine.reports().reversedOrders(PageRequest.oldestFirst(9)).items())
-        .map(Order::toPay)
-        .containsExactly(PRICE);
-  }
-
-  @Test
-  void creditThatIsWithdrawnBeforeTheDashboardRefundCannotBeSpent() {
-    ship(1, true);
-    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
-    engine.balances().withdraw(ada.id(), PRICE, orderId + "/hold").orElseThrow();
-    assertThat(orders.checkout(Checkout.by(ada.id()).item(mug.id(), 1)).rejection())
-        .containsInstanceOf(InsufficientBalance.class);
-
-    payments.record(orderId, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
-    engine.balances().topUp(ada.id(), PRICE, orderId + "/release").orElseThrow();
-    payments.collect(orderId, orderId + "/credit-to-card").orElseThrow();
-    assertEnd(1_000, 0);
-  }
-
-  @Test
-  void creditOfAPartlyRefundedOrderIsPaidOutAndALaterReturnIsRefundedInFull() {
+  void creditMovesToTheCardAndALaterReturnIsRefundedInFull() {
     ship(2, true);
     orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
-    engine.balances().withdraw(ada.id(), PRICE, "bank transfer").orElseThrow();
-    assertEnd(1_000, 1_000);
+
+    // tag::creditToCard[]
+    engine.payments().refundStoreCredit(orderId, orderId + "/credit-to-card").orElseThrow();
+    // end::creditToCard[]
+
     orders.refundItems(orderId, oneMug()).orElseThrow();
-    assertThat(payments.pendingRefunds(orderId)).map(PendingRefund::amount).containsExactly(PRICE);
+    assertThat(payments.pendingRefunds(orderId))
+        .map(PendingRefund::amount)
+        .containsExactly(PRICE, PRICE);
+    assertEnd(2_000, 0);
   }
 
-  private void creditTheGoodsAndKeepTheFee() {
-    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1).addFee(Money.of(300));
-    orderId = orders.place(cart).orElseThrow().id();
-    receive(orderId, "pi_1", 1_300);
-    orders.ship(orderId).orElseThrow();
+  @Test
+  void creditThatWasAlsoRefundedInTheDashboardIsTakenBack() {
+    ship(1, true);
     orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
-  }
-
-  @Test
-  void creditOfAnOrderWithAKeptFeeIsPaidOut() {
-    creditTheGoodsAndKeepTheFee();
-    engine.balances().withdraw(ada.id(), PRICE, "bank transfer").orElseThrow();
-    assertEnd(1_000, 300);
-  }
-
-  @Test
-  void dashboardRefundLeavesTheKeptFeeInTheBalanceUntilItIsWithdrawn() {
-    creditTheGoodsAndKeepTheFee();
     payments.record(orderId, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
-    payments.collect(orderId, "credit-to-card").orElseThrow();
-    assertThat(shop.balance(ada)).isEqualTo(300);
 
-    engine.balances().withdraw(ada.id(), Money.of(300), "rest of the credit").orElseThrow();
-    assertEnd(1_300, 0);
+    payments.refundStoreCredit(orderId, "credit-to-card").orElseThrow();
+
+    assertThat(payments.pendingRefunds(orderId)).isEmpty();
+    assertEnd(1_000, 0);
   }
 
   @Test

@@ -141,8 +141,9 @@ final class ExchangeRecipeTest {
   }
 
   @Test
-  void returnOfTheNewOrderRefundsTheCreditToTheBalance() {
-    OrderId next = shop.payByCard(exchangeForPot(shipped(1, 1_000), 1_500).id()).id();
+  void returnOfTheNewOrderRestoresTheCreditWhichCanGoToTheCard() {
+    OrderId old = shipped(1, 1_000);
+    OrderId next = shop.payByCard(exchangeForPot(old, 1_500).id()).id();
     OrderItem pot = orders.ship(next).orElseThrow().items().get(0);
 
     NewRefund returned = NewRefund.empty().item(ReturnedItem.toStock(pot.optionId(), 1));
@@ -152,6 +153,12 @@ final class ExchangeRecipeTest {
         .map(PendingRefund::amount)
         .containsExactly(Money.of(500));
     assertThat(shop.balance(ada)).isEqualTo(1_000);
+
+    payments.refundStoreCredit(old, "to the card").orElseThrow();
+    assertThat(payments.pendingRefunds(old))
+        .map(PendingRefund::amount)
+        .containsExactly(mug.price());
+    assertEnd(2_500, 0, 0);
   }
 
   @Test

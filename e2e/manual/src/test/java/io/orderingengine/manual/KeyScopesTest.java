@@ -136,6 +136,7 @@ final class KeyScopesTest {
         long refund = engine.payments().pendingRefunds(paid).get(0).id();
         yield engine.payments().settleAsStoreCredit(refund, KEY);
       }
+      case "refundStoreCredit" -> engine.payments().refundStoreCredit(paid, KEY);
       case "register" -> engine.users().register(NewUser.named("Friend of " + user), KEY);
       case "adjustStock" -> engine.catalog().adjustStock(mug, 1, KEY);
       default -> throw new AssertionError("no test for " + command);

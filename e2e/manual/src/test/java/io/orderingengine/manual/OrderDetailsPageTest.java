@@ -12,7 +12,6 @@ import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderLine;
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
@@ -66,10 +65,10 @@ final class OrderDetailsPageTest {
     page.add("Discount " + order.discountAmount() + ", total " + order.paymentAmount());
     details.creditNotes().forEach(note -> page.add("Refunded " + note.amount()));
 
-    for (OrderItem item : order.items()) {
-      long returnable = item.quantity() - item.refunded() - item.toShip();
-      if (returnable > 0 && order.status() != OrderStatus.CANCELLED) {
-        returnForm.merge(item.optionId(), returnable, Long::sum);
+    for (OrderLine line : details.lines()) {
+      long returnable = details.returnable(line.itemId());
+      if (returnable > 0) {
+        returnForm.merge(line.optionId(), returnable, Long::sum);
       }
     }
     // end::details[]

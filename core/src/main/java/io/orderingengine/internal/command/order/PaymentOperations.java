@@ -149,6 +149,19 @@ public final class PaymentOperations {
         .keyed(fingerprint -> fingerprint.number(refundId), OrderResults::readOrder);
   }
 
+  public static OrderOperation<Order> refundStoreCredit() {
+    return OrderOperation.<Order>deciding(
+            "refund store credit",
+            OrderKeys::addBalanceKey,
+            update ->
+                update.decide(
+                    update
+                        .order()
+                        .refundStoreCredit(update::isStoreCredit, update.context()::nextId)))
+        .withLedger()
+        .keyed(fingerprint -> {}, OrderResults::readOrder);
+  }
+
   public static OrderOperation<Order> confirmRefundNotMade(long refundId) {
     return onLedger(
         "confirm refund not made",

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -86,7 +87,8 @@ public final class PaymentLedger {
    * through the provider too: the refunds beyond the amount received.
    */
   public long refundedTwice() {
-    long withoutProvider = ProviderPayment.sum(refunds().filter(ProviderRefund::isManual));
+    long withoutProvider =
+        ProviderPayment.sum(refunds().filter(refund -> refund.isManual() && refund.is(State.SENT)));
     return withoutProvider == 0
         ? 0
         : Math.min(withoutProvider, Math.max(0, -Math.addExact(held(), chargedBack())));
@@ -189,6 +191,17 @@ public final class PaymentLedger {
       refund.end(State.FAILED, now);
       predecessor = refund;
     }
+  }
+
+  /** Stores the credits that still count as failed, and returns them, largest first. */
+  public List<ProviderRefund> undoCredits(LongPredicate isCredit) {
+    List<ProviderRefund> credits =
+        refunds()
+            .filter(refund -> refund.is(State.SENT) && isCredit.test(refund.id()))
+            .sorted(Comparator.comparingLong(ProviderRefund::amount).reversed())
+            .toList();
+    credits.forEach(credit -> credit.end(State.FAILED, now));
+    return credits;
   }
 
   void withdraw(ProviderRefund refund) {

@@ -48,13 +48,8 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
    * {@code owed} that is already pending stays pending.
    */
   public List<ProviderRefund> settleAsCredit(long owed, long most, RepaymentReason reason) {
-    long pending =
-        ledger.payments().stream()
-            .filter(payment -> !payment.isRefused())
-            .mapToLong(ProviderPayment::pending)
-            .sum();
     List<ProviderRefund> credits = new ArrayList<>();
-    for (long rest = Math.min(most, owed - pending); rest > 0; ) {
+    for (long rest = Math.min(most, owed - pending()); rest > 0; ) {
       ProviderPayment payment = ledger.largestPayment();
       ProviderRefund credit =
           ledger.addRefund(payment.id(), Math.min(rest, payment.available()), reason);
@@ -63,6 +58,24 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
       rest -= credit.amount();
     }
     return credits;
+  }
+
+  /** Adds a pending refund for each store credit that was undone, as far as it is {@code owed}. */
+  public void replaceCredits(List<ProviderRefund> credits, long owed) {
+    for (ProviderRefund credit : credits) {
+      ProviderPayment payment = ledger.payment(credit.paymentId());
+      long amount = Math.min(credit.amount(), Math.min(owed - pending(), payment.available()));
+      if (amount > 0 && !payment.isRefused()) {
+        ledger.addRefund(payment.id(), amount, credit.reason());
+      }
+    }
+  }
+
+  private long pending() {
+    return ledger.payments().stream()
+        .filter(payment -> !payment.isRefused())
+        .mapToLong(ProviderPayment::pending)
+        .sum();
   }
 
   private ProviderPayment paymentToRefund(@Nullable String preferred) {

@@ -11,6 +11,7 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.support.CanIgnoreReturnValue;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes an order's effects on a user's balance, with their history entries. */
@@ -57,6 +58,30 @@ record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) 
     return null;
   }
 
+  /** Takes all of these store credits back, or returns why the balance cannot give them. */
+  @Nullable Rejection withdraw(List<Effects.Withdrawal> credits) {
+    long total = credits.stream().mapToLong(Effects.Withdrawal::amount).reduce(0, Math::addExact);
+    Rejection lacking = BalanceLimits.checkDebit(balance, total);
+    if (lacking != null) {
+      return lacking;
+    }
+    context.update(Table.BALANCES, balance, balance.plus(-total, context.now()));
+    for (Effects.Withdrawal credit : credits) {
+      long entry = insertEntry(-credit.amount(), BalanceEntryType.WITHDRAWAL, null, null);
+      context.insert(
+          Table.STORE_CREDITS,
+          new StoreCreditRow(
+              credit.id(),
+              orderId,
+              entry,
+              credit.ledgerEntryId(),
+              /* refundId= */ null,
+              -credit.amount(),
+              context.now()));
+    }
+    return null;
+  }
+
   /** Takes an amount that the balance is known to have. */
   void debit(long amount, @Nullable Long issuedCouponId) {
     move(-amount, BalanceEntryType.USE, issuedCouponId, orderId);
@@ -66,9 +91,14 @@ record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) 
   @CanIgnoreReturnValue
   private long move(
       long amount, BalanceEntryType type, @Nullable Long issuedCouponId, @Nullable Long order) {
+    context.update(Table.BALANCES, balance, balance.plus(amount, context.now()));
+    return insertEntry(amount, type, issuedCouponId, order);
+  }
+
+  private long insertEntry(
+      long amount, BalanceEntryType type, @Nullable Long issuedCouponId, @Nullable Long order) {
     Instant now = context.now();
     long id = context.nextId();
-    context.update(Table.BALANCES, balance, balance.plus(amount, now));
     context.insert(
         Table.BALANCE_HISTORIES,
         new BalanceHistoryRow(

@@ -12,7 +12,6 @@ import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.order.model.Shipments;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderItemRow;
@@ -167,6 +166,9 @@ public final class OrderWriter {
     RefundPartEncoding.insert(order.effects().refundParts(), orderId, refundId, context);
     Rejection rejection =
         firstRefusal(order.effects().onBalance(), effect -> writeBalance(effect, refundId));
+    if (rejection == null && !order.effects().withdrawals().isEmpty()) {
+      rejection = balanceWriter().withdraw(order.effects().withdrawals());
+    }
     if (reason != null) {
       context.insert(
           Table.ORDER_REASONS,
@@ -320,9 +322,12 @@ public final class OrderWriter {
   }
 
   private @Nullable Rejection writeBalance(Effects.OnBalance effect, @Nullable Long refundId) {
-    BalanceRow balance = context.get(Table.BALANCES, stored.order().userId());
-    return new BalanceWriter(balance, orderId, context)
-        .write(effect, order.facts().pricing().issuedCouponId(), refundId);
+    return balanceWriter().write(effect, order.facts().pricing().issuedCouponId(), refundId);
+  }
+
+  private BalanceWriter balanceWriter() {
+    return new BalanceWriter(
+        context.get(Table.BALANCES, stored.order().userId()), orderId, context);
   }
 
   /** Inserts the rows of the refund that the change has granted. */

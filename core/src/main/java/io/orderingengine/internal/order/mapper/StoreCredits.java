@@ -30,7 +30,12 @@ public record StoreCredits(List<StoreCreditRow> rows) {
   }
 
   public Optional<StoreCreditRow> ofLedgerEntry(long id) {
-    return rows.stream().filter(row -> row.repaymentId() == id).findAny();
+    return rows.stream().filter(row -> row.repaymentId() == id && row.amount() > 0).findAny();
+  }
+
+  /** Returns the row that took a ledger entry's credit back. */
+  public Optional<StoreCreditRow> withdrawalOf(long id) {
+    return rows.stream().filter(row -> row.repaymentId() == id && row.amount() < 0).findAny();
   }
 
   long ofRefund(long id) {
@@ -41,7 +46,7 @@ public record StoreCredits(List<StoreCreditRow> rows) {
   }
 
   public boolean includeCancellation() {
-    return rows.stream().anyMatch(row -> row.refundId() == null);
+    return rows.stream().anyMatch(row -> row.refundId() == null && row.amount() > 0);
   }
 
   /** Returns a ledger without the credits, which the provider knows nothing about. */

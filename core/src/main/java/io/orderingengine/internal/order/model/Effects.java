@@ -55,9 +55,14 @@ public final class Effects {
   /** The balance gets an amount that a provider has paid. */
   public record StoreCredit(long ledgerEntryId, long amount) implements OnBalance {}
 
+  /** The balance gives a store credit back. */
+  public record Withdrawal(long id, long ledgerEntryId, long amount) {}
+
   private final List<OnStock> onStock = new ArrayList<>();
   private final List<OnCoupon> onCoupon = new ArrayList<>();
   private final List<OnBalance> onBalance = new ArrayList<>();
+
+  private final List<Withdrawal> withdrawals = new ArrayList<>();
 
   private List<ReturnedLine> refundLines = List.of();
   private List<RefundPart> refundParts = List.of();
@@ -88,6 +93,15 @@ public final class Effects {
 
   void add(OnBalance effect) {
     onBalance.add(effect);
+  }
+
+  void add(Withdrawal effect) {
+    withdrawals.add(effect);
+  }
+
+  /** Returns the withdrawals. They come last, so that they can take what the change credits. */
+  public List<Withdrawal> withdrawals() {
+    return withdrawals;
   }
 
   public List<OnStock> onStock() {

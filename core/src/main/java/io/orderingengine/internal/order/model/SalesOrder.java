@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.order.ledger.PaymentEventRecorder;
 import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.ProviderRefund;
 import io.orderingengine.internal.order.ledger.RefundScheduler;
 import io.orderingengine.internal.order.model.Refunds.Deduction;
 import io.orderingengine.order.AlreadyAccepted;
@@ -42,6 +43,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -182,6 +184,20 @@ public final class SalesOrder {
       effects.add(new Effects.StoreCredit(refundId, ledger.refund(refundId).amount()));
     }
     return rejection;
+  }
+
+  /**
+   * Takes the order's store credit back from the balance. Settlement then owes that money through
+   * the provider.
+   *
+   * @param isCredit tells whether a ledger entry is store credit
+   * @param ids supplies the ids of the withdrawals
+   */
+  public @Nullable Rejection refundStoreCredit(LongPredicate isCredit, LongSupplier ids) {
+    for (ProviderRefund credit : ledger.undoCredits(isCredit)) {
+      effects.add(new Effects.Withdrawal(ids.getAsLong(), credit.id(), credit.amount()));
+    }
+    return null;
   }
 
   /** Stops pursuing the amount due, once nothing is left to ship. */

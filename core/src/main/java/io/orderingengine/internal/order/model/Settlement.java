@@ -55,6 +55,11 @@ record Settlement(
         owed -= credit.amount();
       }
     }
+    if (!effects.withdrawals().isEmpty()) {
+      refunds.replaceCredits(
+          effects.withdrawals().stream().map(each -> ledger.refund(each.ledgerEntryId())).toList(),
+          owed);
+    }
     refunds.settle(owed, ledger.hasReceivedMore() ? reportedPayment : null, reason);
   }
 
