@@ -182,7 +182,8 @@ final class ConsoleActionsInBrowserTest {
     open("find?of=order&q=" + order.id());
     visit.follow("Refund an amount");
     visit.fill("amount", "8");
-    visit.follow("Refund an amount");
+    visit.follow("Review refund");
+    visit.navigate(() -> visit.click("button.primary"));
     assertThat(visit.text())
         .contains("Refunded $8.00 to the customer's balance.", "olga (console)");
 
@@ -192,7 +193,7 @@ final class ConsoleActionsInBrowserTest {
         () -> !visit.text().contains("Refunded $8.00 to the customer's balance."));
     if (visit.evaluate("!!document.querySelector('main button')")) {
       // The browser restored the form from its back/forward cache.
-      visit.follow("Refund an amount");
+      visit.navigate(() -> visit.click("button.primary"));
     }
     assertThat(visit.text()).containsAnyOf("out of date", "submitted more than once");
     assertThat(find(order).refundedAmount()).isEqualTo(Money.of(800));
@@ -227,6 +228,7 @@ final class ConsoleActionsInBrowserTest {
     Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
     open("act?do=refund&id=" + order.id());
     visit.fill("amount", "10");
+    visit.follow("Review refund");
     visit.navigate(
         () ->
             visit.browser.executeScript(
@@ -318,6 +320,7 @@ final class ConsoleActionsInBrowserTest {
     Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
     openOnSecond("act?do=refund&id=" + order.id());
     visit.fill("amount", "8");
+    visit.follow("Review refund");
     String form = formData();
 
     Callable<Integer> onFirst = () -> post(visit.port(), form).statusCode();

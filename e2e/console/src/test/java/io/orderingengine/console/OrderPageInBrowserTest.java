@@ -171,7 +171,7 @@ final class OrderPageInBrowserTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void amountThatIsEditedAfterItsPreviewIsReviewedAgain(boolean hasJavaScript) {
+  void amountThatIsEditedAfterItsReviewIsReviewedAgain(boolean hasJavaScript) {
     OrderId id = paid(cart -> cart);
     visit.emulateLanguage("en");
     visit.browser.executeCdpCommand(
@@ -179,7 +179,7 @@ final class OrderPageInBrowserTest {
     try {
       open("act?do=refund&id=" + id, "[name=amount]");
       visit.fill("amount", "5");
-      visit.press("Preview");
+      visit.press("Review refund");
       visit.awaitText("$5.00 through the provider");
       WebElement amount = visit.fill("amount", "50");
       assertThat(visit.find(".effect").getAttribute("class").contains("is-outdated"))

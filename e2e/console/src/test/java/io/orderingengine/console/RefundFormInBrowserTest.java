@@ -206,4 +206,30 @@ final class RefundFormInBrowserTest {
       }
     }
   }
+
+  @Test
+  void longReviewScrollsByKeyboard() {
+    open("refund-items", teas(30));
+    visit.browser.executeScript(
+        "document.querySelectorAll('[type=number]').forEach(units => units.value = 1)");
+    submit();
+    visit.browser.executeScript("document.querySelector('.draft .lines').scrollTop = 0");
+
+    visit.find(".draft .lines").sendKeys(Keys.PAGE_DOWN);
+
+    visit.until(
+        "the review scrolls",
+        () -> visit.evaluate("document.querySelector('.draft .lines').scrollTop > 0"));
+  }
+
+  @Test
+  void enterAfterANoteRefundsNothing() {
+    Order order = teas(1);
+    open("refund", order);
+
+    visit.navigate(() -> visit.fill("note", "sorry").sendKeys(Keys.ENTER));
+
+    assertThat(button()).isEqualTo("Review refund");
+    assertThat(refunded(order)).isZero();
+  }
 }

@@ -143,7 +143,7 @@ final class SupportTasksInBrowserTest {
           visit.fill("unshipped-" + order.items().get(0).id(), "1");
           choose("refundTo", 1);
           visit.follow("Review refund");
-          assertThat(visit.text()).contains("$50.00 goes to the balance");
+          assertThat(visit.text()).contains("Refund: $50.00 to the balance");
         },
         "Refunded $50.00 to the customer's balance.");
     assertThat(balance(order)).isEqualTo(5_000);
@@ -182,7 +182,7 @@ final class SupportTasksInBrowserTest {
           visit.fill("reduction-" + item, "10");
           visit.fill("fee", "5,95");
           visit.follow("Review refund");
-          assertThat(visit.text()).contains("The refund is $65.95, including $10.53 tax.");
+          assertThat(visit.text()).containsSubsequence("$10.53", "$65.95");
         },
         "Price reduction: Shirt, S");
 

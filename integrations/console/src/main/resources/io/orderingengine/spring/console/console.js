@@ -90,7 +90,7 @@ main.addEventListener('submit', event => {
 /** Marks the review as outdated after an edit. A button that paid then only asks for a new review. */
 function outdate(event) {
   const hasReview = main.querySelector('.effect');
-  main.querySelectorAll('.effect, aside ul').forEach(shown => shown.classList.add('is-outdated'));
+  main.querySelectorAll('.effect').forEach(shown => shown.classList.add('is-outdated'));
   const button = main.querySelector('[data-review]');
   if (button && (hasReview || event.target.name === 'refundTo')) {
     Object.assign(button, { textContent: button.dataset.review, formAction: 'act?preview=true' });

@@ -57,7 +57,7 @@ final class ActionResultMessagesTest {
   @Test
   void resubmittedRefundShowsOriginalResultOnAnyProcess() throws Exception {
     Order order = paid();
-    String form = form("refund", order.id());
+    String form = shop.review(form("refund", order.id()), "amount", "10");
     String first = textOf(shop.submitForm(form, "amount", "10"));
 
     for (ConsoleFixture process : List.of(shop, ConsoleFixture.inDollars(store))) {
@@ -168,7 +168,7 @@ final class ActionResultMessagesTest {
   @Tag("everything")
   void refundCanBeResubmittedAfterOutage() throws Exception {
     Order order = paid();
-    String form = form("refund", order.id());
+    String form = shop.review(form("refund", order.id()), "amount", "10");
     store.isDown = true;
 
     String failed = shop.submitForm(form, "amount", "10");
@@ -185,7 +185,7 @@ final class ActionResultMessagesTest {
   @Tag("everything")
   void refundOutcomeIsShownAsUnknownWhenResponseIsLost() throws Exception {
     Order order = paid();
-    String form = form("refund", order.id());
+    String form = shop.review(form("refund", order.id()), "amount", "10");
     store.losesNextResponse = true;
 
     String unknown = shop.submitForm(form, "amount", "10");

@@ -315,6 +315,30 @@ final class ConsoleFixture {
     return HtmlUtils.htmlUnescape(link.group(1));
   }
 
+  /** Presses the export button of a file, as a browser would after these edits of its form. */
+  String export(String page, String file, String... typed) throws Exception {
+    assertThat(page)
+        .containsPattern("<button(?=[^>]* form=\"filter\")[^>]* formaction=\"" + file + "\"");
+    String form = page.substring(page.indexOf("id=\"filter\""));
+    Map<String, String> fields = inputs(form.substring(0, form.indexOf("</form>")));
+    for (int i = 0; i < typed.length; i += 2) {
+      fields.put(typed[i], typed[i + 1]);
+    }
+    MockHttpServletRequestBuilder request = get(BASE.resolve(file));
+    fields.forEach(request::param);
+    return send(request).getContentAsString();
+  }
+
+  private static Map<String, String> inputs(String html) {
+    Map<String, String> fields = new HashMap<>();
+    Pattern.compile("<input [^>]*>")
+        .matcher(html)
+        .results()
+        .map(MatchResult::group)
+        .forEach(input -> fields.put(attribute("name", input), attribute("value", input)));
+    return fields;
+  }
+
   /** Posts a form with one field, and asserts a redirect. */
   void submit(String page, String field, String value) throws Exception {
     assertThat(
@@ -349,19 +373,14 @@ final class ConsoleFixture {
   /** Submits a form that must lead to a review, and returns that page. */
   String review(String page, String... typed) throws Exception {
     String review = submitForm(page, typed);
-    assertThat(review).contains("class=\"review effect\"");
+    assertThat(review).contains(" effect\"");
     return review;
   }
 
   static MockHttpServletRequestBuilder form(String page, String... typed) {
     String main = page.substring(page.indexOf("<main"));
     assertThat(main).as("a page with a form").contains("<form");
-    Map<String, String> fields = new HashMap<>();
-    Pattern.compile("<input [^>]*>")
-        .matcher(main)
-        .results()
-        .map(MatchResult::group)
-        .forEach(input -> fields.put(attribute("name", input), attribute("value", input)));
+    Map<String, String> fields = inputs(main);
     if (main.contains("name=\"confirmed\"")) {
       fields.put("confirmed", "true"); // sent by the submit button
     }

@@ -98,7 +98,7 @@ final class ConsoleReportsPageTest {
   }
 
   @Test
-  void chargesAreTheLastColumns() throws Exception {
+  void chargesHaveTheirOwnColumns() throws Exception {
     ProductOptionId cup = shop.mug(1_000);
     Order order =
         shop.payByCard(Checkout.by(shop.customer("Bo", 0)).item(cup, 2, Money.of(400)), "ch_2");
@@ -110,6 +110,6 @@ final class ConsoleReportsPageTest {
     assertThat(shop.text("reports" + PERIOD))
         .contains("|$4.00|$2.00|$15.00|2026-03-03|", "|$4.00|$2.00|$15.00|2026-03-02|");
     assertThat(shop.page("reports.csv" + PERIOD)).endsWith(",4.00,2.00,15.00\r\n");
-    assertThat(shop.page("orders.csv")).contains(",\"1 × Mug\",4.00,2.00,0.00\r\n");
+    assertThat(shop.page("orders.csv")).contains(",\"1 × Mug\",4.00,2.00,0.00,,,\r\n");
   }
 }

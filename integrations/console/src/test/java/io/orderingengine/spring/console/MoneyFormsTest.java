@@ -121,7 +121,9 @@ final class MoneyFormsTest {
               row ->
                   assertThat(row)
                       .endsWith(
-                          ",20.00" + (file.startsWith("orders") ? "," : "") + ",0.00,0.00,0.00"));
+                          file.startsWith("orders")
+                              ? ",20.00,,0.00,0.00,0.00,,,"
+                              : ",20.00,0.00,0.00,0.00"));
     }
   }
 
@@ -154,13 +156,14 @@ final class MoneyFormsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"waive", "ship", "refund"})
-  void formWithANewerFieldPostsACodeThatOlderVersionsRefuse(String action) throws Exception {
+  @CsvSource({"waive, 2", "ship, 2", "refund, 3", "refund-items, 4"})
+  void formWithANewerFieldPostsACodeThatOlderVersionsRefuse(String action, int version)
+      throws Exception {
     Order order = engine.orders().place(cart).orElseThrow();
     engine.orders().acceptUnpaid(order.id()).orElseThrow();
     Order shown = action.startsWith("refund") ? console.payByCard(cart, "pi_2") : order;
 
-    assertThat(open(action, shown)).contains("value=\"" + action + "-v2\"");
+    assertThat(open(action, shown)).contains("value=\"" + action + "-v" + version + "\"");
   }
 
   @ParameterizedTest

@@ -59,6 +59,7 @@ final class OlderApplicationsTest {
           "changeMetadata",
           "collect",
           "settleAsStoreCredit",
+          "refundStoreCredit",
           "confirmRefundNotMade",
           "waived",
           "stopIssuing",
@@ -185,6 +186,7 @@ final class OlderApplicationsTest {
     for (String page : List.of("reports", "find?of=order&q=" + order.id())) {
       assertThat(shop.text(page)).contains("1,190").doesNotContain("|Tax");
     }
+    assertThat(shop.exported("Tax")).isEmpty();
   }
 
   @Test
@@ -236,8 +238,7 @@ final class OlderApplicationsTest {
     assertThat(shop.page("act?do=refund&id=" + order.id())).doesNotContain("Store credit");
     assertThat(act(shop, order, "Cancel order", "refundTo", "credit"))
         .contains("Nothing was changed", "does not support");
-    assertThat(act(shop, order, "Refund an amount", "amount", "5"))
-        .contains("Granted a refund of 5.");
+    assertThat(refundAmount(shop, order, "5")).contains("Granted a refund of 5.");
     assertThat(
             shop.submitForm(
                 act(shop, order, "Refund", "reduction-" + order.items().get(0).id(), "1"),
@@ -266,6 +267,11 @@ final class OlderApplicationsTest {
   private static String act(ConsoleFixture shop, Order order, String link, String... typed)
       throws Exception {
     return shop.submitForm(shop.page(linkOf(shop.orderPage(order.id()), link)), typed);
+  }
+
+  private static String refundAmount(ConsoleFixture shop, Order order, String amount)
+      throws Exception {
+    return shop.reviewAndSubmit(shop.page("act?do=refund&id=" + order.id()), "amount", amount);
   }
 
   private static String refund(ConsoleFixture shop, Order order, String... typed) throws Exception {
@@ -388,8 +394,7 @@ final class OlderApplicationsTest {
     assertThat(accepted).isEmpty();
 
     assertThat(shop.submitForm(review)).contains("Recorded a payment of 98");
-    assertThat(act(shop, paid, "Refund an amount", "amount", "5"))
-        .contains("Granted a refund of 5.");
+    assertThat(refundAmount(shop, paid, "5")).contains("Granted a refund of 5.");
     refund(shop, paid, "unshipped-" + paid.items().get(0).id(), "1");
     refund(shop, paid, "reduction-" + paid.items().get(0).id(), "1");
     assertThat(accepted).containsExactly("record", "refund", "refundItems", "grantRefund");

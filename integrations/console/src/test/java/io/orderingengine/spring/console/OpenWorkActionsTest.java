@@ -113,7 +113,13 @@ final class OpenWorkActionsTest {
   void resultSaysWhatIsCreditedAndWhatIsPending(String action) throws Exception {
     Order order = shop.payByCard(cart.fromBalance(Money.of(7_100)), "transfer");
 
-    assertThat(shop.performAction(linkOf(page(order), action)))
+    String form = shop.page(linkOf(page(order), action));
+    String result =
+        action.equals("Cancel order")
+            ? shop.submitForm(form)
+            : shop.reviewAndSubmit(form, "amount", "76");
+
+    assertThat(textOf(result))
         .contains("$71.00 was credited", "$5.00 is still pending")
         .doesNotContain("Refunded $");
   }

@@ -37,7 +37,7 @@ final class OrderActionsTest {
   void staleRefundFormIsRejectedAndShowsEarlierRefund() throws Exception {
     Order order = paid();
     String form = form(order, "Refund an amount");
-    shop.submitForm(form, "amount", "8");
+    shop.reviewAndSubmit(form, "amount", "8");
 
     for (ConsoleFixture process : List.of(shop, ConsoleFixture.inDollars(store))) {
       assertThat(textOf(process.submitForm(form, "amount", "9")))
@@ -49,7 +49,7 @@ final class OrderActionsTest {
   @Test
   void refundIsRejectedWhenAnotherRefundCommitsConcurrently() throws Exception {
     Order order = paid();
-    String form = form(order, "Refund an amount");
+    String form = shop.review(form(order, "Refund an amount"), "amount", "8");
     OrderingEngine other = ConsoleFixture.inDollars(store).engine;
     store.beforeNextCommit(() -> other.orders().refund(order.id(), Money.of(800)).orElseThrow());
 
@@ -68,7 +68,7 @@ final class OrderActionsTest {
   void historyShowsOperatorNameAfterRestart() throws Exception {
     Order order = paid();
     shop.user = "olga";
-    shop.submitForm(form(order, "Refund an amount"), "amount", "8");
+    shop.reviewAndSubmit(form(order, "Refund an amount"), "amount", "8");
     shop.user = "<b>otto</b>\n" + "o".repeat(300);
     String cancel = form(order, "Cancel order");
     assertThat(textOf(cancel)).contains("The customer is refunded $30.00");

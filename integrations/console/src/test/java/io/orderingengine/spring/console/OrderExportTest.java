@@ -7,13 +7,19 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.catalina.Context;
 import org.apache.catalina.startup.Tomcat;
@@ -60,7 +66,7 @@ final class OrderExportTest {
     assertThat(file.getContentAsString())
         .contains("\"주문\",\"외부 번호\",\"생성 일시 (Asia/Seoul)\",")
         .endsWith(
-            "\r\n%s,,\"2026-03-01 21:00:00\",\"발송 대기\",%s,\"김민지, \"\"MJ\"\"\",\"1 × Mug\",0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,\"1 × Mug\",0.00,0.00,0.00\r\n"
+            "\r\n%s,,\"2026-03-01 21:00:00\",\"발송 대기\",%s,\"김민지, \"\"MJ\"\"\",\"1 × Mug\",0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,\"1 × Mug\",0.00,0.00,0.00,,,\r\n"
                 .formatted(order.id(), order.userId()));
   }
 
@@ -85,6 +91,37 @@ final class OrderExportTest {
   }
 
   @Test
+  void taxAndAddressFollowTheReleasedColumns() throws Exception {
+    Checkout cart =
+        Checkout.by(shop.customer("Ada", 10_000))
+            .item(mug, 2)
+            .tax(TaxRates.percentAdded(10))
+            .metadata("street", "=1 Main St,\nrear")
+            .metadata("postcode", "01234")
+            .metadata("note", "rude");
+    Order order = shop.engine.orders().checkout(cart).orElseThrow();
+    shop.engine
+        .orders()
+        .refundItems(order.id(), List.of(ReturnedItem.toStock(mug, 1)))
+        .orElseThrow();
+    var rules = new ActionRules(Money.ZERO, null, Set.of(), List.of("street", "postcode", "city"));
+
+    assertThat(ConsoleFixture.withRules(store, rules).page("orders.csv"))
+        .contains("to items\",\"Tax\",\"Tax in credit notes\",\"street\",\"postcode\",\"city\"\r\n")
+        .endsWith(",770,385,\"'=1 Main St, rear\",\"01234\",\r\n");
+    assertThat(shop.page("orders.csv"))
+        .contains("\"Address and details\"\r\n", ",7.70,3.85,\"", "postcode: 01234");
+  }
+
+  @Test
+  void exportUsesWhatTheFormShows() throws Exception {
+    buyMany(1);
+    String list = shop.page("orders");
+    assertThat(shop.export(list, "orders.csv").lines()).hasSize(2);
+    assertThat(shop.export(list, "orders.csv", "first", "2026-03-02").lines()).hasSize(1);
+  }
+
+  @Test
   void exportContainsEveryMatchingOrderOnce() throws Exception {
     buyMany(1_000);
     shop.engine.catalog().adjustStock(mug, 9).orElseThrow();
@@ -92,7 +129,7 @@ final class OrderExportTest {
         shop.engine.orders().place(Checkout.by(shop.customer("Bob", 0)).item(mug, 2)).orElseThrow();
     buyMany(2);
 
-    String small = shop.page(ConsoleFixture.linkOf(shop.page("orders?most=50"), "Export CSV"));
+    String small = shop.export(shop.page("orders?most=50"), "orders.csv");
     assertThat(small.lines()).hasSize(1 + 1_002).doesNotHaveDuplicates();
     assertThat(export("?least=50").getContentAsString().lines().skip(1))
         .singleElement()
@@ -135,7 +172,7 @@ final class OrderExportTest {
                   + tomcat.getConnector().getLocalPort()
                   + "/ordering-engine/orders.csv");
       var received = new ByteArrayOutputStream();
-      store.failQueriesAfter(5); // the first batch, its waivers, charges, accounts and customer
+      store.failQueriesAfter(11); // the first batch, and what its columns need
       try (InputStream body = address.toURL().openStream()) {
         assertThatThrownBy(() -> body.transferTo(received)).isInstanceOf(IOException.class);
       }

@@ -118,7 +118,9 @@ final class OrderPageChecks {
     same("from balance", line("Paid from balance"), -balanceEntries(BalanceEntryType.USE));
     same("to balance", -line("Refunded to balance"), balanceEntries(BalanceEntryType.REFUND));
     same(
-        "credit", -line("Refunded as store credit"), balanceEntries(BalanceEntryType.STORE_CREDIT));
+        "credit",
+        -line("Refunded as store credit"),
+        balanceEntries(BalanceEntryType.STORE_CREDIT) - withdrawnCredit());
     same("received", line("Paid by card or transfer"), sum(events(PaymentEvent.Type.RECEIVED)));
     same(
         "by provider",
@@ -147,7 +149,7 @@ final class OrderPageChecks {
     same("told to balance", told("# went back to the balance"), -line("Refunded to balance"));
     same(
         "told credit",
-        told("# went to the balance as store credit"),
+        told("# went to the balance as store credit") - withdrawnCredit(),
         -line("Refunded as store credit"));
     same("told manually", told("# was paid manually"), -line("Refunded manually"));
     same("told waived", told("Waived #"), -line("Waived"));
@@ -170,6 +172,10 @@ final class OrderPageChecks {
         .isBetween(
             order.status() == OrderStatus.PAID ? 1L : 0L,
             order.status() == OrderStatus.PLACED ? 0L : 1L);
+  }
+
+  private long withdrawnCredit() {
+    return told("The store credit of # was taken back");
   }
 
   private void same(String what, long actual, long expected) {

@@ -120,7 +120,7 @@ final class OrderTasksTest {
     assertThat(textOf(list))
         .contains("|" + march.id() + "|")
         .doesNotContain("|" + april.id() + "|");
-    assertThat(console.page(linkOf(list, "Export CSV")).lines().skip(1))
+    assertThat(console.export(list, "orders.csv").lines().skip(1))
         .singleElement()
         .asString()
         .startsWith(march.id() + ",");

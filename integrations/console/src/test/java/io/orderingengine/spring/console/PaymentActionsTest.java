@@ -169,7 +169,7 @@ final class PaymentActionsTest {
         .contains("Nothing was changed. Refund tracking is not on");
     shop.submitForm(form(order, "Record payment"), "reference", "ch_1");
 
-    assertThat(textOf(shop.submitForm(form(order, "Refund an amount"), "amount", "800")))
+    assertThat(textOf(shop.reviewAndSubmit(form(order, "Refund an amount"), "amount", "800")))
         .contains("Refund 800 through the payment provider yourself");
     assertThat(shop.performAction("act?do=cancel-orders&option=" + order.items().get(0).optionId()))
         .containsSubsequence("provider yourself", "|" + order.id() + "|3,000|");
@@ -245,7 +245,7 @@ final class PaymentActionsTest {
     Order order = withDashboardRefund();
     String form = form(order, "Refund an amount");
     assertThat(textOf(form)).contains("The order holds only $35.00");
-    assertThat(textOf(shop.submitForm(form, "amount", "10")))
+    assertThat(textOf(shop.reviewAndSubmit(form, "amount", "10")))
         .contains("$3.00 of the refund is not sent");
     assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(700));
     assertThat(textOf(form(order, "Refund an amount"))).doesNotContain("holds only");

@@ -63,7 +63,7 @@ final class RefundFormTest {
   @Test
   void allPartsArePreviewedAndRefundedOnce() throws Exception {
     String preview = submit(shirts, "1", offMugs, "10", "fee", "5.95", "preview", "true");
-    assertThat(preview).contains("The refund is $134.95, including $20.60 tax.");
+    assertThat(textOf(preview)).contains("|Included tax|$20.60|Total refund|$134.95|");
     assertThat(refunded()).isZero();
 
     for (ConsoleFixture process : List.of(shop, shop, ConsoleFixture.inDollars(store))) {
@@ -81,10 +81,10 @@ final class RefundFormTest {
   @Test
   void browserSeesTheTotalAndItsPartsFirst() throws Exception {
     assertThat(textOf(submit(mugs, "1", offMugs, "10")))
-        .containsSubsequence(
-            "The refund is $31.40",
-            "|Refund: $31.40 through the provider|",
-            "|Return: 1 × Mug|$21.40|Price reduction: Mug|$10.00|");
+        .contains(
+            "|What is refunded|Return: 1 × Mug|$21.40|Price reduction: Mug|$10.00|Included tax|$2.05"
+                + "|Total refund|$31.40|Refund: $31.40 through the provider|")
+        .doesNotContain("0.00 to the balance");
     assertThat(refunded()).isZero();
   }
 
@@ -100,6 +100,38 @@ final class RefundFormTest {
   }
 
   @Test
+  void returnFeeLowersTheRefundOfARestockedUnit() throws Exception {
+    orders.ship(order.id()).orElseThrow();
+    String returned = "shipped-" + order.items().get(1).id();
+    String fee = "keep-" + order.items().get(1).id();
+    assertThat(submit(fee, "4.50")).contains("needs the number of units");
+    assertThat(submit("do", "refund-items-v3", returned, "1", fee, "4.50"))
+        .contains("requires do=refund-items-v4");
+
+    assertThat(refund(returned, "1", fee, "4,50")).contains("Granted a refund of $16.90.");
+    assertThat(shop.engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(999);
+  }
+
+  @Test
+  void plainAmountStartsEmptyAndNeedsAReview() throws Exception {
+    String form = shop.loadedPage("act?do=refund&id=" + order.id());
+    assertThat(shop.submitForm(form, "note", "sorry")).contains("Nothing was changed");
+    String review = shop.review(form, "amount", "5");
+    assertThat(textOf(review)).contains("|Total refund|$5.00|Refund an amount: $5.00 through");
+    assertThat(refunded()).isZero();
+
+    shop.submitForm(review);
+    assertThat(refunded()).isEqualTo(500);
+  }
+
+  @Test
+  void releasedCodesKeepTheirEffect() throws Exception {
+    shop.performAction("act?do=refund&id=" + order.id(), "do", "refund-v2", "amount", "5");
+    submit("do", "refund-items-v3", "fee", "1", "pressed", "");
+    assertThat(refunded()).isEqualTo(600);
+  }
+
+  @Test
   void scriptNeedsNoReview() throws Exception {
     assertThat(submit(mugs, "1", offMugs, "10", "pressed", ""))
         .contains("Granted a refund of $31.40.");
@@ -108,7 +140,7 @@ final class RefundFormTest {
   @Test
   void laterReturnNamesTheEarlierReductionAndTheKeptAmount() throws Exception {
     refund(offMugs, "10");
-    assertThat(submit(mugs, "1", "preview", "true")).contains("The refund is $16.40, including");
+    assertThat(textOf(submit(mugs, "1", "preview", "true"))).contains("|Total refund|$16.40|");
     orders
         .refundItems(order.id(), List.of(ReturnedItem.toStock(mug, 1).keep(Money.of(100))))
         .orElseThrow();
@@ -170,7 +202,7 @@ final class RefundFormTest {
   @ValueSource(strings = {"refund-items", "refund-items-v2"})
   void releasedCodesRefundOnlyUnits(String code) throws Exception {
     assertThat(submit("do", code, mugs, "1", "fee", "1"))
-        .contains("Nothing was changed", "value=\"refund-items-v3\"");
+        .contains("Nothing was changed", "value=\"refund-items-v4\"");
     assertThat(submit("do", code, mugs, "1")).contains("Granted a refund of $21.40.");
   }
 

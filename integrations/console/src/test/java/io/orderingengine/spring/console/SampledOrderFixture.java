@@ -24,9 +24,11 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A shop with one order, after random steps of the kinds that the explorer takes. A seed always
@@ -48,6 +50,7 @@ final class SampledOrderFixture {
     WAIVE_PART,
     REFUND_MANUALLY,
     SETTLE_AS_CREDIT,
+    CREDIT_TO_CARD,
     SEND_REFUNDS,
     REFUSE_REFUNDS,
     COLLECT,
@@ -163,6 +166,7 @@ final class SampledOrderFixture {
       case WAIVE_PART -> orders.waive(id, amount, key);
       case REFUND_MANUALLY -> payments.recordManualRefund(oldestRefund());
       case SETTLE_AS_CREDIT -> payments.settleAsStoreCredit(oldestRefund(), key);
+      case CREDIT_TO_CARD -> payments.refundStoreCredit(id, key);
       case SEND_REFUNDS -> sendRefunds(request -> "sent " + request.key());
       case REFUSE_REFUNDS ->
           sendRefunds(
@@ -173,26 +177,49 @@ final class SampledOrderFixture {
       case COLLECT_PART -> payments.collect(id, amount, key);
       case DASHBOARD_REFUND_OF_CREDIT -> {
         var unused = orders.asStoreCredit().refund(id, amount);
-        Money received =
-            payments.history(id).stream()
-                .map(RecordedPaymentEvent::event)
-                .filter(event -> event.id().equals("card"))
-                .map(PaymentEvent::amount)
-                .filter(Money::isPositive)
-                .findAny()
-                .orElse(amount);
-        yield payments.record(
-            id, PaymentEvent.refunded("card", key, pick(List.of(amount, received))));
+        yield refundInDashboard(key, pick(List.of(amount, refundable())));
       }
-      case DASHBOARD_REFUND -> payments.record(id, PaymentEvent.refunded("card", "refund", amount));
+      case DASHBOARD_REFUND -> refundInDashboard("refund", amount);
       case FAILED_REFUND ->
-          payments.record(id, PaymentEvent.refundFailed("card", "refund", amount));
+          events(PaymentEvent.Type.REFUNDED)
+              .filter(refund -> refund.id().equals("refund"))
+              .findAny()
+              .<Outcome<?>>map(
+                  refund ->
+                      payments.record(
+                          id, PaymentEvent.refundFailed("card", refund.id(), refund.amount())))
+              .orElse(Outcome.accepted(id));
       case REVERSE -> payments.record(id, PaymentEvent.reversed("card", key, amount));
       case REINSTATE -> payments.record(id, PaymentEvent.reinstated("card", key, amount));
       case WRITE_OFF -> payments.writeOff(id);
       case RETURN_UNPAID -> refunds.returnUnpaid(id);
       case CANCEL -> refunds.cancel(id);
     };
+  }
+
+  /** Refunds at most what is left of the payment, as a provider does. */
+  private Outcome<?> refundInDashboard(String refundId, Money wanted) {
+    Money amount = Collections.min(List.of(wanted, refundable()));
+    return amount.isPositive()
+        ? payments.record(id, PaymentEvent.refunded("card", refundId, amount))
+        : Outcome.accepted(id);
+  }
+
+  private Money refundable() {
+    return sum(PaymentEvent.Type.RECEIVED)
+        .minus(sum(PaymentEvent.Type.REFUNDED))
+        .plus(sum(PaymentEvent.Type.REFUND_FAILED));
+  }
+
+  private Money sum(PaymentEvent.Type type) {
+    return events(type).map(PaymentEvent::amount).reduce(Money.ZERO, Money::plus);
+  }
+
+  private Stream<PaymentEvent> events(PaymentEvent.Type type) {
+    return payments.history(id).stream()
+        .filter(recorded -> !recorded.isManual())
+        .map(RecordedPaymentEvent::event)
+        .filter(event -> event.type() == type && event.paymentId().equals("card"));
   }
 
   private long oldestRefund() {

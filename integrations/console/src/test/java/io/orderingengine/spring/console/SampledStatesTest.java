@@ -111,13 +111,12 @@ final class SampledStatesTest {
 
     assertThat(sample.order().version()).as("%s: %s", name, textOf(result)).isGreaterThan(version);
     new OrderPageChecks(sample, name).run();
-    if (asCredit) {
+    if (asCredit && sample.balance() == balance) {
+      assertThat(textOf(form)).as(name).doesNotContainPattern("\\d to the balance");
+    } else if (asCredit) {
       assertThat(textOf(form))
           .as(name)
-          .contains(
-              "Store credit: "
-                  + (sample.balance() - balance)
-                  + " goes to the balance, and 0 through");
+          .contains(": " + (sample.balance() - balance) + " to the balance");
     }
     if (!isWithoutMoney) {
       assertThat(form).as(name).contains("name=\"note\"");
@@ -144,6 +143,9 @@ final class SampledStatesTest {
                 asCredit ? "credit" : ""));
     if (form.contains("name=\"reference\"")) {
       typed.addAll(List.of("amount", "30"));
+    }
+    if (form.contains("value=\"refund-v3\"")) {
+      typed.addAll(List.of("amount", "1"));
     }
     if (form.contains("name=\"fee\"") && !form.contains("type=\"number\"")) {
       typed.addAll(List.of("fee", "1"));

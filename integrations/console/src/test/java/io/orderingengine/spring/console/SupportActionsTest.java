@@ -58,7 +58,7 @@ final class SupportActionsTest {
         shop.submitForm(form("refund", order.id()), "amount", "10", "refundTo", "credit");
     review = shop.submitForm(review, "amount", "30", "refundTo", "credit");
 
-    assertThat(review).contains("30 goes to the balance, and 0 through");
+    assertThat(review).contains("Refund an amount: 30 to the balance");
     assertThat(balance()).isZero();
     assertThat(ConsoleFixture.textOf(shop.submitForm(review, "refundTo", "credit")))
         .contains("Refunded 30 to the customer's balance.");

@@ -100,9 +100,8 @@ final class TaxPagesTest {
                 + "8.875%|8,710|710|0|0|871|71|7,200|639|7,839|"
                 + "19%|2,975|475|0|0|0|0|2,500|475|2,975|"
                 + "No rate|8,000|0|0|8,000|");
-    String export = ConsoleFixture.linkOf(page, "Export CSV");
-    assertThat(export).isEqualTo("taxes.csv?first=2026-03-01&last=2026-03-02");
-    assertThat(shop.page(export).substring(1).replace("\"", "").lines())
+    assertThat(shop.export(page, "taxes.csv", "first", "2026-03-02")).doesNotContain("2026-03-01");
+    assertThat(shop.export(page, "taxes.csv").substring(1).replace("\"", "").lines())
         .containsExactly(
             "Date (Asia/Seoul),Tax rate (%),Sales,Tax in sales,Refunds,Tax in refunds,Losses,Tax in losses,Net,Tax,Gross",
             "2026-03-01,7,2140,140,0,0,0,0,2000,140,2140",

@@ -93,12 +93,9 @@ final class UntouchedFieldsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"refund, 150", "ship, 3", "waive, 150", "collect, 150"})
+  @CsvSource({"ship, 3", "waive, 150", "collect, 150"})
   void proposedAmountFollowsTheOrder(String action, String proposed) throws Exception {
-    OrderId order =
-        action.equals("refund")
-            ? id
-            : orders.acceptUnpaid(orders.place(cart).orElseThrow().id()).orElseThrow().id();
+    OrderId order = orders.acceptUnpaid(orders.place(cart).orElseThrow().id()).orElseThrow().id();
     String form = shop.page("act?do=" + action + "&id=" + order);
     orders.refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
 

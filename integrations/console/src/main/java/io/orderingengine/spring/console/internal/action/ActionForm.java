@@ -103,7 +103,7 @@ record ActionForm(Message title, PageContext context) {
     fields.put(REVIEWED, action.review().text());
     fields.put(ENTERED, digestOfInputs());
     Html content =
-        title == Message.REFUND_ITEMS
+        title == Message.REFUND_ITEMS || title == Message.REFUND_ORDER
             ? withSummary(action)
             : tag(
                 "div",
@@ -124,7 +124,7 @@ record ActionForm(Message title, PageContext context) {
         tag("div", action.target().facts(), action.inputs()),
         tag(
             "aside",
-            tag("h3", context.translate(Message.TOTAL_REFUND)),
+            tag("h3", context.translate(Message.REFUND_LINES)),
             isReviewed ? review.render() : html.hint(Message.REVIEW_FIRST),
             isReviewed
                 ? buttons(action)
@@ -132,8 +132,7 @@ record ActionForm(Message title, PageContext context) {
                     Message.REVIEW_REFUND,
                     TO_PREVIEW,
                     context.translate(Message.REVIEW_REFUND),
-                    back(action)),
-            review.parts()));
+                    back(action))));
   }
 
   /** After an edit, console.js gives a button that pays the label in {@code data-review}. */
@@ -144,9 +143,6 @@ record ActionForm(Message title, PageContext context) {
             title,
             pays ? Map.of("data-review", context.translate(Message.REVIEW_REFUND)) : Map.of(),
             context.translate(title) + (pays ? ": " + action.payout() : ""),
-            title == Message.REFUND_ORDER
-                ? tag("button", TO_PREVIEW, context.translate(Message.PREVIEW))
-                : Html.NOTHING,
             back(action));
   }
 

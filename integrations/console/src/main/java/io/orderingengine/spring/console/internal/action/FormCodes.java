@@ -14,11 +14,18 @@ public final class FormCodes {
           "waive", "waive-v2", // amount
           "ship", "ship-v2", // tracking
           "already-left", "already-left-v2", // tracking
-          "refund", "refund-v2", // refundTo and preview
-          "refund-items", "refund-items-v3"); // reductions and fee
+          "refund", "refund-v3", // v2: refundTo and preview; v3: the review
+          "refund-items", "refund-items-v4"); // v3: reductions and fee; v4: return fees
 
   /** The codes that released forms posted, each with its action. */
-  private static final Map<String, String> SUPERSEDED = Map.of("refund-items-v2", "refund-items");
+  private static final Map<String, String> SUPERSEDED =
+      Map.of(
+          "refund-v2",
+          "refund",
+          "refund-items-v2",
+          "refund-items",
+          "refund-items-v3",
+          "refund-items");
 
   private FormCodes() {}
 
@@ -27,9 +34,10 @@ public final class FormCodes {
     return POSTED.getOrDefault(action(code), code);
   }
 
-  /** Returns whether today's form posts this code, unlike a script or a released form. */
-  public static boolean isCurrent(String code) {
-    return code.equals(posted(code));
+  /** Returns the version of a known code. An action's own code has version 1. */
+  public static int version(String code) {
+    String action = action(code);
+    return code.equals(action) ? 1 : Integer.parseInt(code.substring((action + "-v").length()));
   }
 
   /** Returns the action's own code, given any of its codes. */

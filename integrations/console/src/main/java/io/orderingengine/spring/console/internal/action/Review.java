@@ -11,25 +11,28 @@ import org.jspecify.annotations.Nullable;
  * @param text describes the effect; empty if there is nothing to show
  * @param isRequired whether the operator must see the text before the command runs
  * @param problem why the values have no effect to show, or null
- * @param parts what the total consists of
+ * @param receipt shows the effect in place of the text, or null
  */
 public record Review(
-    String text, boolean isRequired, @Nullable InvalidInputException problem, Html parts) {
+    String text,
+    boolean isRequired,
+    @Nullable InvalidInputException problem,
+    @Nullable Html receipt) {
   public static final Review NONE = optional("");
 
   public static Review required(String text) {
-    return new Review(text, !text.isEmpty(), null, Html.NOTHING);
+    return new Review(text, !text.isEmpty(), null, null);
   }
 
   public static Review optional(String text) {
-    return new Review(text, false, null, Html.NOTHING);
+    return new Review(text, false, null, null);
   }
 
   public static Review failed(InvalidInputException problem) {
-    return new Review("", false, problem, Html.NOTHING);
+    return new Review("", false, problem, null);
   }
 
   @Nullable Html render() {
-    return text.isEmpty() ? null : Html.note("review effect", text);
+    return text.isEmpty() || receipt != null ? receipt : Html.note("review effect", text);
   }
 }

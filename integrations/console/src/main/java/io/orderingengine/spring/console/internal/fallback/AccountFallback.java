@@ -50,6 +50,7 @@ final class AccountFallback {
           REFUND_SENT,
           REFUND_PAID_MANUALLY,
           STORE_CREDIT,
+          STORE_CREDIT_WITHDRAWN,
           REFUND_FAILED,
           CANCELLED,
           EXPIRED,
@@ -59,6 +60,8 @@ final class AccountFallback {
     }
     if (entry.type() == OrderHistoryType.STORE_CREDIT) {
       storeCredit = storeCredit.plus(entry.amount());
+    } else if (entry.type() == OrderHistoryType.STORE_CREDIT_WITHDRAWN) {
+      storeCredit = storeCredit.minus(entry.amount());
     } else if (entry.type() == OrderHistoryType.REFUNDED && !isPaid) {
       deducted = deducted.plus(entry.amount());
     }

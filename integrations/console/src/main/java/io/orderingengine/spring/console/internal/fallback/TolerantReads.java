@@ -2,8 +2,11 @@ package io.orderingengine.spring.console.internal.fallback;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponProducts;
 import io.orderingengine.order.Exchange;
@@ -14,6 +17,7 @@ import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.Charges;
@@ -39,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TolerantReads(OrderingEngine engine) {
   private static final int OPTIONS_PER_QUERY = 1_000;
+  private static final int PRODUCTS_PER_QUERY = 200;
 
   /** Runs a query, or the fallback if the application does not support the query. */
   public static <T extends @Nullable Object> T orElse(Supplier<T> query, Supplier<T> fallback) {
@@ -126,6 +131,27 @@ public record TolerantReads(OrderingEngine engine) {
           .forEach(option -> options.put(option.id(), option));
     }
     return options;
+  }
+
+  /** Returns the product of each option. */
+  public Map<ProductOptionId, Product> productsOf(List<ProductOptionId> options) {
+    Catalog catalog = engine.catalog();
+    List<ProductId> ids =
+        options(options).values().stream().map(ProductOption::productId).distinct().toList();
+    Map<ProductOptionId, Product> products = new HashMap<>();
+    for (int i = 0; i < ids.size(); i += PRODUCTS_PER_QUERY) {
+      List<ProductId> some = ids.subList(i, Math.min(ids.size(), i + PRODUCTS_PER_QUERY));
+      List<Product> found =
+          some.size() == 1
+              ? catalog.find(some.get(0)).stream().toList()
+              : catalog.search(ProductQuery.all().among(some).page(1, some.size())).products();
+      found.forEach(each -> each.options().forEach(option -> products.put(option.id(), each)));
+    }
+    return products;
+  }
+
+  public Map<OrderId, OrderTax> taxes(List<Order> orders) {
+    return orElse(() -> engine.orders().taxes(ids(orders)), Map::of);
   }
 
   public Optional<CouponProducts> products(CouponId id) {

@@ -158,6 +158,7 @@ final class OrderTimeline {
               entry.reference() == null ? entry.paymentId() : entry.reference());
       case REFUND_PAID_MANUALLY -> context.translate(Message.STEP_MANUAL, amount);
       case STORE_CREDIT -> context.translate(Message.STEP_LATE_CREDIT, amount);
+      case STORE_CREDIT_WITHDRAWN -> context.translate(Message.STEP_CREDIT_WITHDRAWN, amount);
       case REFUND_FAILED -> withReference(Message.STEP_FAILED, amount, entry.reference());
       case CHARGED_BACK -> withReference(Message.STEP_CHARGED_BACK, amount, entry.reference());
       case REINSTATED -> withReference(Message.STEP_REINSTATED, amount, entry.reference());

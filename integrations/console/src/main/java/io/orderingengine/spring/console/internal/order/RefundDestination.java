@@ -45,11 +45,11 @@ public enum RefundDestination {
   }
 
   public String describe(PageContext context, Money toBalance, Money throughProvider) {
+    String payout = payout(context, toBalance, throughProvider, Money.ZERO, Money.ZERO);
     return context.translate(
         Message.REFUND_SPLIT,
         context.translate(label),
-        context.format(toBalance),
-        context.format(throughProvider));
+        payout.isEmpty() ? context.format(Money.ZERO) : payout);
   }
 
   /** Returns the text for a button that pays: each amount that is not zero, and where it goes. */

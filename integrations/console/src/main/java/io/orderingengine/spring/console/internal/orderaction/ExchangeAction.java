@@ -2,11 +2,13 @@ package io.orderingengine.spring.console.internal.orderaction;
 
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
-import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.NotExchangeable;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
@@ -30,12 +32,24 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Prepares the action that replaces units with an option of the same product. */
-public record ExchangeAction(OrderForm form) {
+/**
+ * Prepares the action that replaces units with an option of the same product.
+ *
+ * @param products the product of each of the order's options
+ */
+public record ExchangeAction(OrderForm form, Map<ProductOptionId, Product> products) {
   private static final String REPLACEMENT = "replacement-";
 
   /** Limits the dry runs of one page. */
   private static final int MAX_PREVIEWS = 20;
+
+  public ExchangeAction(OrderForm form) {
+    this(
+        form,
+        form.reads()
+            .productsOf(
+                form.order().items().stream().map(OrderItem::optionId).distinct().toList()));
+  }
 
   /** Previews an exchange of one unit. The result is empty if no replacement is in stock. */
   public Optional<Preview<Order>> preview() {
@@ -76,11 +90,7 @@ public record ExchangeAction(OrderForm form) {
   }
 
   private Stream<ProductOption> options(OptionUnits units) {
-    Catalog catalog = form.engine().catalog();
-    return catalog
-        .findOption(units.first().optionId())
-        .flatMap(option -> catalog.find(option.productId()))
-        .stream()
+    return Stream.ofNullable(products.get(units.first().optionId()))
         .flatMap(product -> product.options().stream());
   }
 

@@ -5,6 +5,8 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderTax;
+import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.report.Charges;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
@@ -22,6 +24,7 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -58,30 +61,67 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
           Message.WAIVED,
           Message.LEFT_TO_SHIP);
 
+  /** Later versions only append columns, so that programs can read a column by its position. */
   public CsvFile file(PageContext context) {
     ZoneId zone = context.zone();
+    List<String> titles = new ArrayList<>();
+    Stream.of(COLUMNS, ChargeColumns.TITLES, List.of(Message.TAX, Message.CREDIT_NOTES_TAX))
+        .<Enum<?>>flatMap(List::stream)
+        .map(column -> context.label(column) + (column == Message.CREATED ? " (" + zone + ")" : ""))
+        .forEach(titles::add);
+    List<String> keys = context.rules().addressKeys();
+    titles.addAll(keys.isEmpty() ? List.of(context.translate(Message.METADATA)) : keys);
     return new CsvFile(
         "orders-" + LocalDate.ofInstant(clock.instant(), zone) + ".csv",
-        Stream.<Enum<?>>concat(COLUMNS.stream(), ChargeColumns.TITLES.stream())
-            .map(
-                column ->
-                    context.label(column) + (column == Message.CREATED ? " (" + zone + ")" : ""))
-            .toList(),
-        new OrderListFilter(engine, context, clock).batches().flatMap(batch -> rows(batch, zone)));
+        titles,
+        new OrderListFilter(engine, context, clock)
+            .batches()
+            .flatMap(batch -> rows(batch, zone, keys)));
   }
 
-  private Stream<List<@Nullable Object>> rows(List<Order> batch, ZoneId zone) {
-    Map<OrderId, Money> waived = new TolerantReads(engine).waived(batch);
-    Map<OrderId, Charges> charges = new TolerantReads(engine).charges(batch);
+  private Stream<List<@Nullable Object>> rows(
+      List<Order> batch, ZoneId zone, List<String> addressKeys) {
+    var reads = new TolerantReads(engine);
+    Map<OrderId, Money> waived = reads.waived(batch);
+    Map<OrderId, Charges> charges = reads.charges(batch);
+    Map<OrderId, OrderTax> taxes = reads.taxes(batch);
+    Map<OrderId, Map<String, String>> metadata = reads.metadata(batch);
     Map<UserId, String> names = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
         .map(
             each -> {
-              Order order = each.order();
-              String customer = names.computeIfAbsent(order.userId(), this::name);
-              return ChargeColumns.append(
-                  row(each, customer, waived.get(order.id()), zone), charges.get(order.id()));
+              OrderId id = each.order().id();
+              String customer = names.computeIfAbsent(each.order().userId(), this::name);
+              List<@Nullable Object> cells =
+                  ChargeColumns.append(row(each, customer, waived.get(id), zone), charges.get(id));
+              addTax(taxes.get(id), cells);
+              addAddress(metadata.getOrDefault(id, Map.of()), addressKeys, cells);
+              return cells;
             });
+  }
+
+  /** An order without rates has empty cells, because zero would read as tax-free. */
+  private static void addTax(@Nullable OrderTax tax, List<@Nullable Object> cells) {
+    cells.add(tax == null ? null : tax.order().tax());
+    cells.add(
+        tax == null
+            ? null
+            : tax.refunds().values().stream()
+                .map(TaxBreakdown::tax)
+                .reduce(Money.ZERO, Money::plus));
+  }
+
+  /** Adds what a packing slip prints: the values of the address keys, or else all metadata. */
+  private static void addAddress(
+      Map<String, String> metadata, List<String> keys, List<@Nullable Object> cells) {
+    keys.forEach(key -> cells.add(metadata.get(key)));
+    if (keys.isEmpty()) {
+      cells.add(
+          metadata.entrySet().stream()
+              .map(entry -> entry.getKey() + ": " + entry.getValue())
+              .reduce((first, second) -> first + ", " + second)
+              .orElse(null));
+    }
   }
 
   private String name(UserId customer) {

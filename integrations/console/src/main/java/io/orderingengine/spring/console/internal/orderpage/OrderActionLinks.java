@@ -14,6 +14,7 @@ import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
 import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.refund.RefundForm;
+import io.orderingengine.spring.console.internal.refund.StoreCreditAction;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import java.util.ArrayList;
@@ -101,6 +102,11 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
     // cancellation.
     add(all, canCancel, "cancel", Message.CANCEL_ORDER);
     add(all, OrderStates.offersRefund(order), "refund", Message.REFUND_ORDER);
+    add(
+        all,
+        new StoreCreditAction(form, books.account().storeCredit()).isOffered(),
+        StoreCreditAction.CODE,
+        Message.REFUND_CREDIT);
     add(all, new AmountDueActions(form).offersWaiver(), "waive", Message.WAIVE);
     add(
         all,

@@ -39,6 +39,7 @@ public record LocalizedHtml(PageContext context) {
           Message.REFUND_ORDER,
           Message.REFUND_ORDERS,
           Message.REFUND_ITEMS,
+          Message.REFUND_CREDIT,
           Message.VOID_SHIPMENT,
           Message.RETURN_UNPAID,
           Message.RETURN_ALL,
@@ -60,6 +61,9 @@ public record LocalizedHtml(PageContext context) {
           Message.SHIP_ORDERS,
           Message.VOID_SHIPMENT,
           Message.EXCHANGE);
+
+  /** The id of a page's filter form. */
+  public static final String FILTER = "filter";
 
   public static final String CONFIRMED = "confirmed";
 
@@ -367,7 +371,7 @@ public record LocalizedHtml(PageContext context) {
   public Html filter(String page, @Nullable Object... fields) {
     return tag(
         "form",
-        Map.of("action", page, "class", "filter"),
+        Map.of("action", page, "class", "filter", "id", FILTER),
         Arrays.asList(fields),
         tag("button", context.translate(Message.FILTER)));
   }
@@ -393,10 +397,12 @@ public record LocalizedHtml(PageContext context) {
         List.of(others));
   }
 
-  /** Renders the link to a CSV file. */
-  public Html export(String file, Map<String, ?> parameters) {
-    String href = Addresses.of(file, parameters);
-    return tag("a", Map.of("class", "act", "href", href), context.translate(Message.EXPORT));
+  /** Renders a button that downloads a CSV file for the values that the filter form shows. */
+  public Html export(String file) {
+    return tag(
+        "button",
+        Map.of("class", "act", "form", FILTER, "formaction", file),
+        context.translate(Message.EXPORT));
   }
 
   public Html link(String url, Message text) {

@@ -4,6 +4,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.CreditNoteLine;
+import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -22,25 +23,43 @@ public record ReceiptCreditNotes(OrderForm form) {
     return IntStream.range(0, notes.size()).mapToObj(i -> note(i + 1, notes.get(i))).toList();
   }
 
-  /** Renders the note that a refund would get. */
-  Html draft(CreditNote note) {
-    return list(translate(Message.TOTAL_REFUND), note);
+  /**
+   * Renders a refund for its review: the lines, which scroll if they are many, the tax and the
+   * total.
+   *
+   * @param note the note that the refund would get, or null if only its total is known
+   */
+  Html draft(Money total, @Nullable CreditNote note) {
+    TaxBreakdown tax = note == null ? null : note.tax();
+    Map<String, Object> scrolling =
+        Map.of(
+            "class",
+            "credit-note lines",
+            "tabindex",
+            0,
+            "aria-label",
+            translate(Message.REFUND_LINES));
+    return tag(
+        "div",
+        Map.of("class", "draft effect"),
+        note == null ? null : tag("ul", scrolling, lines(note)),
+        tag(
+            "ul",
+            Map.of("class", "credit-note"),
+            tax == null ? null : row(translate(Message.PART_TAX), tax.tax()),
+            row(translate(Message.TOTAL_REFUND), total)));
   }
 
   private Html note(int number, CreditNote note) {
-    return list(
+    List<Object> title =
         List.of(
             translate(Message.CREDIT_NOTE, number),
-            tag("small", LocalizedHtml.time(note.createdAt()))),
-        note);
+            tag("small", LocalizedHtml.time(note.createdAt())));
+    return tag("ul", Map.of("class", "credit-note"), row(title, note.amount()), lines(note));
   }
 
-  private Html list(Object title, CreditNote note) {
-    return tag(
-        "ul",
-        Map.of("class", "credit-note"),
-        row(title, note.amount()),
-        note.lines().stream().map(line -> rows(note, line)).toList());
+  private List<List<@Nullable Html>> lines(CreditNote note) {
+    return note.lines().stream().map(line -> rows(note, line)).toList();
   }
 
   private List<@Nullable Html> rows(CreditNote note, CreditNoteLine line) {

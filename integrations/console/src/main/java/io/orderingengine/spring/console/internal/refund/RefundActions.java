@@ -5,6 +5,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.StoreException;
+import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
@@ -27,11 +28,15 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the actions that refund an amount, or the units, reductions and fee of an order. */
 public record RefundActions(OrderingEngine engine) {
+  /** The version of both forms' codes from which a pressed button needs a review. */
+  private static final int REVIEWED_VERSION = 3;
 
   public PreparedAction refund(PageContext context) {
     var form = OrderForm.read(engine, context);
@@ -40,14 +45,13 @@ public record RefundActions(OrderingEngine engine) {
         tag(
             "div",
             form.items(),
-            form.html()
-                .prefilled(
-                    "amount", Message.AMOUNT, context.money().plain(order.refundableAmount())),
+            form.html().field("amount", Message.AMOUNT, ""),
+            form.html().hint(Message.UP_TO, context.format(order.refundableAmount())),
             warning(form),
             form.html().hint(Message.REFUND_HINT));
     Function<Orders, Outcome<Refund>> command =
         orders -> orders.refund(order.id(), amount(form), context.keyOrNew());
-    return reviewed(confirmation(form, inputs, command), form, command, null)
+    return reviewed(confirmation(form, inputs, command), form, command, Optional::empty)
         .offeredIf(OrderStates.offersRefund(order), context.translate(Message.NOTHING_TO_REFUND));
   }
 
@@ -72,7 +76,7 @@ public record RefundActions(OrderingEngine engine) {
             confirmation(form, tag("div", refund.render(), warning(form)), refund::runIfPermitted),
             form,
             refund::run,
-            refund);
+            refund::quote);
     return refund.isOffered() ? action : action.refused(refund.refusal());
   }
 
@@ -99,19 +103,19 @@ public record RefundActions(OrderingEngine engine) {
   }
 
   /**
-   * Adds where the entered refund goes, or why it is not possible. The operator must see that first
-   * if the refund is store credit, or if she has not typed its total.
+   * Adds the receipt of the entered refund, or why it is not possible. An operator must see that
+   * first, and a script too if the refund is store credit.
    *
-   * @param items the form whose rows add up to the total, or null if the total is typed
+   * @param quote returns the refund's credit note, if that can be known beforehand
    */
   private PreparedAction reviewed(
       PreparedAction action,
       OrderForm form,
       Function<Orders, Outcome<Refund>> command,
-      @Nullable RefundForm items) {
+      Supplier<Optional<CreditNote>> quote) {
     PageContext context = form.context();
     boolean needsTotal =
-        items != null && context.isFromBrowser() && FormCodes.isCurrent(context.parameter("do"));
+        context.isFromBrowser() && FormCodes.version(context.parameter("do")) >= REVIEWED_VERSION;
     InvalidInputException problem;
     try {
       Preview<Refund> preview =
@@ -127,11 +131,10 @@ public record RefundActions(OrderingEngine engine) {
       String destination =
           RefundDestination.chosen(context).describe(context, refund.toBalance(), sent);
       boolean isRequired = needsTotal || RefundDestination.isCredit(context);
+      String total = context.translate(Message.REFUND_SUM, context.format(refund.amount()));
+      Html receipt = new ReceiptCreditNotes(form).draft(refund.amount(), quote.get().orElse(null));
       return action
-          .withReview(
-              items == null
-                  ? new Review(destination, isRequired, null, Html.NOTHING)
-                  : items.review(refund, destination, isRequired))
+          .withReview(new Review(total + " " + destination, isRequired, null, receipt))
           .paying(
               RefundDestination.payout(
                   context, refund.toBalance(), sent, refund.deducted(), refund.alreadyReturned()));
@@ -140,7 +143,7 @@ public record RefundActions(OrderingEngine engine) {
     } catch (InvalidArgumentException invalid) {
       problem = new InvalidInputException(context.describe(invalid));
     }
-    return action.withReview(new Review("", needsTotal, problem, Html.NOTHING));
+    return action.withReview(new Review("", needsTotal, problem, null));
   }
 
   /** Describes a refund. Refunding the last unit of an unpaid order can cancel that order. */

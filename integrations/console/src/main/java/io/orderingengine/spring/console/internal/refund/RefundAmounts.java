@@ -95,19 +95,26 @@ record RefundAmounts(OrderForm form) {
     return refund;
   }
 
-  /** Released codes take no amount, because security rules may allow them as refunds of units. */
+  /** The first codes take no amount, because security rules may allow them as refunds of units. */
   private Money amount(String field) {
     PageContext context = form.context();
     Money amount = context.parameter(field).isEmpty() ? Money.ZERO : context.amount(field);
     if (amount.isPositive() && !areAllowed()) {
       throw new InvalidInputException(field, context.translate(Message.ONLY_UNITS_ALLOWED));
     }
+    if (amount.isPositive()) {
+      requireFormVersion(context, field, 3);
+    }
+    return amount;
+  }
+
+  /** Refuses a field under a code that an older process would accept without reading the field. */
+  static void requireFormVersion(PageContext context, String field, int version) {
     String code = context.parameter("do");
-    if (amount.isPositive() && !FormCodes.isCurrent(code)) {
+    if (FormCodes.version(code) < version) {
       throw new InvalidInputException(
           field, context.translate(Message.FIELD_NEEDS_CODE, field, FormCodes.posted(code)));
     }
-    return amount;
   }
 
   /** Returns the sum of the entered amounts, up to the order's total. */

@@ -12,13 +12,11 @@ import io.orderingengine.order.Refund;
 import io.orderingengine.order.RefundPartTooLarge;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spring.console.internal.action.Preview;
-import io.orderingengine.spring.console.internal.action.Review;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
-import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
@@ -31,12 +29,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of the Refund form, and the command for their values. */
 public record RefundForm(OrderForm form, RefundAmounts amounts) {
   private static final List<Message> COLUMNS =
-      List.of(Message.ITEM, Message.UNITS_TO_REFUND, Message.REDUCTION_COLUMN);
+      List.of(
+          Message.ITEM,
+          Message.UNITS_TO_REFUND,
+          Message.RETURN_FEE_COLUMN,
+          Message.REDUCTION_COLUMN);
 
   public RefundForm(OrderForm form) {
     this(form, new RefundAmounts(form));
@@ -67,15 +70,23 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
     options.forEach((option, units) -> rows.add(row(units, items, amounts.input(option, parts))));
     Html fee = amounts.input(null, parts);
     if (fee != null) {
-      rows.add(Arrays.asList(tag("b", form.context().translate(Message.PART_FEE)), null, fee));
+      rows.add(
+          Arrays.asList(tag("b", form.context().translate(Message.PART_FEE)), null, null, fee));
     }
-    int columns = parts.isEmpty() ? 2 : 3;
+    List<Integer> shown =
+        IntStream.range(0, COLUMNS.size())
+            .filter(column -> column < 2 || rows.stream().anyMatch(row -> row.get(column) != null))
+            .boxed()
+            .toList();
     return tag(
         "div",
         html.table(
-            COLUMNS.subList(0, columns),
-            rows.stream().map(row -> row.subList(0, columns)).toList()),
+            shown.stream().map(COLUMNS::get).toList(),
+            rows.stream().map(row -> shown.stream().map(row::get).toList()).toList()),
         options.isEmpty() ? null : html.hint(Message.REFUND_ITEMS_HINT),
+        shown.contains(COLUMNS.indexOf(Message.RETURN_FEE_COLUMN))
+            ? html.hint(Message.RETURN_FEE_HINT)
+            : null,
         parts.isEmpty() ? null : html.hint(Message.REFUND_AMOUNTS_HINT),
         options.isEmpty() ? null : RestockField.render(html),
         form.order().status() == OrderStatus.PLACED
@@ -95,6 +106,11 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
                 .map(price -> tag("small", price))
                 .toList()),
         tag("div", units.stream().map(this::input).toList()),
+        units.stream()
+            .filter(ReturnFeeField::appliesTo)
+            .map(shipped -> tag("div", new ReturnFeeField(shipped, form.context()).render()))
+            .findAny()
+            .orElse(null),
         reduction);
   }
 
@@ -112,7 +128,7 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
   private NewRefund entered() {
     List<ReturnedItem> items =
         OptionUnits.all(form.order())
-            .flatMap(units -> units.entered(form.context()).stream())
+            .flatMap(units -> new ReturnFeeField(units, form.context()).entered().stream())
             .toList();
     NewRefund refund = amounts.entered().items(items);
     if (refund.equals(NewRefund.empty())) {
@@ -161,24 +177,10 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
     return check.rejection().orElse(null) instanceof OrderChanged;
   }
 
-  /** Describes the total of a previewed refund, with its tax and its lines if those are known. */
-  Review review(Refund refund, String destination, boolean isRequired) {
-    PageContext context = form.context();
-    String total = context.format(refund.amount());
-    Optional<CreditNote> quote =
-        Preview.of(
-                form.engine().orders(), orders -> orders.quoteRefund(form.order().id(), entered()))
-            .result();
-    String text =
-        quote
-            .map(CreditNote::tax)
-            .map(
-                tax -> context.translate(Message.REFUND_WITH_TAX, total, context.format(tax.tax())))
-            .orElseGet(() -> context.translate(Message.REFUND_SUM, total));
-    return new Review(
-        text + " " + destination,
-        isRequired,
-        null,
-        quote.map(new ReceiptCreditNotes(form)::draft).orElse(Html.NOTHING));
+  /** Returns the credit note that the entered refund would get, if the application can tell. */
+  Optional<CreditNote> quote() {
+    return Preview.of(
+            form.engine().orders(), orders -> orders.quoteRefund(form.order().id(), entered()))
+        .result();
   }
 }

@@ -101,7 +101,7 @@ public record ReportsPage(
     PageContext context = html.context();
     return tag(
         "form",
-        Map.of("action", "reports", "class", "filter"),
+        Map.of("action", "reports", "class", "filter", "id", LocalizedHtml.FILTER),
         html.dateField("first", Message.FIRST_DAY, days.getOrDefault("first", "")),
         html.dateField("last", Message.LAST_DATE, days.getOrDefault("last", "")),
         tag("button", context.translate(Message.SHOW)),

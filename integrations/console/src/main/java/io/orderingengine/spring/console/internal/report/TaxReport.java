@@ -102,7 +102,7 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
   }
 
   private Html export(LocalizedHtml html) {
-    return tag("p", Map.of("class", "links"), html.export(FILE, period.parameters()));
+    return tag("p", Map.of("class", "links"), html.export(FILE));
   }
 
   /** Exports one row per day and rate. */

@@ -26,6 +26,7 @@ import io.orderingengine.spring.console.internal.page.PageResponse;
 import io.orderingengine.spring.console.internal.page.SubmissionCache;
 import io.orderingengine.spring.console.internal.refund.PendingRefundActions;
 import io.orderingengine.spring.console.internal.refund.RefundActions;
+import io.orderingengine.spring.console.internal.refund.StoreCreditAction;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import java.time.Clock;
@@ -84,6 +85,10 @@ final class ActionDispatcher implements FormPage {
     var refunds = new RefundActions(engine);
     add("refund", Message.REFUND_ORDER, refunds::refund);
     add("refund-items", Message.REFUND_ITEMS, refunds::refundItems);
+    add(
+        StoreCreditAction.CODE,
+        Message.REFUND_CREDIT,
+        form.andThen(StoreCreditAction::read).andThen(StoreCreditAction::prepare));
     add("exchange", Message.EXCHANGE, form.andThen(order -> new ExchangeAction(order).prepare()));
     var credit = new CreditActions(engine);
     add("add-credit", Message.ADD_CREDIT, credit::add);

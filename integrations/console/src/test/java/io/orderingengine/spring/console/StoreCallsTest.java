@@ -1,0 +1,69 @@
+package io.orderingengine.spring.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.ProductSearchRows;
+import io.orderingengine.spi.StoreQueries;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/** Tests that pages do not read their products one by one. */
+final class StoreCallsTest {
+  private final List<String> calls = new CopyOnWriteArrayList<>();
+  private final ConsoleFixture shop =
+      new ConsoleFixture(
+          new ForwardingStore(InMemoryStore.create()) {
+            @Override
+            public StoreQueries queries() {
+              StoreQueries real = super.queries();
+              return (StoreQueries)
+                  Proxy.newProxyInstance(
+                      StoreQueries.class.getClassLoader(),
+                      new Class<?>[] {StoreQueries.class},
+                      (proxy, method, arguments) -> {
+                        calls.add(method.getName());
+                        return method.getName().equals("searchProducts")
+                                && ((ProductQuery) arguments[0]).ids() != null
+                            ? search(real, (ProductQuery) arguments[0])
+                            : method.invoke(real, arguments);
+                      });
+            }
+          });
+
+  /** Finds products by their ids in one call, as a SQL store does. */
+  private static ProductSearchRows search(StoreQueries store, ProductQuery query) {
+    List<ProductRows> found = query.ids().stream().map(id -> store.product(id.value())).toList();
+    return new ProductSearchRows(found, found.size());
+  }
+
+  private OrderId buy(int products) {
+    Checkout cart = Checkout.by(shop.customer("Ada", 1_000));
+    for (int i = 0; i < products; i++) {
+      cart = cart.item(shop.mug(1), 1);
+    }
+    OrderId id = shop.engine.orders().checkout(cart).orElseThrow().id();
+    calls.clear();
+    return id;
+  }
+
+  @Test
+  void overviewReadsItsBestSellersTogether() {
+    buy(100);
+    assertThat(shop.loadedPage("")).contains("Best sellers");
+    assertThat(calls).contains("searchProducts").doesNotContain("product");
+  }
+
+  @Test
+  void orderPageReadsItsProductsTogether() {
+    shop.orderPage(buy(30));
+    assertThat(calls).contains("searchProducts").doesNotContain("product");
+  }
+}
