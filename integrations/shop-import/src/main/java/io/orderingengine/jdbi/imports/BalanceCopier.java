@@ -71,6 +71,7 @@ final class BalanceCopier {
   /** The absolute amounts of the balance entries that have an unknown type and no order id. */
   private final Set<Long> unclearAmounts = new HashSet<>();
 
+  private final Map<Long, String> oldEntryIds = new HashMap<>();
   private long sum;
 
   BalanceCopier(
@@ -124,13 +125,16 @@ final class BalanceCopier {
     long signed =
         isOut ? -Math.abs(amount) : type == BalanceEntryType.TOP_UP ? amount : Math.abs(amount);
     sum += signed;
+    oldEntryIds.put(old.id(), old.oldId());
     long order = old.id("order_id");
     RefundCandidate found = order == 0 ? analysis.orderOf(old) : null;
     if (found != null) {
       order = found.order();
       if (found.recordedRefund() != signed) {
         old.report(
-            ImportProblem.REFUND_WITHOUT_ORDER, signed, old.money(signed) + " of order " + order);
+            ImportProblem.REFUND_WITHOUT_ORDER,
+            signed,
+            old.money(signed) + " of order " + found.oldId());
       }
     }
     Instant at = old.time("created_at", "modified_at");
@@ -193,7 +197,7 @@ final class BalanceCopier {
     } else if (entry == null
         ? hasCompetingMatch(amount, at, hint)
         : timeGap(entry, at).compareTo(MAX_PLAUSIBLE_GAP) <= 0) {
-      String other = entry == null ? "" : "balance_history " + entry.id();
+      String other = entry == null ? "" : "balance_history " + oldId(entry);
       order.report(ImportProblem.SOURCE_UNCLEAR, amount, other);
     }
   }
@@ -324,7 +328,12 @@ final class BalanceCopier {
    *
    * @param correctionId the id for the correcting entry
    */
-  void finish(long balance, long correctionId, Instant opened, FindingCollector findings) {
+  void finish(
+      String oldUserId,
+      long balance,
+      long correctionId,
+      Instant opened,
+      FindingCollector findings) {
     entriesByOrder.values().forEach(entries -> entries.forEach(this::addUnmatched));
     for (BalanceHistoryRow entry :
         unmatchedByAmount.values().stream().flatMap(List::stream).toList()) {
@@ -334,7 +343,7 @@ final class BalanceCopier {
       findings.add(
           ImportProblem.ENTRY_WITHOUT_ORDER.of(),
           Table.BALANCE_HISTORIES,
-          entry.id(),
+          oldId(entry),
           "amount = " + findings.money(entry.amount()),
           Math.abs(entry.amount()));
       writer.add(Table.BALANCE_HISTORIES, withoutOrder(entry));
@@ -344,12 +353,16 @@ final class BalanceCopier {
       findings.add(
           ImportProblem.BALANCE_UNEXPLAINED.of(),
           Table.USERS,
-          userId,
+          oldUserId,
           "difference = " + findings.money(missing),
           missing);
       var entry = unlinkedEntry(correctionId, missing, BalanceEntryType.TOP_UP, opened);
       writer.add(Table.BALANCE_HISTORIES, withoutOrder(entry));
     }
+  }
+
+  private String oldId(BalanceHistoryRow entry) {
+    return oldEntryIds.getOrDefault(entry.id(), Long.toString(entry.id()));
   }
 
   private int count(long amount) {

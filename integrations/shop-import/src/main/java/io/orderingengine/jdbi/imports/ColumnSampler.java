@@ -1,6 +1,9 @@
 package io.orderingengine.jdbi.imports;
 
 import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -21,7 +24,7 @@ record ColumnSampler(SourceTable table, SourceColumn column, Handle handle) {
   private static final int MAX_DISTINCT = 200;
 
   /** A sample value of a column, with the id of its row. */
-  record Example(long id, String value) {}
+  record Example(String id, String value) {}
 
   static boolean isNo(String value) {
     return NO.matcher(value).matches();
@@ -64,7 +67,7 @@ record ColumnSampler(SourceTable table, SourceColumn column, Handle handle) {
     return handle
         .createQuery(sql)
         .setMaxRows(MAX_DISTINCT)
-        .map((row, context) -> new Example(row.getLong(1), String.valueOf(row.getString(2))))
+        .map((row, context) -> example(row))
         .filter(found -> test.test(found.value().strip()))
         .findFirst();
   }
@@ -74,13 +77,18 @@ record ColumnSampler(SourceTable table, SourceColumn column, Handle handle) {
         .createQuery(
             "SELECT " + id() + ", " + column.sql() + table.fromClause() + " WHERE " + condition)
         .setMaxRows(1)
-        .map((row, context) -> new Example(row.getLong(1), String.valueOf(row.getString(2))))
+        .map((row, context) -> example(row))
         .findFirst();
+  }
+
+  private static Example example(ResultSet row) throws SQLException {
+    String id = Objects.requireNonNullElse(row.getString(1), "0");
+    return new Example(id, String.valueOf(row.getString(2)));
   }
 
   private String id() {
     SourceColumn id = table.sourceColumn("id");
-    return id != null && id.isNumber() ? id.sql() : "0";
+    return id == null ? "0" : id.isNumber() ? id.sql() : id.idSql();
   }
 
   /** Returns a SQL expression for the column's value, in which empty text becomes NULL. */

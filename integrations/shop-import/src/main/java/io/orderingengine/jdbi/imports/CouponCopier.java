@@ -47,7 +47,7 @@ record CouponCopier(
    */
   private void add(long id, SourceRow coupon, List<SourceRow> holders) {
     if (coupon.isDeleted()) {
-      shop.findings().add(ImportProblem.COUPON_DELETED, Table.COUPONS, id);
+      shop.findings().add(ImportProblem.COUPON_DELETED, Table.COUPONS, Long.toString(id));
     }
     long issued = holders.isEmpty() ? 0 : holders.get(0).count("quantity");
     CouponRow row = row(id, coupon.text("external_id"), quantityLeft(coupon), issued, coupon);

@@ -40,7 +40,8 @@ record CustomerCopier(
       SourceRowCursor[] all = {users, balances, entries, issuedCoupons, orders};
       while (SourceRowCursor.lowestOwner(all) != SourceRowCursor.END) {
         long id = SourceRowCursor.lowestOwner(all);
-        CopiedUser user = add(id, shop.owner(id, Table.USERS, users), balances.takeAll(id));
+        SourceRow owner = shop.owner(id, Table.USERS, users);
+        CopiedUser user = add(id, owner, balances.takeAll(id));
         var balance =
             new BalanceCopier(user.id(), entries.takeAll(id), statuses, analysis, writer, ids);
         var issued =
@@ -58,7 +59,12 @@ record CustomerCopier(
                       new OrderCopier(order, catalog, providerPayments, ids)
                           .run(user.id(), balance, issued, writer));
         }
-        balance.finish(user.balance(), ids.derivedFrom(user.id()), user.since(), shop.findings());
+        balance.finish(
+            oldId(user.id(), owner),
+            user.balance(),
+            ids.derivedFrom(user.id()),
+            user.since(),
+            shop.findings());
       }
       items.takeAll(SourceRowCursor.END, 0, ImportProblem.ITEM_WITHOUT_ORDER);
       payments.takeAll(SourceRowCursor.END, 0, ImportProblem.PAYMENT_WITHOUT_ORDER);
@@ -94,6 +100,10 @@ record CustomerCopier(
             row, orderItems, orderPayments, balance, issued, statuses, analysis, catalog, ids));
   }
 
+  private static String oldId(long id, SourceRow user) {
+    return user.isMissing() ? Long.toString(id) : user.oldId();
+  }
+
   private record CopiedUser(long id, long balance, Instant since) {}
 
   /**
@@ -107,7 +117,7 @@ record CustomerCopier(
         user.isDeleted() || statuses.meaning(user, "status", Membership.class) == Membership.ENDED;
     SourceRow known = isDeleted ? SourceRow.missing(Table.USERS, shop.findings()) : user;
     if (isDeleted && id > 0) {
-      shop.findings().add(ImportProblem.USER_DELETED, Table.USERS, id);
+      shop.findings().add(ImportProblem.USER_DELETED, Table.USERS, oldId(id, user));
     }
     Instant since = known.time("created_at", "modified_at");
     var row =

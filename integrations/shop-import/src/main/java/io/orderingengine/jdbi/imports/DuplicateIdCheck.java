@@ -40,12 +40,16 @@ record DuplicateIdCheck(
       String ids = String.join(", t.", tables.ids(table));
       handle
           .createQuery(
-              "SELECT d.id FROM (SELECT DISTINCT t.%s%s WHERE t.id > 0) d GROUP BY d.id HAVING COUNT(*) > 1"
-                  .formatted(ids, rows))
+              "SELECT MIN(d.shown) FROM (SELECT DISTINCT t.%s, t.%s AS shown%s WHERE t.id > 0) d GROUP BY d.id HAVING COUNT(*) > 1"
+                  .formatted(ids, oldId(table), rows))
           .setMaxRows(MAX_ROWS)
-          .mapTo(long.class)
+          .mapTo(String.class)
           .forEach(id -> findings.add(ImportProblem.ID_SHARED, table, id));
     }
+  }
+
+  private String oldId(Table<?> table) {
+    return tables.hasTextIds(table) ? SourceSelects.OLD + "id" : "id";
   }
 
   /** Reports duplicate external ids. Compares in Java, because some databases ignore case. */
@@ -54,10 +58,10 @@ record DuplicateIdCheck(
     Set<String> seen = new HashSet<>();
     handle
         .createQuery(
-            "SELECT r.id, r.external_id FROM (%s) r WHERE r.external_id IN (%s) ORDER BY r.id"
-                .formatted(tables.select(table), shared))
+            "SELECT r.%s, r.external_id FROM (%s) r WHERE r.external_id IN (%s) ORDER BY r.id"
+                .formatted(oldId(table), tables.select(table), shared))
         .setMaxRows(MAX_ROWS)
-        .map((row, context) -> Map.entry(row.getLong(1), row.getString(2)))
+        .map((row, context) -> Map.entry(String.valueOf(row.getString(1)), row.getString(2)))
         .filter(row -> !seen.add(row.getValue()))
         .forEach(
             row ->

@@ -91,22 +91,23 @@ final class FindingCollector {
     this.listener = listener;
   }
 
-  void add(ImportProblem problem, Table<?> table, long id) {
+  void add(ImportProblem problem, Table<?> table, String id) {
     add(problem.of(), table, id, "", 0);
   }
 
-  void add(Cause cause, Table<?> table, long id, String value) {
+  void add(Cause cause, Table<?> table, String id, String value) {
     add(cause, table, id, value, 0);
   }
 
   /**
    * Records a finding about a row.
    *
+   * @param id the row's id in the source shop
    * @param value the column and its value, or ""
    * @param money the amount affected, in minor units
    */
-  void add(Cause cause, Table<?> table, long id, String value, long money) {
-    add(cause, table + " " + id, value, money);
+  void add(Cause cause, Table<?> table, String id, String value, long money) {
+    add(cause, table + " " + id.strip().replaceAll("\\p{Cntrl}", " "), value, money);
   }
 
   /**

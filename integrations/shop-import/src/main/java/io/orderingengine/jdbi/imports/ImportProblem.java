@@ -158,7 +158,8 @@ enum ImportProblem {
   PAYMENT_REPEATED("the same payment is there twice", "it counts once"),
   PAID_OUTSIDE(
       "the payment has no reference, and no entry of the balance belongs to it",
-      "copied as a provider payment, with a reference made from the payment's id"),
+      "copied as a provider payment, with a reference made from the payment's id, so its refunds need an operator."
+          + " If it was a voucher or points, say fromBalance(\"…\") with its method"),
   REFERENCE_SHARED(
       "several orders have the same payment",
       "a lookup by its reference finds only one of the orders"),

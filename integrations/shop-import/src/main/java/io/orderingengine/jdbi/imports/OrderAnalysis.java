@@ -121,7 +121,7 @@ final class OrderAnalysis {
    * @param recordedRefund the order row's {@code refunded_amount}, which could have been refunded
    *     either to the balance or through a provider
    */
-  record RefundCandidate(long order, Instant at, long left, long recordedRefund) {}
+  record RefundCandidate(long order, String oldId, Instant at, long left, long recordedRefund) {}
 
   /**
    * Matches a refund in the balance history to an earlier order. Prefers an order whose recorded
@@ -145,7 +145,8 @@ final class OrderAnalysis {
               orders.remove(found);
               long left = found.left() - refund.amount();
               orders.add(
-                  new RefundCandidate(found.order(), found.at(), left, found.recordedRefund()));
+                  new RefundCandidate(
+                      found.order(), found.oldId(), found.at(), left, found.recordedRefund()));
             });
   }
 

@@ -129,7 +129,7 @@ final class OrderPaymentBreakdown {
     long left = totalReceived - returned - refundedByProviders();
     Instant at = order.time("order_date", "created_at");
     balance.addRefundCandidate(
-        new RefundCandidate(order.id(), at, left, order.amount("refunded_amount")));
+        new RefundCandidate(order.id(), order.oldId(), at, left, order.amount("refunded_amount")));
   }
 
   /**

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 
 /**
  * Copies provider payments and their refunds, keyed by payment reference. The engine can then find
@@ -82,11 +82,7 @@ final class ProviderPaymentCopier {
    */
   private static List<PaymentShare> parts(
       SourceOrder order, String first, long kept, long refunded) {
-    Map<String, Long> amounts = new LinkedHashMap<>();
-    for (SourceRow payment : order.money().providerPayments()) {
-      amounts.merge(payment.textOrEmpty("reference"), payment.amount("amount"), Long::sum);
-    }
-    amounts.keySet().removeAll(Set.of("", first));
+    Map<String, Long> amounts = otherPayments(order, first, kept + refunded);
     List<PaymentShare> parts = new ArrayList<>();
     long remainingKept = kept;
     long remainingRefunded = refunded;
@@ -95,13 +91,44 @@ final class ProviderPaymentCopier {
       long returned = order.payments().returned().getOrDefault(other.getKey(), 0L);
       long shareKept = Math.min(remainingKept, Math.max(0, amount - returned));
       long shareRefunded = Math.min(remainingRefunded, amount - shareKept);
-      parts.add(new PaymentShare(other.getKey(), shareKept, shareRefunded));
+      String name = other.getKey().isEmpty() ? inventReference(order) : other.getKey();
+      parts.add(new PaymentShare(name, shareKept, shareRefunded));
       remainingKept -= shareKept;
       remainingRefunded -= shareRefunded;
     }
     parts.add(0, new PaymentShare(first, remainingKept, remainingRefunded));
     parts.removeIf(part -> part.kept + part.refunded == 0);
     return parts;
+  }
+
+  /**
+   * Returns the amounts of the payments after the first, by reference. Beside a payment with a
+   * reference, those without one form a payment of their own, under the empty reference, because
+   * the provider would refuse to refund their money. They count only as far as the others do not
+   * cover the total, because they may be copies.
+   */
+  private static Map<String, Long> otherPayments(SourceOrder order, String first, long total) {
+    Map<String, Long> amounts = new LinkedHashMap<>();
+    for (SourceRow payment : order.money().providerPayments()) {
+      amounts.merge(payment.textOrEmpty("reference"), payment.amount("amount"), Long::sum);
+    }
+    long unnamed = Objects.requireNonNullElse(amounts.remove(""), 0L);
+    long uncovered = total - amounts.values().stream().mapToLong(Long::longValue).sum();
+    boolean hasReference = amounts.remove(first) != null;
+    if (hasReference && order.money().received() >= 0 && Math.min(unnamed, uncovered) > 0) {
+      amounts.put("", Math.min(unnamed, uncovered));
+    }
+    return amounts;
+  }
+
+  private static String inventReference(SourceOrder order) {
+    SourceRow payment =
+        order.money().providerPayments().stream()
+            .filter(each -> each.text("reference") == null)
+            .findFirst()
+            .orElseThrow();
+    order.row().report(ImportProblem.PAID_OUTSIDE);
+    return "payment " + (payment.id() == 0 ? "of order " + order.row().id() : payment.id());
   }
 
   /**

@@ -15,11 +15,14 @@ import java.util.stream.Stream;
  *
  * @param name the column's name in snake case
  * @param sql the SQL expression for the column's value, in a SELECT from the alias {@code q}
+ * @param idSql the SQL expression for the value as the text of an id. A UUID is formatted as in
+ *     Java, even if it is stored as 16 bytes
  * @param suggested the column's name in {@linkplain SourceDialect#suggested suggested SQL}
  * @param type a constant of {@link Types}
  * @param typeName the database's name for the type, in lower case
  */
-record SourceColumn(String name, String sql, String suggested, int type, String typeName) {
+record SourceColumn(
+    String name, String sql, String idSql, String suggested, int type, String typeName) {
   private static final Set<Integer> NUMBERS =
       Set.of(
           Types.TINYINT,
@@ -55,9 +58,21 @@ record SourceColumn(String name, String sql, String suggested, int type, String 
     return new SourceColumn(
         toSnakeCase(label),
         database.isInnoDb() && type.equals("timestamp") ? "UNIX_TIMESTAMP(" + value + ")" : value,
+        TEXTS.contains(data.getColumnType(index)) ? value : uuidAsText(value, database),
         database.suggested(label),
         data.getColumnType(index),
         type);
+  }
+
+  private static String uuidAsText(String value, SourceDialect database) {
+    if (!database.isInnoDb()) {
+      return "CAST(" + value + " AS CHAR(36))";
+    }
+    String text = "LOWER(HEX(" + value + "))";
+    for (int dash : new int[] {9, 14, 19, 24}) {
+      text = "INSERT(" + text + ", " + dash + ", 0, '-')";
+    }
+    return text;
   }
 
   /** Converts a column label to snake case. */

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param refunded the amount that is known to be refunded
  * @param repeated an ambiguous amount, which is either an additional refund or a duplicate record
  *     of a known refund
- * @param returned the refunded amount for each payment reference
+ * @param returned the refunded amount for each payment reference. Under the empty reference, it has
+ *     only the refunds that the payments without a reference record themselves
  * @param isImplied whether {@code refunded} is inferred from a payment's status, because no refund
  *     amount is recorded
  * @param isUnclear whether the refunded amount of some payment is unknown
@@ -54,7 +55,9 @@ record SourcePayments(
               .toList();
       if (amount < 0 || (status == PaymentStatus.REFUNDED && !same.isEmpty())) {
         refunds += Math.abs(amount);
-        returned.merge(reference, Math.abs(amount), Long::sum);
+        if (!reference.isEmpty()) {
+          returned.merge(reference, Math.abs(amount), Long::sum);
+        }
         continue;
       }
       long part = row.amount("refunded_amount");

@@ -79,6 +79,11 @@ final class SourceRow {
     return values.get(column) instanceof BigDecimal id && id.signum() > 0 ? id.longValue() : 0;
   }
 
+  /** Returns the id by which the source shop knows the row. A text id differs from {@link #id}. */
+  String oldId() {
+    return String.valueOf(values.getOrDefault(SourceSelects.OLD + "id", id()));
+  }
+
   /** Returns whether the table has the column, even if this row's value is null. */
   boolean hasColumn(String column) {
     return columns.contains(column);
@@ -224,7 +229,7 @@ final class SourceRow {
   void report(Cause cause, long money, String explanation) {
     if (!(hasSuppressedFindings && cause.problem().dependsOnStatus())
         && isNew(cause.problem(), "")) {
-      findings.add(cause, table, id(), explanation, money);
+      findings.add(cause, table, oldId(), explanation, money);
     }
   }
 
@@ -234,9 +239,9 @@ final class SourceRow {
 
   void report(Cause cause, String column) {
     if (isNew(cause.problem(), column)) {
-      Object value = values.get(column);
+      Object value = values.getOrDefault(SourceSelects.OLD + column, values.get(column));
       Object shown = value instanceof UnreadableValue unreadable ? unreadable.text() : value;
-      findings.add(cause, table, id(), column + " = " + shown);
+      findings.add(cause, table, oldId(), column + " = " + shown);
     }
   }
 

@@ -36,8 +36,11 @@ record SourceRowMapper(
     List<SourceColumnReader> columns = new ArrayList<>();
     for (int i = 1; i <= data.getColumnCount() - 2; i++) {
       var column = SourceColumn.of(data, i, database);
-      KnownColumn wanted = Objects.requireNonNull(known.get(column.name()));
-      columns.add(new SourceColumnReader(wanted.name(), wanted.type(), column, i));
+      KnownColumn.ValueType type =
+          column.name().startsWith(SourceSelects.OLD)
+              ? KnownColumn.ValueType.TEXT
+              : Objects.requireNonNull(known.get(column.name())).type();
+      columns.add(new SourceColumnReader(column.name(), type, column, i));
     }
     Set<String> names = columns.stream().map(SourceColumnReader::name).collect(Collectors.toSet());
     int owner = data.getColumnCount() - 1;

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * external ids.
  */
 record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) {
+  /** Precedes the name of a column that holds a text id as the source shop has it, for findings. */
+  static final String OLD = "old_";
+
   /** Maps each foreign key column to the table that it references. */
   private static final Map<String, Table<?>> REFERENCED_TABLES =
       Map.of(
@@ -70,7 +73,10 @@ record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) 
               columns.put(known.name(), numbers + ".number");
               if (known.name().equals("id")
                   && KnownColumn.byName(table.table()).containsKey("external_id")) {
-                columns.put("external_id", text(shop));
+                columns.put("external_id", shop.idSql());
+              }
+              if (known.name().equals("id") || known.name().equals("issued_coupon_id")) {
+                columns.put(OLD + known.name(), shop.idSql());
               }
             });
     return columns.entrySet().stream()
@@ -82,24 +88,6 @@ record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) 
     String otherId = Objects.requireNonNull(other.sourceColumn("id")).sql();
     return " LEFT JOIN (SELECT %1$s AS old, ROW_NUMBER() OVER (ORDER BY %1$s) AS number%2$s) %3$s ON %3$s.old = %4$s"
         .formatted(otherId, other.fromClause(), alias, id.sql());
-  }
-
-  /**
-   * Returns a SQL expression for an id as text. A UUID is formatted as in Java, even if it is
-   * stored as 16 bytes.
-   */
-  private String text(SourceColumn id) {
-    if (id.isText()) {
-      return id.sql();
-    }
-    if (!database.isInnoDb()) {
-      return "CAST(" + id.sql() + " AS CHAR(36))";
-    }
-    String text = "LOWER(HEX(" + id.sql() + "))";
-    for (int dash : new int[] {9, 14, 19, 24}) {
-      text = "INSERT(" + text + ", " + dash + ", 0, '-')";
-    }
-    return text;
   }
 
   /**
@@ -127,11 +115,15 @@ record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) 
    */
   private String withCoupons(String orders, String by) {
     boolean isNamed = by.equals("order_id");
-    return "SELECT o.*, c.issued AS issued_coupon_id FROM (%1$s) o LEFT JOIN (SELECT i.%2$s, MIN(i.id) AS issued FROM (%3$s) i GROUP BY i.%2$s) c ON %4$s"
+    SourceColumn id = Objects.requireNonNull(tables.get(Table.ISSUED_COUPONS)).sourceColumn("id");
+    boolean hasTextIds = id != null && !id.isNumber();
+    return "SELECT o.*, c.issued AS issued_coupon_id%5$s FROM (%1$s) o LEFT JOIN (SELECT i.%2$s, MIN(i.id) AS issued%6$s FROM (%3$s) i GROUP BY i.%2$s) c ON %4$s"
         .formatted(
             orders,
             isNamed ? "order_id" : "coupon_id, i.user_id",
             of(Table.ISSUED_COUPONS),
-            isNamed ? "c.order_id = o.id" : "c.coupon_id = o.coupon_id AND c.user_id = o.user_id");
+            isNamed ? "c.order_id = o.id" : "c.coupon_id = o.coupon_id AND c.user_id = o.user_id",
+            hasTextIds ? ", c.old_id AS old_issued_coupon_id" : "",
+            hasTextIds ? ", MIN(i.old_id) AS old_id" : "");
   }
 }

@@ -60,7 +60,7 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
         example.apply(column).ifPresent(found -> examples.put(column, found));
       } catch (JdbiException notComparable) {
         if (column.isNumber()) {
-          examples.put(column, new Example(0, "?"));
+          examples.put(column, new Example("0", "?"));
         }
       }
     }

@@ -79,6 +79,7 @@ final class ScenarioEvaluator {
   }
 
   private void addPaymentSteps() {
+    steps.put("the report advises *", words -> yes(report.toString().contains(words.group(1))));
     steps.put("returned to * for order *", words -> returned(words.group(1), order(words, 2)));
     steps.put(
         "payment * belongs to order",
