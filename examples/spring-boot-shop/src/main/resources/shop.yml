@@ -29,7 +29,7 @@ shop:
 #      name: Teapot
 #      price: 28.00
 #      stock: 10
-#    - id: tea-guide
-#      name: Tea guide (PDF)
-#      price: 5.00
+#    - id: name-mug
+#      name: Mug with your name (made to order)
+#      price: 18.00
 #      stock: unlimited

@@ -1,9 +1,7 @@
 package io.orderingengine.spring;
 
-import io.orderingengine.OrderingEngine;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +32,7 @@ record HandlerBeans<T>(Class<T> type, String work, ConfigurableListableBeanFacto
     List<String> names = namesOf(current);
     if (names.isEmpty()) {
       warnOfUncalled(
-          engineConfigurers(current.equals(fromBuilder)),
-          List.of(),
-          "unless the handler that the application has set on the engine calls it");
+          List.of(), "unless the handler that the application has set on the engine calls it");
     } else {
       warnOfUncalled(names);
     }
@@ -63,13 +59,13 @@ record HandlerBeans<T>(Class<T> type, String work, ConfigurableListableBeanFacto
 
   private void warnOfUncalled(List<String> called) {
     if (!called.isEmpty()) {
-      warnOfUncalled(called, called, "because the engine calls only '" + called.get(0) + "'");
+      warnOfUncalled(called, "because the engine calls only '" + called.get(0) + "'");
     }
   }
 
-  private void warnOfUncalled(List<String> callers, List<String> called, String reason) {
+  private void warnOfUncalled(List<String> called, String reason) {
     List<String> others = names().stream().filter(name -> !called.contains(name)).toList();
-    Set<String> injected = others.isEmpty() ? Set.of() : InjectedBeans.into(callers, beans);
+    Set<String> injected = others.isEmpty() ? Set.of() : InjectedBeans.into(called, beans);
     for (String name : others) {
       if (!injected.contains(name)) {
         LOGGER.log(
@@ -78,19 +74,6 @@ record HandlerBeans<T>(Class<T> type, String work, ConfigurableListableBeanFacto
                 .formatted(type.getSimpleName(), name, work, reason));
       }
     }
-  }
-
-  /** Returns the beans that can have set a handler: the engine, and later also its dependents. */
-  private List<String> engineConfigurers(boolean wasSetOnBuilder) {
-    List<String> names = new ArrayList<>();
-    for (String engine : InjectedBeans.namesOf(OrderingEngine.class, beans)) {
-      names.add(engine);
-      if (!wasSetOnBuilder) {
-        names.addAll(List.of(beans.getDependentBeans(engine)));
-      }
-    }
-    names.removeAll(InjectedBeans.namesOf(MaintenanceLifecycle.class, beans));
-    return names;
   }
 
   private List<String> names() {

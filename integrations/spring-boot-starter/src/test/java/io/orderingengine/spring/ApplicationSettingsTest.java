@@ -33,6 +33,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
@@ -153,7 +155,7 @@ final class ApplicationSettingsTest {
   }
 
   @Test
-  void wrapperOfBeanKeepsTimeoutAndCausesNoWarning() {
+  void wrapperOfBeanKeepsTimeout() {
     try (var log = new StarterLogCapture()) {
       application
           .withUserConfiguration(SlowMails.class)
@@ -162,7 +164,52 @@ final class ApplicationSettingsTest {
                 var set = (ConfiguredHandlers) context.getBean(OrderingEngine.class).maintenance();
                 assertThat(requireNonNull(set.current(Delivery.class)).timeout()).hasSeconds(60);
               });
-      assertThat(log.messages()).isEmpty();
+      assertThat(log.messages()).singleElement().asString().contains("unless the handler");
+    }
+  }
+
+  static final class MethodReference {
+    @Bean
+    RefundHandler cards() {
+      return request -> "re_1";
+    }
+
+    @Bean
+    @SuppressWarnings("UnnecessaryMethodReference") // it loses the bean's other methods
+    OrderingEngine engine(OrderingEngineBuilder builder, RefundHandler cards) {
+      return builder.refundHandler(cards::refund).build();
+    }
+  }
+
+  record Controller(OrderingEngine engine, RefundHandler cards) {}
+
+  static final class ForgottenStub {
+    @Bean
+    RefundHandler cards() {
+      return request -> "re_1";
+    }
+
+    @Bean
+    OrderingEngine engine(OrderingEngineBuilder builder) {
+      OrderingEngine engine = builder.build();
+      MaintenanceSettings.of(engine.maintenance()).refundHandler(request -> "stub");
+      return engine;
+    }
+
+    @Bean
+    Controller controller(OrderingEngine engine, RefundHandler cards) {
+      return new Controller(engine, cards);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {MethodReference.class, ForgottenStub.class})
+  void replacedBeanCausesAWarningWhereverItIsInjected(Class<?> configuration) {
+    try (var log = new StarterLogCapture()) {
+      application
+          .withUserConfiguration(configuration)
+          .run(context -> assertThat(context).hasNotFailed());
+      assertThat(log.messages()).singleElement().asString().contains("'cards' gets no refunds");
     }
   }
 

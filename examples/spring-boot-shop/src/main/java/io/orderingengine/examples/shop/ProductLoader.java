@@ -121,6 +121,10 @@ final class ProductLoader {
     if (!known.price().equals(option.price())) {
       LOGGER.warn(ignored, "price", name);
     }
+    if (NewProductOption.isUnlimited(known.stock())
+        != NewProductOption.isUnlimited(option.stock())) {
+      LOGGER.warn(ignored, "stock", name);
+    }
     if (option.externalId() != null && !option.externalId().equals(known.externalId())) {
       LOGGER.warn(ignored, "sku", name);
     }

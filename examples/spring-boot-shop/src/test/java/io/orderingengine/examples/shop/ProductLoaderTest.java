@@ -97,6 +97,15 @@ final class ProductLoaderTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"0, unlimited, true", "unlimited, 5, true", "0, 5, false"})
+  void changeToOrFromUnlimitedStockIsLogged(String before, String after, boolean isLogged)
+      throws IOException {
+    start(MUG.replace("40", before));
+    String log = logOfStart(MUG.replace("40", after));
+    assertThat(log.contains("another stock for Mug sand")).isEqualTo(isLogged);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"00123", "1:43", "1.10", "no", "1e3", "null", "1_000", "찻잔"})
   void textStaysText(String text) throws IOException {
     start(MUG.replaceAll("mug|Mug|sand|MUG-1", text));
