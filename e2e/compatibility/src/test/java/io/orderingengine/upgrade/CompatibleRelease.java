@@ -13,7 +13,8 @@ enum CompatibleRelease {
   VERSION_9("v9", 9, PaymentsApiShopDriver.class),
   VERSION_10("v10", 10, PaymentsApiShopDriver.class),
   VERSION_11("v11", 11, PaymentsApiShopDriver.class),
-  VERSION_12("v12", 12, PaymentsApiShopDriver.class);
+  VERSION_12("v12", 12, PaymentsApiShopDriver.class),
+  VERSION_13("v13", 13, PaymentsApiShopDriver.class);
 
   /** The folder in {@code released} that holds the jars. */
   final String folder;
