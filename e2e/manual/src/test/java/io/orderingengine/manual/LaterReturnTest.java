@@ -112,6 +112,31 @@ final class LaterReturnTest {
   }
 
   @Test
+  void returnThatAnEarlierWaiverShortensIsCompletedWithARefund() {
+    OrderId orderId = orders.acceptUnpaid(place(cart)).orElseThrow().id();
+    orders.waive(orderId, Money.of((TABLE + CHAIRS) / 10), "code").orElseThrow();
+    payAndShip(orderId);
+
+    assertThat(giveBackAt(orderId, ReturnedItem.toStock(tableId, 1), 10_710)).isPositive();
+    assertThat(giveBackAt(orderId, ReturnedItem.toStock(chairId, 4), 8_568)).isNegative();
+
+    assertThat(owedToCard(orderId)).isEqualTo(10_710 + 8_568);
+    orders.refund(orderId, Money.of(DELIVERY), "delivery").orElseThrow();
+  }
+
+  /** Follows the upgrade note on waivers, and returns by how much the quote exceeded the price. */
+  private long giveBackAt(OrderId orderId, ReturnedItem item, long discountedPrice) {
+    Money quoted = orders.quoteRefund(orderId, NewRefund.empty().item(item)).orElseThrow().amount();
+    long excess = quoted.amount() - discountedPrice;
+    NewRefund refund = NewRefund.empty().item(item.keep(Money.of(Math.max(0, excess))));
+    orders.grantRefund(orderId, refund, "return-" + discountedPrice).orElseThrow();
+    if (excess < 0) {
+      orders.refund(orderId, Money.of(-excess), "rest-" + discountedPrice).orElseThrow();
+    }
+    return excess;
+  }
+
+  @Test
   void waivedCentsAreNeverPaidOut() {
     OrderId orderId = place(cart);
     Money paid = Money.of(TABLE + CHAIRS + DELIVERY - 30);

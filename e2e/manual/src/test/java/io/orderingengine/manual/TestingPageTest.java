@@ -23,6 +23,8 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
+import io.orderingengine.payment.CloseResult;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.testing.OrderingEngineExtension;
@@ -75,6 +77,29 @@ final class TestingPageTest {
     shop.clock().advance(Duration.ofHours(1));
     assertEquals(1, shop.runMaintenance().expiredOrders());
     // end::clock[]
+  }
+
+  @Test
+  void orderWithOpenPaymentExpiresThroughTheCloser() {
+    // tag::closer[]
+    PaymentCloser neverPaid = request -> CloseResult.cancelled();
+    try (TestShop shop = TestShop.open(engine -> engine.paymentCloser(neverPaid))) {
+      Checkout cart = Checkout.by(shop.user("Bob", 0).id()).item(shop.product("Pot", 9, 1).id(), 1);
+      OrderId orderId = shop.engine().orders().place(cart).orElseThrow().id();
+      shop.engine().payments().open(orderId, "pi_1").orElseThrow();
+      shop.clock().advance(Duration.ofHours(1));
+      assertEquals(1, shop.runMaintenance().expiredOrders());
+    }
+    // end::closer[]
+  }
+
+  @Test
+  void orderWithOpenPaymentIsKeptWithoutACloser() {
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
+    OrderId orderId = shop.engine().orders().place(cart).orElseThrow().id();
+    shop.engine().payments().open(orderId, "pi_1").orElseThrow();
+    shop.clock().advance(Duration.ofHours(1));
+    assertEquals(0, shop.runMaintenance().expiredOrders());
   }
 
   @Test

@@ -1,20 +1,30 @@
 package io.orderingengine.manual;
 
+import static io.orderingengine.event.EventType.ORDER_PARTLY_SHIPPED;
+import static io.orderingengine.event.EventType.ORDER_SHIPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.event.Delivery;
+import io.orderingengine.event.EventType;
+import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotRefundable;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.order.TooManyShipped;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -63,6 +73,37 @@ final class WarehouseAdviceTest {
 
     assertThat(catalog.setStockOnHand(medium.id(), 0).orElseThrow().shortage()).isEqualTo(2);
     assertThat(shop.stock(large)).isEqualTo(2);
+  }
+
+  @Test
+  void parcelIsMailedOnceAlthoughARefundEmitsAnotherShippingEvent() {
+    List<EventType> types = new ArrayList<>();
+    List<Shipment> mailed = new ArrayList<>();
+    try (TestShop shop = TestShop.open(builder -> builder.events(true))) {
+      Orders orders = shop.engine().orders();
+      OrderingEventHandler mails =
+          event -> {
+            if (event.type() == ORDER_PARTLY_SHIPPED || event.type() == ORDER_SHIPPED) {
+              types.add(event.type());
+              orders.shipments(event.orderId()).stream()
+                  .filter(parcel -> mailed.stream().noneMatch(it -> it.id() == parcel.id()))
+                  .forEach(mailed::add);
+            }
+          };
+      MaintenanceSettings.of(shop.engine().maintenance()).eventDelivery(Delivery.to(mails));
+      ProductOptionId mugId = shop.product("Mug", 1_000, 3).id();
+      Checkout mugs = Checkout.by(shop.user("Bob", 3_000).id()).item(mugId, 3);
+      OrderId order = orders.checkout(mugs).orElseThrow().id();
+
+      orders.ship(order, NewShipment.of(mugId, 1), "parcel").orElseThrow();
+      shop.runMaintenance();
+      NewRefund rest = NewRefund.empty().item(ReturnedItem.toStock(mugId, 2).neverShipped());
+      orders.grantRefund(order, rest, "rest").orElseThrow();
+      shop.runMaintenance();
+    }
+
+    assertThat(types).containsExactly(ORDER_PARTLY_SHIPPED, ORDER_SHIPPED);
+    assertThat(mailed).hasSize(1);
   }
 
   @Test
