@@ -14,6 +14,7 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.CustomerLimitRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -194,21 +195,24 @@ class InnoDbLockOrderTest {
     assertThat(shop.rows(Table.CUSTOMER_LIMITS)).hasSize(2);
   }
 
-  /** The stock history of discarded units references their option, which stays unchanged. */
+  /** The stock history of discarded units references their option, so it is locked first. */
   @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
-  void discardedParcelDoesNotWaitForItsOption(DatabaseKind kind) {
+  void discardedParcelHoldsNoOrderWhileItWaitsForItsOption(DatabaseKind kind) {
     open(kind);
     OrderId id = shop.engine.orders().place(cart(mug)).orElseThrow().id();
     shop.engine.orders().acceptUnpaid(id).orElseThrow();
     shop.engine.orders().ship(id).orElseThrow();
-    Transaction discard = begin();
+    Transaction operator = begin();
 
-    begin().run(restock(mug));
-    discard.run(() -> shop.engine.orders().withoutRestocking().returnUnpaid(id).orElseThrow());
-    boolean hasWaited = !discard.steps.isDone();
+    operator.run(restock(mug));
+    begin().run(() -> shop.engine.orders().withoutRestocking().returnUnpaid(id).orElseThrow());
+    String lock =
+        "SELECT id FROM %sorder WHERE id = %s FOR UPDATE".formatted(shop.tables.prefix(), id);
+    operator.run(() -> shop.jdbc.queryForList(lock));
     commitAll();
 
-    assertThat(hasWaited).isFalse();
+    assertThat(shop.engine.orders().find(id).orElseThrow().status())
+        .isEqualTo(OrderStatus.CANCELLED);
   }
 
   /** The second transaction's snapshot lacks the counter, so its unchecked insert fails first. */
