@@ -232,4 +232,20 @@ final class RefundFormInBrowserTest {
     assertThat(button()).isEqualTo("Review refund");
     assertThat(refunded(order)).isZero();
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"en", "ko"})
+  void returnFeeAmountAndCreditFitAPhone(String language) throws IOException {
+    Order order = teas(1);
+    engine.orders().ship(order.id()).orElseThrow();
+    engine.orders().asStoreCredit().refund(order.id(), Money.of(500)).orElseThrow();
+    visit.emulateLanguage(language);
+    visit.emulateScreen(375, "light");
+
+    for (String action : List.of("refund-items", "refund", "refund-store-credit")) {
+      open(action, order);
+      visit.screenshotOfPage("phone-" + action + "-" + language);
+      assertThat(visit.evaluate("document.documentElement.scrollWidth <= 375")).as(action).isTrue();
+    }
+  }
 }
