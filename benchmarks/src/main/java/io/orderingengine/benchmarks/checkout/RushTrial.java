@@ -53,14 +53,15 @@ public final class RushTrial {
 
   /** Takes the implementation, the file to append to, and the arrival rates. */
   public static void main(String[] args) throws Exception {
-    var trial = new RushTrial(Implementation.valueOf(args[0]));
+    Implementation kind = Implementation.valueOf(args[0]);
+    var trial = new RushTrial(kind);
     trial.warmUp();
     for (String rate : List.of(args).subList(2, args.length)) {
       System.out.printf("%s, %s arrivals per second; paid in each second:", args[0], rate);
       String result = trial.rush(Integer.parseInt(rate));
       Files.write(Path.of(args[1]), List.of(args[0] + "," + result), StandardOpenOption.APPEND);
     }
-    trial.verify();
+    trial.verify(kind);
   }
 
   private void buy() {
@@ -134,9 +135,9 @@ public final class RushTrial {
     }
   }
 
-  private void verify() {
+  private void verify(Implementation kind) {
     System.out.println("Auditing");
     shop.close();
-    new StoredRowVerifier(store, carts).verifyPaid(paid.get());
+    new StoredRowVerifier(store, carts).verifyPaid(kind, paid.get());
   }
 }

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Verifies the rows that an implementation has written during a benchmark. */
@@ -54,7 +55,7 @@ record StoredRowVerifier(BenchmarkStore shop, CartGenerator carts) {
       requireEqual("updates", completed, sold);
       return;
     }
-    audit();
+    audit(drift -> false);
     boolean hasEvents = kind != Implementation.SILENT && kind != Implementation.RELAYED;
     requireEqual("orders", completed, countNew(Table.ORDERS));
     requireEqual("issued coupons", issued, countNew(Table.ISSUED_COUPONS));
@@ -87,9 +88,12 @@ record StoredRowVerifier(BenchmarkStore shop, CartGenerator carts) {
             .count());
   }
 
-  /** Audits the rows of a rush, in which an interrupted call may also have committed. */
-  void verifyPaid(long acknowledged) {
-    audit();
+  /**
+   * Audits the rows of a rush, in which an interrupted call may also have committed. The baselines
+   * do not count an order's open payments in its row, which shows in their unfinished purchases.
+   */
+  void verifyPaid(Implementation kind, long acknowledged) {
+    audit(drift -> !kind.isEngine() && drift.toString().startsWith("number of open payments"));
     long stored =
         rows(Table.ORDERS, carts.rows().lastId())
             .filter(row -> row.status() == OrderStatus.PAID)
@@ -97,8 +101,11 @@ record StoredRowVerifier(BenchmarkStore shop, CartGenerator carts) {
     requireEqual("paid orders", acknowledged, Math.min(stored, acknowledged));
   }
 
-  private void audit() {
-    List<Drift> drifts = OrderingEngine.builder().store(shop.rows()).build().audit().drifts();
+  private void audit(Predicate<Drift> isExpected) {
+    List<Drift> drifts =
+        OrderingEngine.builder().store(shop.rows()).build().audit().drifts().stream()
+            .filter(isExpected.negate())
+            .toList();
     if (!drifts.isEmpty()) {
       throw new IllegalStateException(drifts.size() + " rows are wrong: " + drifts.get(0));
     }
