@@ -34,8 +34,8 @@ import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 
 /**
- * A child process of {@link TwoProcessesTest}. It prints {@link #READY}, waits for an input line,
- * runs its concurrent callers, and then prints their results.
+ * A child process of {@link TwoProcessesTest}. Before each round of its concurrent callers, it
+ * prints {@link #READY} and waits for an input line. At the end, it prints their results.
  *
  * <p>{@link TwoProcessesFixture} has already created the shop. Both processes go through the same
  * round numbers, so they make the same calls with the same idempotency keys at about the same time.
@@ -43,8 +43,8 @@ import javax.sql.DataSource;
 final class SellerProcessMain {
   static final String READY = "ready";
   static final int CALLERS = 8;
+  static final int ROUNDS = 12;
 
-  private static final int ROUNDS = 12;
   private static final Duration UNPAID_FOR = Duration.ofMillis(40);
 
   private final OrderingEngine engine;
@@ -75,21 +75,23 @@ final class SellerProcessMain {
     try (var pool = TestDatabase.pool(database)) {
       var store = new ConflictRecordingStore(JdbiStore.of(pool).tablePrefix(arguments[1]).build());
       var main = new SellerProcessMain(store, Integer.parseInt(arguments[2]));
-      System.out.println(READY);
-      new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-      List<List<CallResult>> results = ConcurrentCallers.run(CALLERS, main::sell);
+      var signals = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+      List<List<CallResult>> results = new ArrayList<>();
+      for (int round = 0; round < ROUNDS; round++) {
+        System.out.println(READY);
+        signals.readLine();
+        int first = round * CALLERS;
+        results.addAll(ConcurrentCallers.run(CALLERS, caller -> main.sell(first + caller)));
+      }
       results.forEach(one -> one.forEach(System.out::println));
       store.conflicts().forEach(lost -> System.out.println(CallResult.failed("conflict", lost)));
       main.engine.close();
     }
   }
 
-  private List<CallResult> sell(int caller) {
-    var random = new Random(1_000L * processNumber + caller);
+  private List<CallResult> sell(int number) {
     List<CallResult> results = new ArrayList<>();
-    for (int round = 0; round < ROUNDS; round++) {
-      new Round(round * CALLERS + caller, random, results).run();
-    }
+    new Round(number, new Random(1_000L * (processNumber + 1) + number), results).run();
     return results;
   }
 

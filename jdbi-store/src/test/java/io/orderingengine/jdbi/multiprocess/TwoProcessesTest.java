@@ -75,18 +75,25 @@ class TwoProcessesTest {
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start());
     }
+  }
+
+  /** Waits for both processes, so that neither gets ahead and wins every race. */
+  private void startRound() throws Exception {
     for (Process process : processes) {
       assertThat(withTimeout(() -> process.inputReader(StandardCharsets.UTF_8).readLine()))
           .isEqualTo(SellerProcessMain.READY);
     }
-  }
-
-  /** Signals both processes to start, and returns the call results of each. */
-  private List<List<CallResult>> sell() throws Exception {
     for (Process process : processes) {
       Writer in = process.outputWriter(StandardCharsets.UTF_8);
       in.write("go\n");
       in.flush();
+    }
+  }
+
+  /** Runs all rounds, and returns the call results of each process. */
+  private List<List<CallResult>> sell() throws Exception {
+    for (int round = 0; round < SellerProcessMain.ROUNDS; round++) {
+      startRound();
     }
     List<List<CallResult>> results = new ArrayList<>();
     for (Process process : processes) {

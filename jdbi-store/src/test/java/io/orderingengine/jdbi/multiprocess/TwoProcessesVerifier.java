@@ -215,20 +215,17 @@ final class TwoProcessesVerifier {
               .filter(one -> one.is("own"))
               .map(CallResult::id)
               .collect(toSet()));
-      List<String> reasons =
-          results.stream()
-              .filter(one -> one.status() == Status.REJECTED)
-              .map(CallResult::detail)
-              .distinct()
-              .toList();
-      assertThat(reasons)
-          .as(REJECTED)
-          .contains("OUT_OF_STOCK", "COUPON_SOLD_OUT", "INSUFFICIENT_BALANCE", "KEY_REUSED")
-          .contains("EXTERNAL_ID_TAKEN");
     }
-    // Count the rejections of both processes together. COUPON_ALREADY_USED occurs only about twenty
-    // times, and one process may lose all of those races.
-    assertThat(rejectionCounts()).as(REJECTED).containsKey("COUPON_ALREADY_USED");
+    // The rejections of both processes count together, because one may win all races of a kind.
+    assertThat(rejectionCounts())
+        .as(REJECTED)
+        .containsKeys(
+            "OUT_OF_STOCK",
+            "COUPON_SOLD_OUT",
+            "COUPON_ALREADY_USED",
+            "INSUFFICIENT_BALANCE",
+            "KEY_REUSED",
+            "EXTERNAL_ID_TAKEN");
     assertThat(countProcessSwitches(own)).as(CONTENTION).isGreaterThan(10);
   }
 
