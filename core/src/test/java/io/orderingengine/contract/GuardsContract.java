@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
@@ -78,11 +79,13 @@ public abstract class GuardsContract extends StoreContract {
   }
 
   private <R extends Row> void assertGuardFails(Table<R> table, R before, R after, String what) {
-    List<Row> rows = rows();
+    List<R> rows = StoreInvariants.rows(store.queries(), table);
     assertThat(catchThrowable(() -> commit(table, before, after)))
         .as("%s: %s in place of %s", what, after, before)
         .isInstanceOf(StoreGuardException.class);
-    assertThat(rows()).as("rows after the refusal").isEqualTo(rows);
+    assertThat(StoreInvariants.rows(store.queries(), table))
+        .as("rows after the refusal")
+        .isEqualTo(rows);
   }
 
   @ParameterizedTest

@@ -4,11 +4,14 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,13 +46,23 @@ final class WaitsRuleTest {
         "integrations/stripe"
       })
   void noWaitRunsOtherTasks(String module) {
-    RULE.check(new ClassFileImporter().importPath(Path.of("../..", module, "target/classes")));
+    RULE.check(read(importer -> importer.importPath(Path.of("../..", module, "target/classes"))));
   }
 
   @Test
   void methodReferenceIsDetected() {
-    assertThat(RULE.evaluate(new ClassFileImporter().importClasses(Joining.class)).hasViolation())
+    assertThat(
+            RULE.evaluate(read(importer -> importer.importClasses(Joining.class))).hasViolation())
         .isTrue();
+  }
+
+  /** Imports classes without their dependencies, of which the rule needs only the names. */
+  private static JavaClasses read(Function<ClassFileImporter, JavaClasses> classes) {
+    return ArchConfiguration.withThreadLocalScope(
+        settings -> {
+          settings.setResolveMissingDependenciesFromClassPath(false);
+          return classes.apply(new ClassFileImporter());
+        });
   }
 
   interface Joining {

@@ -53,11 +53,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a released call needs no table or column that is newer than the call. */
 class FixedTablesStoreTest {
-  /** Version 7 lies between two versions that are explored, so only longer runs include it. */
+  /** Versions 6 and 7 repeat the search with fewer calls, so only longer runs include them. */
   static IntStream exploredVersions() {
     boolean isLong =
         Boolean.getBoolean("tests.full") || Integer.getInteger("explorer.depth") != null;
-    return isLong ? IntStream.of(6, 7) : IntStream.of(6);
+    return isLong ? IntStream.of(6, 7, 8) : IntStream.of(8);
   }
 
   @ParameterizedTest
@@ -76,12 +76,6 @@ class FixedTablesStoreTest {
     Stream.of(PAY_BY_CARD, SHIP_REST, RETURN_ONE, RETURN_ONE, RETURN_COUPON).forEach(shop::perform);
     assertThat(shop.order().issuedCouponId()).isNull();
     assertThat(history(shop).contains(OrderHistoryType.COUPON_RETURNED)).isEqualTo(version == 7);
-  }
-
-  @Test
-  @Tag("everything")
-  void releasedCallsNeedNoTableOfVersion9() {
-    releasedCallsKeepTheShopkeepersRules(8);
   }
 
   @ParameterizedTest

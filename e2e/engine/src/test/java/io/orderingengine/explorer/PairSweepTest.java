@@ -16,12 +16,6 @@ class PairSweepTest {
 
   @Test
   @Tag("everything")
-  void fewPairsInMemory() {
-    assertThat(new PairSweep(new MemoryStage()).run(2, 200)).isEmpty();
-  }
-
-  @Test
-  @Tag("everything")
   void inMemory() {
     assertThat(
             new PairSweep(new MemoryStage())

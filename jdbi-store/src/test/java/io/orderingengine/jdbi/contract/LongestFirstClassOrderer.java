@@ -18,6 +18,7 @@ public final class LongestFirstClassOrderer implements ClassOrderer {
 
   private static boolean isLong(ClassDescriptor test) {
     return test.getTestClass() == LongModelTest.class
+        || test.getTestClass().getSimpleName().endsWith("SchemaTest")
         || CommandContractSuite.class.isAssignableFrom(test.getTestClass());
   }
 }
