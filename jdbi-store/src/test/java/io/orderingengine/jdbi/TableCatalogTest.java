@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class TableCatalogTest {
   })
   void catalogFileMatchesCreatedTables(DatabaseKind kind) throws IOException, SQLException {
     DataSource dataSource = kind.newDatabase();
-    Schema.in(dataSource).createIfMissing();
+    TestDatabase.createTables(dataSource);
     try (Connection connection = dataSource.getConnection()) {
       Database database = Dialect.of(connection).database();
       String catalog = SchemaTestSupport.catalog(dataSource).toString();

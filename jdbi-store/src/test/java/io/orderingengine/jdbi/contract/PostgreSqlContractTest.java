@@ -12,7 +12,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("rules-in-ci")
 class PostgreSqlContractTest extends StoreContractSuite {
-  static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();
+  static final TestDatabase.Supply DATABASES =
+      new TestDatabase.Supply(PostgreSqlServer.NEWEST.newDatabase());
 
   @Override
   protected StoreFixture newFixture() {

@@ -6,10 +6,10 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.StatementRecorder;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -38,7 +38,7 @@ class AccountQueriesTest {
       soakOnly = DatabaseKind.MARIADB)
   void costDoesNotGrowWithTheNumberOfInvoices(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     try (var recorder = new StatementRecorder(database.getConnection())) {
       JdbiStore store = JdbiStore.of(recorder.dataSource()).build();
       try (OrderingEngine engine = OrderingEngine.builder().store(store).clock(clock).build()) {

@@ -9,10 +9,10 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -54,7 +54,7 @@ class SentStatementsTest {
   })
   void statementsMatchReviewedFiles(DatabaseKind kind) throws IOException {
     DataSource database = kind.newDatabase();
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     DataSource recording =
         JdbcProxy.statements(
             database,

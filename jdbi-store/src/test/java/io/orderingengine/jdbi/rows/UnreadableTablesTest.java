@@ -14,6 +14,7 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.OrderId;
@@ -76,7 +77,7 @@ class UnreadableTablesTest {
   @OnEachDatabase(DatabaseKind.POSTGRESQL)
   void olderStoreWithoutTheNewTablesPassesTheAudit(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
-    Schema.in(database).migrate();
+    TestDatabase.createTables(database);
     try (var shop = new MugShopFixture(JdbiStore.of(database).build());
         var older = OrderingEngine.builder().store(new OlderStore(shop.store)).build()) {
       TestSql.execute(
@@ -93,7 +94,7 @@ class UnreadableTablesTest {
   void olderStoreRefundsWithoutLinesInTheApplicationsTransaction(DatabaseKind kind)
       throws SQLException {
     DataSource database = kind.newDatabase();
-    Schema.in(database).migrate();
+    TestDatabase.createTables(database);
     try (var shop = new MugShopFixture(JdbiStore.of(database).build());
         Connection transaction = database.getConnection();
         var older =

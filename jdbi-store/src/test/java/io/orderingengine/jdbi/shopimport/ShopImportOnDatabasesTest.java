@@ -9,6 +9,7 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.imports.ImportReport;
 import io.orderingengine.jdbi.imports.ShopImport;
 import io.orderingengine.order.Checkout;
@@ -93,7 +94,7 @@ class ShopImportOnDatabasesTest {
   void importedShopKeepsItsDataAndCanSell(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     run(kind, database, TABLES + ROWS);
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     var store = JdbiStore.of(database).build();
     ShopImport.from(database).zone(ZoneId.of("Asia/Seoul")).copyTo(store);
 
@@ -128,7 +129,7 @@ class ShopImportOnDatabasesTest {
   void inconsistentShopIsRepairedDuringImport(DatabaseKind kind) throws IOException {
     DataSource database = kind.newDatabase();
     run(kind, database, Files.readString(BROKEN_SHOP));
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     JdbiStore store = JdbiStore.of(database).build();
     ShopImport shop =
         acceptingAllSuggestions(
@@ -234,7 +235,7 @@ class ShopImportOnDatabasesTest {
                   "CREATE TABLE product_details (id INT, product_id INT, price INT, stock INT)");
               handle.execute("INSERT INTO product_details VALUES (1, 1, 5, 5), (2, 2, 5, 5)");
             });
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     JdbiStore store = JdbiStore.of(database).build();
     ShopImport.from(database)
         .only(Table.PRODUCTS, Table.PRODUCT_OPTIONS)
@@ -278,7 +279,7 @@ class ShopImportOnDatabasesTest {
     String script = WITH_UUIDS.replaceAll(":(\\d)", id);
     DataSource database = kind.newDatabase();
     run(kind, database, isInnoDb ? script.replace(" UUID", " BINARY(16)") : script);
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     JdbiStore store = JdbiStore.of(database).build();
     ShopImport.from(database).without(Table.COUPONS, Table.ISSUED_COUPONS).copyTo(store);
     try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
@@ -320,7 +321,7 @@ class ShopImportOnDatabasesTest {
           case POSTGRESQL -> "to_timestamp(1767322800)";
           case MARIADB, MYSQL, MYSQL_PLAIN_URL -> "FROM_UNIXTIME(1767322800)";
         };
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     JdbiStore store = JdbiStore.of(database).build();
     for (String written : List.of(sql, "'2026-01-02T03:00:00Z'", "'2026-01-02 12:00:00'")) {
       Schema.in(database).deleteAllRows();

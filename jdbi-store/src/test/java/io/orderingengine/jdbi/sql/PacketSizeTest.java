@@ -10,7 +10,6 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.jdbi.DatabaseException;
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
@@ -65,7 +64,7 @@ class PacketSizeTest {
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void expiringManyLargeOrdersDoesNotExceedPacketSize(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     long before = setPacket(database, PACKET);
     var clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     try (HikariDataSource pool = TestDatabase.pool(database);
@@ -103,7 +102,7 @@ class PacketSizeTest {
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void oversizedGroupIsSplitAndOversizedCommandFailsAlone(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     long before = setPacket(database, SMALL_PACKET);
     try (HikariDataSource pool = TestDatabase.pool(database);
         var shop = new MugShopFixture(JdbiStore.of(pool).build(), Duration.ofSeconds(10))) {
@@ -128,7 +127,7 @@ class PacketSizeTest {
   void oversizedCommandLeavesTheApplicationsTransactionUsable(DatabaseKind kind)
       throws SQLException {
     DataSource database = kind.newDatabase();
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     long before = setPacket(database, SMALL_PACKET);
     try (HikariDataSource pool = TestDatabase.pool(database);
         var shop =

@@ -193,7 +193,7 @@ class ConnectionSettingsRestoredTest {
     DataSource database = kind.dataSource();
     String prefix = kind.newPrefix();
     String notes = prefix + "notes";
-    Schema.in(database).tablePrefix(prefix).createIfMissing();
+    TestDatabase.createTables(database, prefix);
     TestSql.execute(
         database, "CREATE TABLE " + notes + " (n INT)", "INSERT INTO " + notes + " VALUES (1)");
     List<String> names =

@@ -6,7 +6,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MariaDbServer;
 import io.orderingengine.jdbi.fixture.MySqlServer;
@@ -67,7 +66,7 @@ class JoinedRoundTripsTest {
   private static int roundTrips(String url) throws SQLException {
     DataSource database = DatabaseKind.at(url);
     String prefix = TestDatabase.newPrefix();
-    Schema.in(database).tablePrefix(prefix).migrate();
+    TestDatabase.createTables(database, prefix);
     int port = URI.create(url.substring("jdbc:".length())).getPort();
     var roundTrips = new RoundTripCounter();
     try (var proxy = new TcpProxy(port, () -> roundTrips);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
@@ -83,7 +82,7 @@ class LostCommitsRaceTest {
       soakOnly = DatabaseKind.MARIADB)
   void eachCheckoutIsCommittedOnceOnInnoDb(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     DataSource flaky =
         JdbcProxy.of(
             DataSource.class,

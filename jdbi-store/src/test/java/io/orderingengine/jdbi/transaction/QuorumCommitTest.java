@@ -7,7 +7,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
@@ -70,7 +69,7 @@ class QuorumCommitTest {
 
   @BeforeEach
   void open() {
-    Schema.in(hanging.server.dataSource()).tablePrefix(prefix).createIfMissing();
+    TestDatabase.createTables(hanging.server.dataSource(), prefix);
     DataSource repeating =
         JdbcProxy.statements(
             hanging.server.dataSource(),

@@ -7,7 +7,6 @@ import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
-import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
@@ -15,6 +14,7 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Action;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -99,7 +99,7 @@ class TimeoutTest {
   private static void assertTimesOutAfter(
       DataSource database, String sql, UnaryOperator<JdbiStoreBuilder> settings)
       throws SQLException {
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     OrderingStore store = settings.apply(JdbiStore.of(database)).build();
     try (MugShopFixture shop = new MugShopFixture(store, COMMAND_TIMEOUT)) {
       whileTransactionIsOpen(
@@ -146,7 +146,7 @@ class TimeoutTest {
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void firstIdReservationTimesOutIfTableIsLocked(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
-    Schema.in(database).createIfMissing();
+    TestDatabase.createTables(database);
     JdbiStoreBuilder settings = JdbiStore.of(database).answerTimeout(Duration.ofSeconds(1));
     try (MugShopFixture shop = new MugShopFixture(settings.build(), COMMAND_TIMEOUT);
         MugShopFixture restarted = shop.restartedWith(settings.build())) {
