@@ -9,6 +9,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderLine;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
@@ -166,7 +167,10 @@ final class LaterReturnTest {
     assertThat(limited).isEqualTo(Money.of(TABLE + DELIVERY - 2_000));
     ProductOptionId deskId = shop.product("Desk", 9_520, 1).id();
 
-    NewRefund code = NewRefund.empty().addReduction(tableId, Money.of(TABLE / 10));
+    OrderItem item = find(orderId).items().get(0);
+    Money cost =
+        item.unitPrice().times(item.quantity()).minus(item.discountShare()).plus(item.charge());
+    NewRefund code = NewRefund.empty().addReduction(tableId, Money.of(cost.amount() / 10));
     orders.grantRefund(orderId, code, "code").orElseThrow();
     Money difference = Money.of(10_710 - 9_520);
     exchangeForLess(orderId, ReturnedItem.toStock(tableId, 1), deskId, difference, "swap");
