@@ -92,7 +92,13 @@ public abstract class GuardsContract extends StoreContract {
   @MethodSource("mutableTables")
   <R extends Row> void eachColumnIsGuardedAccordingToItsKind(Table<R> table) {
     addRows();
+    List<Row> others = rowsOutside(table);
     MutableColumn.of(table).forEach(this::assertGuarded);
+    assertThat(rowsOutside(table)).as("rows of the other tables").isEqualTo(others);
+  }
+
+  private List<Row> rowsOutside(Table<?> table) {
+    return rows().stream().filter(row -> !table.rowType().isInstance(row)).toList();
   }
 
   /**
@@ -242,7 +248,9 @@ public abstract class GuardsContract extends StoreContract {
     OrderRow seen = currentRow(Table.ORDERS);
     OrderRow next = seen.next(OrderStatus.PLACED, START);
     commit(Table.ORDERS, seen, next);
+    List<Row> rows = rows();
     assertGuardFails(Table.ORDERS, seen, next, "the second update of version 1");
+    assertThat(rows()).as("rows of all tables").isEqualTo(rows);
     commit(Table.ORDERS, next, seen);
   }
 }
