@@ -13,21 +13,27 @@ import io.orderingengine.internal.maintenance.LegacyMaintenanceWork;
 import io.orderingengine.internal.maintenance.MaintenanceRunner;
 import io.orderingengine.internal.maintenance.MaintenanceWork;
 import io.orderingengine.internal.maintenance.PeriodicTask;
+import io.orderingengine.internal.maintenance.TaskFailures;
 import io.orderingengine.internal.maintenance.TaskRun;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.support.ConfiguredHandlers;
+import io.orderingengine.support.FailureStreak;
 import io.orderingengine.support.Require;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,11 +49,15 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
           KEY_PURGE, "forgetKeysAfter(...)",
           BEST_SELLER_COMPACTION, "bestSellers(true)");
 
+  /** Fewer failed runs are normal, for example during a failover. */
+  private static final int MIN_FAILED_RUNS = 3;
+
   private final MaintenanceWork work;
   private final MaintenanceSettings settings;
   private final MaintenanceSettings fromBuilder;
   private final MaintenanceRunner runner = new MaintenanceRunner();
-  private final RunningMaintenance handle = new RunningMaintenance(runner::stop);
+  private final RunningMaintenance handle = new RunningMaintenance(this::stop);
+  private final Map<MaintenanceTask, TaskFailures> failuresByTask = new ConcurrentHashMap<>();
 
   EngineMaintenance(MaintenanceWork work, MaintenanceSettings settings) {
     this.work = work;
@@ -94,8 +104,33 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
     boolean deliversEvents = tasks.remove(EVENTS) != null;
     runner.start(
         periodic(tasks),
-        deliversEvents ? () -> work.startRelay(requireNonNull(settings.delivery)) : null);
+        deliversEvents
+            ? () -> work.startRelay(requireNonNull(settings.delivery), failuresOf(EVENTS)::addLoop)
+            : null);
     return handle;
+  }
+
+  private void stop() {
+    failuresByTask.values().forEach(TaskFailures::removeLoops);
+    runner.stop();
+  }
+
+  private TaskFailures failuresOf(MaintenanceTask task) {
+    return failuresByTask.computeIfAbsent(task, none -> new TaskFailures());
+  }
+
+  @Override
+  public List<FailingTask> failingTasks() {
+    return Stream.of(MaintenanceTask.values())
+        .flatMap(task -> longestStreak(task).stream())
+        .filter(task -> task.failedRuns() >= MIN_FAILED_RUNS)
+        .toList();
+  }
+
+  private Optional<FailingTask> longestStreak(MaintenanceTask task) {
+    return failuresOf(task).current().stream()
+        .flatMap(streak -> streak.map((runs, last) -> new FailingTask(task, runs, last)).stream())
+        .max(Comparator.comparingInt(FailingTask::failedRuns));
   }
 
   /**
@@ -106,11 +141,18 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
     List<PeriodicTask> periodic = new ArrayList<>();
     tasks.forEach(
         (task, batch) ->
-            periodic.add(new PeriodicTask(task.name(), threadName(task), interval(task), batch)));
+            periodic.add(
+                new PeriodicTask(
+                    task.name(), threadName(task), interval(task), batch, failuresOf(task))));
     PaymentCloser closer = settings.paymentCloser;
     if (tasks.containsKey(EXPIRY) && closer != null) {
       periodic.add(
-          new PeriodicTask(EXPIRY.name(), "open-payments", interval(EXPIRY), closing(closer)));
+          new PeriodicTask(
+              EXPIRY.name(),
+              "open-payments",
+              interval(EXPIRY),
+              closing(closer),
+              failuresOf(EXPIRY)));
     }
     return periodic;
   }
@@ -147,11 +189,12 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
         work.closePayments(closer, run) || (!run.isStopped() && work.expireOrders(true, run));
   }
 
-  private static MaintenanceReport run(Map<MaintenanceTask, TaskRun.Batch> tasks) {
+  private MaintenanceReport run(Map<MaintenanceTask, TaskRun.Batch> tasks) {
     Map<MaintenanceTask, TaskRun> runs = new EnumMap<>(MaintenanceTask.class);
     boolean hasMore = false;
     for (var task : tasks.entrySet()) {
-      var run = new TaskRun(task.getKey().name(), Thread.currentThread()::isInterrupted);
+      FailureStreak streak = failuresOf(task.getKey()).ofSingleRuns();
+      var run = new TaskRun(task.getKey().name(), streak, Thread.currentThread()::isInterrupted);
       runs.put(task.getKey(), run);
       hasMore |= run.execute(task.getValue());
     }

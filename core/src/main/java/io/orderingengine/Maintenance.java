@@ -1,5 +1,7 @@
 package io.orderingengine;
 
+import java.util.List;
+
 /**
  * Runs an engine's background tasks: order expiry, provider refunds, event delivery, deletion of
  * old idempotency keys, and best-seller compaction. Any number of processes can run maintenance
@@ -48,4 +50,17 @@ public interface Maintenance {
    * @throws UnsupportedOperationException if the calling thread has a transaction open
    */
   MaintenanceReport runOnce(MaintenanceTask... only);
+
+  /**
+   * Returns the tasks that have failed at least three times in a row in this process, for a health
+   * check. Does not read the store.
+   *
+   * <p>A run fails if it throws, or if one of its orders, payments or refunds fails. A task leaves
+   * the list after a run without a failure. Background event delivery leaves the list when it
+   * delivers an event, or after a minute without a failure; its handler's failures are listed by
+   * {@link io.orderingengine.event.Events#delayed} instead.
+   */
+  default List<FailingTask> failingTasks() {
+    return List.of();
+  }
 }

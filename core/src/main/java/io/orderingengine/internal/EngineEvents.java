@@ -17,6 +17,7 @@ import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.FailureStreak;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -27,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,13 +54,13 @@ public final class EngineEvents implements Events {
   }
 
   /** Starts a relay, and registers it to be closed by {@link #close}. */
-  public synchronized OutboxRelay startRelay(Delivery delivery) {
+  public synchronized OutboxRelay startRelay(Delivery delivery, Supplier<FailureStreak> streaks) {
     Require.present("delivery", delivery);
     if (closed) {
       throw new IllegalStateException("the engine is closed");
     }
     relays.removeIf(OutboxRelay::isClosed);
-    var relay = new OutboxRelay(outbox, delivery).start();
+    var relay = new OutboxRelay(outbox, delivery).start(streaks);
     relays.add(relay);
     return relay;
   }
@@ -170,6 +172,6 @@ public final class EngineEvents implements Events {
   @Deprecated
   @Override
   public EventRelay relay(Delivery delivery) {
-    return startRelay(delivery)::close;
+    return startRelay(delivery, FailureStreak::new)::close;
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +23,16 @@ final class EventBatch {
   /** The maximum length of a stored failure reason. */
   private static final int MAX_REASON_LENGTH = 255;
 
+  /** How long an interrupted handler may take to return, before it counts as stuck. */
+  private static final Duration INTERRUPT_GRACE = Duration.ofMillis(100);
+
   private final long subject;
   private final Queue<EventRow> remaining;
   private @Nullable EventDelayRow delay;
   private List<EventRow> delivered = new ArrayList<>();
   private @Nullable Thread thread;
   private long startNanos;
+  private OptionalLong timedOutNanos = OptionalLong.empty();
   private boolean stopped;
   private @Nullable String failure;
   private boolean reportedRunning;
@@ -63,11 +68,14 @@ final class EventBatch {
   /** Passes the events to the handler, on the calling thread. */
   void deliver(OrderingEventHandler handler) {
     for (EventRow row = begin(); row != null; row = begin()) {
+      String reason = "the handler's failure could not be described";
       try {
         handler.handle(event(row));
-        end(null);
+        reason = null;
       } catch (Throwable thrown) {
-        end(reason(thrown));
+        reason = reason(thrown);
+      } finally {
+        end(reason);
       }
     }
   }
@@ -121,9 +129,13 @@ final class EventBatch {
         .replaceAll("[\\x00\\p{Cs}]", "?");
   }
 
-  /** Returns whether a thread is still inside the handler, even if the handler has timed out. */
-  synchronized boolean hasThread() {
-    return thread != null;
+  /**
+   * Returns whether a thread is still inside the handler, well after the interrupt of its timeout.
+   */
+  synchronized boolean ignoresTimeout() {
+    return thread != null
+        && timedOutNanos.isPresent()
+        && System.nanoTime() - timedOutNanos.getAsLong() >= INTERRUPT_GRACE.toNanos();
   }
 
   /** Returns whether the handler was still running at the last call of {@link #stop}. */
@@ -135,7 +147,10 @@ final class EventBatch {
    * Interrupts the handler if it has exceeded the timeout, and marks the current event as failed.
    */
   synchronized void interruptAfter(Duration timeout) {
-    if (thread != null && failure == null && System.nanoTime() - startNanos >= timeout.toNanos()) {
+    if (thread != null
+        && timedOutNanos.isEmpty()
+        && System.nanoTime() - startNanos >= timeout.toNanos()) {
+      timedOutNanos = OptionalLong.of(System.nanoTime());
       failure = "the handler did not return within " + timeout.toMillis() / 1_000.0 + " s";
       thread.interrupt();
     }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -16,7 +15,10 @@ import java.util.function.IntFunction;
 /**
  * Delivers events in rounds. Each round claims events from the outbox, passes them to the handler,
  * and stores the results. A single thread runs the rounds and makes all store calls; the handler
- * runs on other threads.
+ * runs on {@link HandlerThreads}.
+ *
+ * <p>If a round fails after its claim, it abandons all batches, so the next round starts with none.
+ * Their events are delivered again when their leases expire.
  */
 final class EventDispatcher {
   private static final int MAX_EVENTS = 500;
@@ -33,10 +35,12 @@ final class EventDispatcher {
   private final BooleanSupplier mayHaveEvents;
   private final int threads;
   private final Delivery delivery;
-  private final Executor executor;
+  private final HandlerThreads handlers;
   private final Outbox outbox;
-  private List<EventBatch> slow = new ArrayList<>();
-  private final List<EventBatch> stuck = new ArrayList<>();
+
+  /** The batches whose final results are not stored yet. */
+  private final List<EventBatch> unfinished = new ArrayList<>();
+
   private int claimLimit = MAX_EVENTS;
   private boolean foundEvents;
 
@@ -62,7 +66,7 @@ final class EventDispatcher {
     this.mayHaveEvents = mayHaveEvents;
     this.threads = threads;
     this.delivery = delivery;
-    this.executor = executor;
+    handlers = new HandlerThreads(threads, delivery, executor);
   }
 
   /**
@@ -70,12 +74,12 @@ final class EventDispatcher {
    * there might be more work.
    */
   boolean isBusy() {
-    return foundEvents || !slow.isEmpty();
+    return foundEvents || !unfinished.isEmpty();
   }
 
   /** Returns false if a round would find nothing to do. */
   boolean needsRound() {
-    return isBusy() || delivering || mayHaveEvents.getAsBoolean();
+    return isBusy() || mayHaveEvents.getAsBoolean();
   }
 
   /** Returns whether events are being delivered. May be called from any thread. */
@@ -90,13 +94,13 @@ final class EventDispatcher {
    * @throws IllegalStateException if too many threads hang in handlers that ignore interrupts
    */
   int runRound() throws InterruptedException {
-    delivering = !slow.isEmpty();
-    stuck.removeIf(batch -> !batch.hasThread());
-    boolean tooManyStuck = stuck.size() >= MAX_STUCK_THREADS;
-    int freeThreads = tooManyStuck ? 0 : threads - slow.size();
-    Claim claim = freeThreads > 0 ? source.apply(claimLimit) : Claim.NOTHING;
-    foundEvents = freeThreads > 0 ? !claim.batches().isEmpty() : foundEvents;
-    int delivered = finish(claim, freeThreads);
+    boolean tooManyStuck = handlers.enforceTimeout() >= MAX_STUCK_THREADS;
+    Claim claim = Claim.NOTHING;
+    if (!tooManyStuck && handlers.hasFreeThread()) {
+      claim = source.apply(claimLimit);
+      foundEvents = !claim.batches().isEmpty();
+    }
+    int delivered = isBusy() ? finish(claim) : 0;
     if (tooManyStuck) {
       throw new IllegalStateException(
           MAX_STUCK_THREADS
@@ -111,79 +115,45 @@ final class EventDispatcher {
    */
   int finish() throws InterruptedException {
     foundEvents = false;
-    return finish(Claim.NOTHING, 0);
+    return isBusy() ? finish(Claim.NOTHING) : 0;
   }
 
-  private int finish(Claim claim, int freeThreads) throws InterruptedException {
-    if (claim.batches().isEmpty() && slow.isEmpty()) {
-      return 0;
-    }
-    boolean interrupted = false;
+  private int finish(Claim claim) throws InterruptedException {
     delivering = true;
     try {
-      deliver(claim.batches(), freeThreads);
-    } catch (InterruptedException e) {
-      interrupted = true;
-    } finally {
-      slow.forEach(batch -> batch.interruptAfter(delivery.timeout()));
-      slow.addAll(claim.batches());
-    }
-    int delivered = storeResults(claim);
-    delivering = !slow.isEmpty();
-    if (interrupted) {
-      throw new InterruptedException();
-    }
-    return delivered;
-  }
-
-  private int storeResults(Claim claim) {
-    List<EventBatch> all = slow;
-    slow = new ArrayList<>();
-    try {
-      return outbox.storeResults(all, claim.buckets(), delivery);
+      unfinished.addAll(claim.batches());
+      boolean wasInterrupted = !deliver(claim.batches());
+      var unused = handlers.enforceTimeout();
+      int delivered = outbox.storeResults(unfinished, claim.buckets(), delivery);
+      if (wasInterrupted) {
+        throw new InterruptedException();
+      }
+      return delivered;
     } catch (RuntimeException | Error failure) {
-      all.forEach(EventBatch::abandon);
+      unfinished.forEach(EventBatch::abandon);
       throw failure;
     } finally {
-      for (EventBatch batch : all) {
-        if (batch.wasReportedRunning()) {
-          slow.add(batch);
-        } else if (batch.hasThread()) {
-          stuck.add(batch);
-        }
-      }
+      unfinished.removeIf(batch -> !batch.wasReportedRunning());
+      delivering = !unfinished.isEmpty();
     }
   }
 
-  private void deliver(List<EventBatch> batches, int freeThreads) throws InterruptedException {
-    int workers = Math.min(freeThreads, batches.size());
-    if (workers == 0) {
-      TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
-      return;
-    }
+  /** Runs the handler until the round's time is up. Returns false if interrupted. */
+  private boolean deliver(List<EventBatch> batches) {
     Queue<EventBatch> queue = new ConcurrentLinkedQueue<>(batches);
-    var done = new CountDownLatch(workers);
-    for (int i = 0; i < workers; i++) {
-      executor.execute(() -> deliver(queue, done));
-    }
-    boolean inTime = done.await(ROUND_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-    claimLimit =
-        inTime
-            ? Math.min(2 * claimLimit, MAX_EVENTS)
-            : Math.max(threads, batches.size() - queue.size());
-  }
-
-  /**
-   * Delivers batches until the queue is empty. A batch that is still queued when the round ends is
-   * stopped, so it delivers no events.
-   */
-  private void deliver(Queue<EventBatch> queue, CountDownLatch done) {
     try {
-      for (EventBatch batch = queue.poll(); batch != null; batch = queue.poll()) {
-        batch.deliver(delivery.handler());
+      if (batches.isEmpty()) {
+        TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
+      } else if (handlers.deliver(queue, ROUND_TIMEOUT)) {
+        claimLimit = Math.min(2 * claimLimit, MAX_EVENTS);
+      } else {
+        claimLimit = Math.max(threads, batches.size() - queue.size());
       }
+      return true;
+    } catch (InterruptedException e) {
+      return false;
     } finally {
-      done.countDown();
+      queue.clear();
     }
   }
 }

@@ -53,7 +53,7 @@ public final class Outbox {
    * The lease duration. After this time, other processes may deliver the events of a stalled or
    * dead process.
    */
-  private static final Duration LEASE = Duration.ofSeconds(30);
+  static final Duration LEASE = Duration.ofSeconds(30);
 
   /**
    * The longest plausible lease. A longer lease is ignored, because it must have been written by a

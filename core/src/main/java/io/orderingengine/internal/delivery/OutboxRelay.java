@@ -1,19 +1,19 @@
 package io.orderingengine.internal.delivery;
 
 import io.orderingengine.event.Delivery;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import io.orderingengine.support.FailureStreak;
+import io.orderingengine.support.ThrottledLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers events with two dispatchers: one for new events, one for retries. */
 public final class OutboxRelay {
-  private static final Logger LOGGER = System.getLogger("io.orderingengine.events");
 
   /**
    * The pause after a round that delivered events. The pause lets new events accumulate, so that
@@ -23,6 +23,12 @@ public final class OutboxRelay {
 
   private static final Duration IDLE_PAUSE = Duration.ofMillis(250);
   private static final Duration FAILURE_PAUSE = Duration.ofSeconds(1);
+
+  /**
+   * How long after a failure an empty round proves nothing, because the failed events are still
+   * leased.
+   */
+  private static final Duration RECOVERY_TIME = Outbox.LEASE.multipliedBy(2);
 
   /**
    * The extra time that {@code close} allows for storing delivery results after the last handler
@@ -51,6 +57,8 @@ public final class OutboxRelay {
   private final ExecutorService executor = Executors.newCachedThreadPool(RelayThread::new);
   private final CountDownLatch closing = new CountDownLatch(1);
   private final CountDownLatch running = new CountDownLatch(2);
+  private final ThrottledLogger logger =
+      new ThrottledLogger(System.getLogger("io.orderingengine.events"));
   private final Delivery delivery;
   private final List<EventDispatcher> dispatchers;
 
@@ -108,17 +116,24 @@ public final class OutboxRelay {
     return sum;
   }
 
-  /** Starts delivering events in the background until the relay is closed. */
-  public OutboxRelay start() {
-    dispatchers.forEach(dispatcher -> executor.execute(() -> run(dispatcher)));
+  /**
+   * Starts delivering events in the background until the relay is closed.
+   *
+   * @param streaks creates the failure counter of each dispatcher
+   */
+  public OutboxRelay start(Supplier<FailureStreak> streaks) {
+    for (EventDispatcher dispatcher : dispatchers) {
+      FailureStreak failures = streaks.get();
+      executor.execute(() -> run(dispatcher, failures));
+    }
     return this;
   }
 
-  private void run(EventDispatcher dispatcher) {
+  private void run(EventDispatcher dispatcher, FailureStreak failures) {
     try {
       Duration pause = Duration.ZERO;
-      while (!closing.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-        pause = round(dispatcher);
+      while (closing.getCount() > 0) {
+        pause = roundAfter(pause, dispatcher, failures);
       }
       while (dispatcher.isBusy()) {
         dispatcher.finish();
@@ -180,27 +195,33 @@ public final class OutboxRelay {
   }
 
   /**
-   * Runs one round, and returns the pause before the next round. Catches every failure except an
-   * interrupt, including {@link OutOfMemoryError}.
+   * Waits, runs one round, and returns the pause before the next round. Only closing ends the
+   * delivery, so this method also catches an {@link OutOfMemoryError}, and an interrupt that a
+   * store has left behind.
    */
-  private Duration round(EventDispatcher dispatcher) throws InterruptedException {
+  private Duration roundAfter(Duration pause, EventDispatcher dispatcher, FailureStreak failures)
+      throws InterruptedException {
     try {
-      return dispatcher.needsRound() && dispatcher.runRound() > 0 ? BUSY_PAUSE : IDLE_PAUSE;
-    } catch (InterruptedException ended) {
-      throw ended;
+      if (!closing.await(pause.toNanos(), TimeUnit.NANOSECONDS)
+          && dispatcher.needsRound()
+          && dispatcher.runRound() > 0) {
+        failures.end();
+        return BUSY_PAUSE;
+      }
+      failures.endAfter(RECOVERY_TIME);
+      return IDLE_PAUSE;
     } catch (Throwable failure) {
       if (closing.getCount() > 0) {
+        failures.add(failure);
         warn(failure);
+      } else if (failure instanceof InterruptedException ended) {
+        throw ended;
       }
       return FAILURE_PAUSE;
     }
   }
 
-  private static void warn(Throwable failure) {
-    try {
-      LOGGER.log(Level.WARNING, "events could not be delivered and will be retried", failure);
-    } catch (Throwable ignored) {
-      // Delivery continues even if logging fails.
-    }
+  private void warn(Throwable failure) {
+    logger.warnPerExceptionClass("events could not be delivered and will be retried", failure);
   }
 }

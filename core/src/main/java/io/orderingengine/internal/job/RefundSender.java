@@ -1,5 +1,7 @@
 package io.orderingengine.internal.job;
 
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
@@ -24,6 +26,7 @@ import io.orderingengine.value.RejectedException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -46,6 +49,9 @@ public final class RefundSender {
   private static final Duration SHORTEST_LEASE = Duration.ofMillis(1);
   private static final Duration LONGEST_LEASE = Duration.ofDays(1);
   private static final int PAGE = 100;
+
+  /** The number of failing orders that ends a run, because the cause is probably the store. */
+  private static final int MAX_FAILING_ORDERS = 10;
 
   private final OrderGateway calls;
   private final Payments payments;
@@ -73,6 +79,9 @@ public final class RefundSender {
   /**
    * Sends pending refunds, and returns the number of attempts. A stop request or an interrupt ends
    * the run after the current attempt.
+   *
+   * <p>If a step throws for one order, for example because its row is locked, the later orders are
+   * served before the failure is thrown. Otherwise, every run would end at the same order.
    */
   public int send(int max, BooleanSupplier isStopped) {
     CommandGateway gateway = calls.gateway();
@@ -84,14 +93,25 @@ public final class RefundSender {
                         request, StoreQueries::dueRepayments, CommandGateway::position, row -> row))
             .iterator();
     int attempts = 0;
+    List<RuntimeException> failures = new ArrayList<>();
     while (attempts < max
+        && failures.size() < MAX_FAILING_ORDERS
         && !isStopped.getAsBoolean()
         && !Thread.currentThread().isInterrupted()
         && open.hasNext()) {
       RepaymentRow row = open.next();
-      if (RefundScheduler.isReady(LedgerEntryEncoding.refund(row), gateway.now())) {
-        attempts += tryOrder(OrderId.of(row.orderId())) ? 1 : 0;
+      try {
+        if (RefundScheduler.isReady(LedgerEntryEncoding.refund(row), gateway.now())) {
+          attempts += tryOrder(OrderId.of(row.orderId())) ? 1 : 0;
+        }
+      } catch (StoreUnavailableException | OutcomeUnknownException outage) {
+        throw outage;
+      } catch (RuntimeException failure) {
+        failures.add(failure);
       }
+    }
+    if (!failures.isEmpty()) {
+      throw failures.get(0);
     }
     return attempts;
   }

@@ -8,6 +8,7 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.support.FailureStreak;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
@@ -79,7 +80,7 @@ public record LegacyMaintenanceWork(
   }
 
   @Override
-  public Runnable startRelay(Delivery delivery) {
+  public Runnable startRelay(Delivery delivery, Supplier<FailureStreak> streaks) {
     return events.get().relay(delivery)::close;
   }
 

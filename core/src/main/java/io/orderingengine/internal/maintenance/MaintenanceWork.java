@@ -3,6 +3,7 @@ package io.orderingengine.internal.maintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.support.FailureStreak;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -35,8 +36,11 @@ public interface MaintenanceWork {
   /** Returns true if the engine writes events, and false if it does not or if this is unknown. */
   boolean writesEvents();
 
-  /** Starts an event relay, and returns the action that closes it. */
-  Runnable startRelay(Delivery delivery);
+  /**
+   * Starts an event relay, and returns the action that closes it. {@code streaks} creates the
+   * failure counter of each loop.
+   */
+  Runnable startRelay(Delivery delivery, Supplier<FailureStreak> streaks);
 
   /**
    * Runs {@code call}. Throws without running it if the engine is closed or the calling thread is

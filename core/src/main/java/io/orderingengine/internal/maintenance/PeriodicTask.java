@@ -10,4 +10,8 @@ import java.time.Duration;
  * @param interval the pause after a run that failed or finished all work
  */
 public record PeriodicTask(
-    String name, String threadName, Duration interval, TaskRun.Batch batch) {}
+    String name,
+    String threadName,
+    Duration interval,
+    TaskRun.Batch batch,
+    TaskFailures failures) {}

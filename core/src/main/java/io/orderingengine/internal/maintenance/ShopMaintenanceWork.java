@@ -10,6 +10,7 @@ import io.orderingengine.internal.job.IdempotencyKeyPurger;
 import io.orderingengine.internal.job.OrderExpiry;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.support.FailureStreak;
 import io.orderingengine.support.Truncate;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -104,8 +105,8 @@ public record ShopMaintenanceWork(
   }
 
   @Override
-  public Runnable startRelay(Delivery delivery) {
-    return events.get().startRelay(delivery)::close;
+  public Runnable startRelay(Delivery delivery, Supplier<FailureStreak> streaks) {
+    return events.get().startRelay(delivery, streaks)::close;
   }
 
   @Override

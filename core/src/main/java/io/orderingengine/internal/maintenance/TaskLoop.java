@@ -2,17 +2,20 @@ package io.orderingengine.internal.maintenance;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.orderingengine.support.FailureStreak;
 import java.util.concurrent.Semaphore;
 
 /** Repeats one maintenance task on a daemon thread until it is stopped. Thread-safe. */
 final class TaskLoop {
   private final PeriodicTask task;
+  private final FailureStreak streak;
   private final Thread thread;
   private final Semaphore wakeUps = new Semaphore(0);
   private volatile boolean stopped;
 
   TaskLoop(PeriodicTask task) {
     this.task = task;
+    streak = task.failures().addLoop();
     thread = new Thread(null, this::repeat, "ordering-engine-" + task.threadName(), 0, false);
     thread.setDaemon(true);
   }
@@ -24,12 +27,14 @@ final class TaskLoop {
   private void repeat() {
     while (!stopped) {
       try {
-        if (!new TaskRun(task.name(), () -> stopped).execute(task.batch())) {
+        boolean hasMore = new TaskRun(task.name(), streak, () -> stopped).execute(task.batch());
+        // A handler or a store may have left an interrupt, which ends a run early.
+        if (!Thread.interrupted() && !hasMore) {
           var unused = wakeUps.tryAcquire(task.interval().toNanos(), NANOSECONDS);
           wakeUps.drainPermits();
         }
       } catch (InterruptedException | OutOfMemoryError ignored) {
-        // Keep running until stop() is called. A handler may have left the interrupt flag set.
+        // Keep running until stop() is called.
       }
     }
   }

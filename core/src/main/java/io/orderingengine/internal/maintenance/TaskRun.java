@@ -1,5 +1,6 @@
 package io.orderingengine.internal.maintenance;
 
+import io.orderingengine.support.FailureStreak;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ public final class TaskRun {
   private static final int MAX_FAILURES = 100;
 
   private final String taskName;
+  private final FailureStreak streak;
   private final BooleanSupplier isStopped;
   private final List<Throwable> failures = new ArrayList<>();
   private int count;
@@ -25,7 +27,8 @@ public final class TaskRun {
     boolean handle(TaskRun run);
   }
 
-  public TaskRun(String taskName, BooleanSupplier isStopped) {
+  public TaskRun(String taskName, FailureStreak streak, BooleanSupplier isStopped) {
+    this.streak = streak;
     this.taskName = taskName;
     this.isStopped = isStopped;
   }
@@ -44,6 +47,16 @@ public final class TaskRun {
       recordFailure(failure);
       log(failure);
       return false;
+    } finally {
+      updateStreak();
+    }
+  }
+
+  private synchronized void updateStreak() {
+    if (failures.isEmpty()) {
+      streak.end();
+    } else {
+      streak.add(failures.get(failures.size() - 1));
     }
   }
 

@@ -6,6 +6,7 @@ import io.orderingengine.exception.StoreException;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.time.Duration;
@@ -49,7 +50,10 @@ public final class SalesLedger {
   /** The number of rows removed since {@link #compact} began. Guarded by {@link #compacting}. */
   private int removedRows;
 
-  /** The time of the last {@link #compact}. Guarded by {@link #compacting}. */
+  /** The last commit failure since {@link #compact} began. Guarded by {@link #compacting}. */
+  private @Nullable StoreException failure;
+
+  /** The time of the last successful {@link #compact}. Guarded by {@link #compacting}. */
   private Instant compactedAt = Instant.EPOCH;
 
   public SalesLedger(OrderingStore store, LongSupplier ids) {
@@ -90,6 +94,7 @@ public final class SalesLedger {
    *
    * @param removed receives the net number of rows removed
    * @return whether more expired rows may remain
+   * @throws StoreException if a commit has failed; the next call then covers the same periods
    */
   public boolean compact(Instant now, StoreQueries queries, IntConsumer removed) {
     if (!compacting.compareAndSet(false, true)) {
@@ -97,14 +102,18 @@ public final class SalesLedger {
     }
     try {
       removedRows = 0;
+      failure = null;
       Instant oldest = oldestKept(now);
       deleteExpired(oldest);
       boolean hasMore = removedRows == MAX_REPLACED;
       Instant since = compactedAt.isAfter(oldest) ? compactedAt : oldest;
       Instant from = since.truncatedTo(ChronoUnit.HOURS).minus(1, ChronoUnit.HOURS);
       var unused = sum(queries, from, SalesRow.periodOf(now).plus(SalesRow.PERIOD), 1, true);
-      compactedAt = now;
       removed.accept(removedRows);
+      if (failure != null) {
+        throw failure;
+      }
+      compactedAt = now;
       return hasMore;
     } finally {
       compacting.set(false);
@@ -200,8 +209,8 @@ public final class SalesLedger {
   }
 
   /**
-   * Commits the changes and returns whether the commit succeeded. A failure is harmless: the totals
-   * stay correct, and the next compaction retries.
+   * Commits the changes and returns whether the commit succeeded. The totals stay correct after a
+   * failure, so a query ignores it.
    */
   private boolean commit(Changes.Builder changes, int fewerRows) {
     Changes all = changes.build();
@@ -211,7 +220,10 @@ public final class SalesLedger {
       }
       removedRows += fewerRows;
       return true;
-    } catch (StoreException ignored) {
+    } catch (StoreGuardException mergedByAnotherProcess) {
+      return false;
+    } catch (StoreException e) {
+      failure = e;
       return false;
     }
   }

@@ -30,6 +30,7 @@ final class SimulationClassLoader extends ClassLoader {
           "java/util/concurrent/ThreadLocalRandom.nextLong(JJ)J",
           "java/util/concurrent/locks/ReentrantLock.lock()V",
           "java/util/concurrent/CountDownLatch.await(JLjava/util/concurrent/TimeUnit;)Z",
+          "java/util/concurrent/Semaphore.tryAcquire(JLjava/util/concurrent/TimeUnit;)Z",
           "java/util/concurrent/TimeUnit.sleep(J)V",
           "java/util/concurrent/Executors.newFixedThreadPool"
               + "(ILjava/util/concurrent/ThreadFactory;)Ljava/util/concurrent/ExecutorService;",

@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Configuration;
  * Registers the engine's health indicator. The indicator is DOWN if the database cannot be read. If
  * event delivery is stuck, the indicator has the custom status {@value #STUCK}, which does not
  * affect the application's overall status, because the shop can still sell. The details include the
- * {@code OpenWork} counts, which never affect the status.
+ * {@code OpenWork} counts and the failing maintenance tasks, which never affect the status.
  */
 @AutoConfiguration
 @ConditionalOnExpression(
@@ -29,6 +29,7 @@ class OrderingHealthAutoConfiguration {
       var openWork = new OpenWorkCounts(engine);
       return () -> {
         var health = org.springframework.boot.actuate.health.Health.up();
+        health.withDetails(new MaintenanceStatus(engine).healthDetails());
         try {
           EventBacklog.DeliveryHealth state = backlog.state();
           return (state.isStuck() ? health.status(STUCK) : health)
@@ -51,6 +52,7 @@ class OrderingHealthAutoConfiguration {
       var openWork = new OpenWorkCounts(engine);
       return () -> {
         var health = org.springframework.boot.health.contributor.Health.up();
+        health.withDetails(new MaintenanceStatus(engine).healthDetails());
         try {
           EventBacklog.DeliveryHealth state = backlog.state();
           return (state.isStuck() ? health.status(STUCK) : health)

@@ -41,4 +41,9 @@ class OrderingMetricsAutoConfiguration {
   MeterBinder orderingEngineOpenWorkMetrics(OrderingEngine engine) {
     return new OpenWorkMetrics(new OpenWorkCounts(engine), System::nanoTime);
   }
+
+  @Bean
+  MeterBinder orderingEngineMaintenanceMetrics(OrderingEngine engine) {
+    return new MaintenanceMetrics(new MaintenanceStatus(engine));
+  }
 }

@@ -32,6 +32,7 @@ class GrafanaDashboardTest {
             .events(true)
             .repayments(true)
             .build()) {
+      new MaintenanceMetrics(new MaintenanceStatus(engine)).bindTo(registry);
       new PendingRefundMetrics(engine, Clock.systemUTC()).bindTo(registry);
       new EventMetrics(new EventBacklog(engine, Clock.systemUTC())).bindTo(registry);
       var listener = new CommandMetrics(registry);

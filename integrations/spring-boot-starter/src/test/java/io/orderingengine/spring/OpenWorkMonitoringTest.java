@@ -2,6 +2,7 @@ package io.orderingengine.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.orderingengine.OrderingEngine;
@@ -12,6 +13,9 @@ import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -22,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -159,5 +164,45 @@ final class OpenWorkMonitoringTest {
     var registry = new SimpleMeterRegistry();
     new OpenWorkMetrics(new OpenWorkCounts(wrapped), System::nanoTime).bindTo(registry);
     assertThat(gauges(registry)).allMatch(value -> value.isNaN());
+  }
+
+  @Test
+  void taskThatKeepsFailingShowsUntilItSucceeds() {
+    var isBroken = new AtomicBoolean(true);
+    OrderingStore store =
+        new ForwardingStore(InMemoryStore.create()) {
+          @Override
+          public StoreQueries queries() {
+            if (isBroken.get()) {
+              throw new IllegalStateException("damaged");
+            }
+            return super.queries();
+          }
+        };
+    try (OrderingEngine failing = OrderingEngine.builder().store(store).build()) {
+      var registry = new SimpleMeterRegistry();
+      new OrderingMetricsAutoConfiguration()
+          .orderingEngineMaintenanceMetrics(failing)
+          .bindTo(registry);
+      Gauge expiry =
+          registry.get("ordering.engine.maintenance.failures").tag("task", "EXPIRY").gauge();
+      for (int run = 0; run < 3; run++) {
+        assertThat(expiry.value()).isZero();
+        assertThat(failing.maintenance().runOnce().failures()).hasSize(1);
+      }
+      isBroken.set(false);
+
+      assertThat(expiry.value()).isEqualTo(3);
+      assertThat(health(failing).getStatus()).isEqualTo(Status.UP);
+      assertThat(health(failing).getDetails())
+          .containsEntry(
+              "failingTasks",
+              List.of(
+                  "EXPIRY has failed 3 times in a row: java.lang.IllegalStateException: damaged"));
+
+      failing.maintenance().runOnce().orElseThrow();
+      assertThat(expiry.value()).isZero();
+      assertThat(health(failing).getDetails()).doesNotContainKey("failingTasks");
+    }
   }
 }

@@ -68,6 +68,22 @@ final class OverviewPageTest {
   }
 
   @Test
+  void taskThatKeepsFailingIsShownWithAndWithoutTheDatabase() throws Exception {
+    String warning = "Cancelling overdue orders has failed 3 times in a row";
+    store.failQueriesAfter(0);
+    for (int run = 0; run < 3; run++) {
+      assertThat(console.engine.maintenance().runOnce().failures()).isNotEmpty();
+    }
+    assertThat(console.text("")).contains(warning);
+
+    store.failQueriesAfter(Integer.MAX_VALUE);
+    assertThat(console.text("")).contains(warning, "EXPIRY, StoreException");
+
+    console.engine.maintenance().runOnce().orElseThrow();
+    assertThat(console.text("")).doesNotContain("in a row");
+  }
+
+  @Test
   void dataConsistencyIsShownAsUnknownAfterRestart() throws Exception {
     var bob = new UserRow(store.reserveIds(1), "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.USERS, bob).build());

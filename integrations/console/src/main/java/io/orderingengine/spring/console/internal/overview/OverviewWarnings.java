@@ -2,6 +2,7 @@ package io.orderingengine.spring.console.internal.overview;
 
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
+import io.orderingengine.FailingTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
@@ -32,9 +33,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the overview page's warnings: order surges, late events, failed refunds and audit
- * problems. These problems are not included in the engine's {@code OpenWork} counts. Each warning
- * links to the relevant page.
+ * Builds the overview page's warnings: order surges, failing tasks, late events, failed refunds and
+ * audit problems. These problems are not included in the engine's {@code OpenWork} counts. A
+ * warning links to the relevant page, if there is one.
  */
 public record OverviewWarnings(
     OrderingEngine engine, AuditRunner audits, @Nullable RepaymentAttempts attempts, Clock clock) {
@@ -46,10 +47,12 @@ public record OverviewWarnings(
   private static final Duration LATE_EVENT = Duration.ofSeconds(10);
 
   List<Html> read(PageContext context, RecentOrderAnalyzer.OrderTrends orders) {
-    return Stream.concat(
+    return Stream.of(
+            failingTasks(context).stream(),
             orders.surges().stream().map(surge -> surge(context, surge, orders.recent().size())),
             Stream.of(events(context), failedRefund(context), audit(context))
                 .flatMap(Optional::stream))
+        .flatMap(warnings -> warnings)
         .toList();
   }
 
@@ -79,7 +82,38 @@ public record OverviewWarnings(
    * Renders the error of a failed database read, followed by the warnings that need no database.
    */
   Html withReadError(Html problem, PageContext context) {
-    return tag("div", Map.of("class", "warnings"), problem, audit(context).orElse(null));
+    return tag(
+        "div",
+        Map.of("class", "warnings"),
+        problem,
+        failingTasks(context),
+        audit(context).orElse(null));
+  }
+
+  private List<Html> failingTasks(PageContext context) {
+    try {
+      return engine.maintenance().failingTasks().stream()
+          .map(task -> failing(context, task))
+          .toList();
+    } catch (RuntimeException refusedByAnOlderProxy) {
+      return List.of();
+    }
+  }
+
+  /** Shows only the failure's class, because its message can quote a row. */
+  private static Html failing(PageContext context, FailingTask failing) {
+    Message work =
+        switch (failing.task()) {
+          case EXPIRY -> Message.TASK_EXPIRY;
+          case REFUNDS -> Message.TASK_REFUNDS;
+          case EVENTS -> Message.TASK_EVENTS;
+          case KEY_PURGE, BEST_SELLER_COMPACTION -> Message.TASK_CLEANUP;
+        };
+    String cause = failing.task() + ", " + failing.lastFailure().getClass().getSimpleName();
+    return Html.note(
+        "problem",
+        context.translate(
+            Message.TASK_FAILING, context.translate(work), failing.failedRuns(), cause));
   }
 
   /**
