@@ -78,7 +78,9 @@ abstract class AbstractOrders {
   }
 
   public final Outcome<Order> claimCoupon(OrderId orderId, CouponId coupon) {
-    return calls.run(orderId, CouponOperations.apply(claimed(coupon)));
+    return calls
+        .requiring(Table.COUPON_CLAIMS)
+        .run(orderId, CouponOperations.apply(claimed(coupon)));
   }
 
   public final Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key) {
@@ -86,17 +88,17 @@ abstract class AbstractOrders {
   }
 
   public final Outcome<Order> payWithCoupon(OrderId orderId, CouponId coupon, String key) {
-    return calls.run(orderId, CouponOperations.pay(claimed(coupon)), key);
+    return calls
+        .requiring(Table.COUPON_CLAIMS)
+        .run(orderId, CouponOperations.pay(claimed(coupon)), key);
   }
 
   private static ChosenCoupon.Choice held(IssuedCouponId coupon) {
     return new ChosenCoupon.Choice(Require.present("coupon", coupon), null);
   }
 
-  private ChosenCoupon.Choice claimed(CouponId coupon) {
-    Require.present("coupon", coupon);
-    gateway.requireTable(Table.COUPON_CLAIMS);
-    return new ChosenCoupon.Choice(null, coupon);
+  private static ChosenCoupon.Choice claimed(CouponId coupon) {
+    return new ChosenCoupon.Choice(null, Require.present("coupon", coupon));
   }
 
   public final Map<String, String> metadata(OrderId orderId) {
@@ -127,8 +129,9 @@ abstract class AbstractOrders {
       }
       copy.put(change.getKey(), value);
     }
-    gateway.requireTable(Table.ORDER_METADATA);
-    return calls.run(orderId, MetadataOperation.of(copy, calls.metadataEvents()));
+    return calls
+        .requiring(Table.ORDER_METADATA)
+        .run(orderId, MetadataOperation.of(copy, calls.metadataEvents()));
   }
 
   public final Outcome<Order> removeCoupon(OrderId orderId) {

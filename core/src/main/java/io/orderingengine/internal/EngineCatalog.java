@@ -127,7 +127,7 @@ public final class EngineCatalog implements Catalog {
     Require.present("option", option);
     CommandLookup<ProductOption> lookup =
         queries -> wrap.apply(AddOption.lookUp(productId, option, queries));
-    return gateway.run(lookup);
+    return gateway.run(AddOption.KIND, call -> call.run(lookup));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.coupon.ChangeCouponExternalId;
 import io.orderingengine.internal.command.coupon.ChangeCouponQuantity;
 import io.orderingengine.internal.command.coupon.CreateCoupon;
@@ -53,19 +54,24 @@ public final class EngineCoupons implements Coupons {
 
   @Override
   public Outcome<Coupon> create(NewCoupon coupon) {
-    return gateway.run(createCommand(coupon));
+    return runCreate(coupon, null);
   }
 
   @Override
   public Outcome<Coupon> create(NewCoupon coupon, String key) {
-    return gateway.run(createCommand(coupon), Require.key(key));
+    return runCreate(coupon, Require.key(key));
   }
 
-  private CreateCoupon createCommand(NewCoupon coupon) {
-    if (!Require.present("coupon", coupon).products().ids().isEmpty()) {
-      gateway.requireTable(Table.COUPON_PRODUCTS);
-    }
-    return new CreateCoupon(coupon);
+  private Outcome<Coupon> runCreate(NewCoupon coupon, @Nullable String key) {
+    var command = new CreateCoupon(Require.present("coupon", coupon));
+    return gateway.run(
+        command.kind(),
+        call -> {
+          if (!coupon.products().ids().isEmpty()) {
+            gateway.requireTable(Table.COUPON_PRODUCTS);
+          }
+          return call.run(KeyedCommand.ofOptionalKey(command, key));
+        });
   }
 
   @Override

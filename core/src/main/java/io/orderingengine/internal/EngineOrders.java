@@ -2,10 +2,12 @@ package io.orderingengine.internal;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.checkout.PlaceOrder;
 import io.orderingengine.internal.command.checkout.ReplaceOrder;
 import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.gateway.AsyncCall;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.CreditNotes;
 import io.orderingengine.internal.history.OrderHistories;
@@ -120,6 +122,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   }
 
   private Quote quote(PlaceOrder command) {
+    requireTables(command.checkout());
     return gateway
         .dryRun(
             queries ->
@@ -132,17 +135,22 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   }
 
   private Outcome<Order> run(PlaceOrder command, @Nullable String key) {
-    if (replaces(command)) {
-      return gateway.run(queries -> ReplaceOrder.of(command, key, queries));
-    }
-    return key == null ? gateway.run(command) : gateway.run(command, key);
+    return gateway.run(
+        command.kind(),
+        call -> {
+          requireTables(command.checkout());
+          return replaces(command)
+              ? call.run(queries -> ReplaceOrder.of(command, key, queries))
+              : call.run(KeyedCommand.ofOptionalKey(command, key));
+        });
   }
 
   private CompletionStage<Outcome<Order>> submit(PlaceOrder command, @Nullable String key) {
-    if (replaces(command)) {
-      return gateway.submit(queries -> ReplaceOrder.of(command, key, queries));
-    }
-    return key == null ? gateway.submit(command) : gateway.submit(command, key);
+    AsyncCall call =
+        gateway.beginAsync(command.kind(), null).after(() -> requireTables(command.checkout()));
+    return replaces(command)
+        ? call.submit(queries -> ReplaceOrder.of(command, key, queries))
+        : call.submit(KeyedCommand.ofOptionalKey(command, key));
   }
 
   private PlaceOrder placeCommand(Checkout checkout) {
@@ -164,6 +172,11 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   private PlaceOrder command(Checkout checkout, @Nullable Duration unpaidFor) {
     Require.positive("items", Require.present("checkout", checkout).items().size());
+    var terms = new NewOrderWriter.Terms(unpaidFor, sharesRefunds, calls.options().reason());
+    return new PlaceOrder(checkout, terms, calls.tracking());
+  }
+
+  private void requireTables(Checkout checkout) {
     if (checkout.claimedCouponId() != null) {
       gateway.requireTable(Table.COUPON_CLAIMS);
     }
@@ -176,8 +189,6 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     if (checkout.taxRates() != null) {
       TaxRows.TABLES.forEach(gateway::requireTable);
     }
-    var terms = new NewOrderWriter.Terms(unpaidFor, sharesRefunds, calls.options().reason());
-    return new PlaceOrder(checkout, terms, calls.tracking());
   }
 
   @Override
@@ -208,19 +219,23 @@ public final class EngineOrders extends AbstractOrders implements Orders {
           "returned", returned, "must keep no money, because an exchange refunds none");
     }
     Require.present("replacement", replacement);
-    gateway.requireTable(Table.ITEM_EXCHANGES);
-    return calls.run(orderId, OrderOperation.exchange(returned, replacement), key);
+    return calls
+        .requiring(Table.ITEM_EXCHANGES)
+        .run(orderId, OrderOperation.exchange(returned, replacement), key);
   }
 
   @Override
   public Outcome<Refund> grantRefund(OrderId orderId, NewRefund refund, String key) {
     requireGrantable(refund);
-    return calls.run(orderId, OrderOperation.grantRefund(refund), key);
+    return calls
+        .after(() -> requireTables(refund))
+        .run(orderId, OrderOperation.grantRefund(refund), key);
   }
 
   @Override
   public Outcome<CreditNote> quoteRefund(OrderId orderId, NewRefund refund) {
     requireGrantable(refund);
+    requireTables(refund);
     gateway.requireGrants(TaxRows.TABLES);
     return calls
         .load(orderId, CreditNotes.FOR_TAX)
@@ -228,11 +243,14 @@ public final class EngineOrders extends AbstractOrders implements Orders {
         .orElseGet(() -> Outcome.rejected(new OrderNotFound(orderId)));
   }
 
-  private void requireGrantable(NewRefund refund) {
+  private static void requireGrantable(NewRefund refund) {
     if (Require.present("refund", refund).equals(NewRefund.empty())) {
       throw new InvalidArgumentException(
           "refund", refund, "must name units, a reduction or the fee");
     }
+  }
+
+  private void requireTables(NewRefund refund) {
     if (RefundParts.areIn(refund)) {
       RefundPartEncoding.TABLES.forEach(gateway::requireTable);
     }

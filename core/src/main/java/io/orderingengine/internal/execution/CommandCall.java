@@ -8,6 +8,8 @@ import io.orderingengine.internal.rows.LaterReads;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One call of a command, across all its decisions. An execution reads the {@link #keys}, and calls
@@ -21,6 +23,11 @@ public final class CommandCall<T> {
   private boolean needsRows;
   private int attempts;
   private long firstAttemptNanos;
+  private long lastAttemptNanos;
+  private volatile @Nullable LockWait lockWait;
+
+  /** A lock that has deferred the command, and the {@link System#nanoTime} since when. */
+  record LockWait(String lock, long sinceNanos) {}
 
   /** Creates the call of a command that never becomes outdated. */
   public CommandCall(Command<T> command) {
@@ -47,8 +54,9 @@ public final class CommandCall<T> {
 
   /** Lets the command decide. The context must have this call's {@link #later} reads. */
   public Decision<T> decide(DecisionContext context) {
-    if (!needsRows && attempts++ == 0) {
-      firstAttemptNanos = System.nanoTime();
+    if (!needsRows) {
+      lastAttemptNanos = System.nanoTime();
+      firstAttemptNanos = attempts++ == 0 ? lastAttemptNanos : firstAttemptNanos;
     }
     later.beginDecision();
     Decision<T> decision = command.decide(context);
@@ -78,5 +86,23 @@ public final class CommandCall<T> {
   /** Returns the {@link System#nanoTime} at which the first attempt began. */
   public long firstAttemptNanos() {
     return firstAttemptNanos;
+  }
+
+  /**
+   * Records that a lock has deferred the command. Keeps the start of the first wait.
+   *
+   * @param row the locked row, or null if it is unknown
+   * @param queuedAt the start of the wait if the lock has prevented the first attempt
+   */
+  void recordLockWait(@Nullable String row, long queuedAt) {
+    LockWait earlier =
+        Objects.requireNonNullElse(
+            lockWait,
+            new LockWait("an unknown row or table", attempts == 0 ? queuedAt : lastAttemptNanos));
+    lockWait = row == null ? earlier : new LockWait(row, earlier.sinceNanos());
+  }
+
+  @Nullable LockWait lockWait() {
+    return lockWait;
   }
 }

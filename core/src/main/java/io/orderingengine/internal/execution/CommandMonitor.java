@@ -5,86 +5,80 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
-import io.orderingengine.value.Rejection;
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.function.LongFunction;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures a command's waiting time, duration and attempts, and reports them to the listeners and
- * to Flight Recorder. The call's completion safely publishes its counts.
+ * Measures a call from its start to its result, including the lookups before its command, and
+ * reports it to the listeners and to Flight Recorder. Used by one thread at a time.
  */
-public final class CommandMonitor<T> {
-  private final CommandCall<T> call;
+public final class CommandMonitor {
+  private final String kind;
   private final CompositeListener listeners;
   private final CommandJfrEvent event = new CommandJfrEvent();
   private final long startNanos = System.nanoTime();
+  private final @Nullable OrderId namedOrder;
 
-  public CommandMonitor(CommandCall<T> call, CompositeListener listeners) {
-    this.call = call;
+  /** The call's first command, or null until the lookup has succeeded. */
+  private @Nullable CommandCall<?> call;
+
+  /**
+   * Starts the measurement.
+   *
+   * @param namedOrder the order to report if the lookup fails, or null
+   */
+  public CommandMonitor(String kind, @Nullable OrderId namedOrder, CompositeListener listeners) {
+    this.kind = kind;
+    this.namedOrder = namedOrder;
     this.listeners = listeners;
     event.begin();
   }
 
-  /** Runs the command, and reports its outcome to the listeners. */
-  public Outcome<T> run(ExecutionStrategy execution, Deadline deadline) {
-    try {
-      Outcome<T> outcome = execution.run(call, deadline);
-      end(outcome.rejection().orElse(null), null);
-      return outcome;
-    } catch (RuntimeException | Error failure) {
-      end(null, failure);
-      throw failure;
+  /** Sets the command whose attempts are reported, unless the call has already run one. */
+  public void watch(CommandCall<?> command) {
+    if (call == null) {
+      call = command;
     }
   }
 
-  /** Runs the command without blocking the caller, and reports its outcome to the listeners. */
-  public CompletionStage<Outcome<T>> submit(ExecutionStrategy execution, Deadline deadline) {
-    try {
-      return execution
-          .submit(call, deadline)
-          .whenComplete(
-              (outcome, failure) ->
-                  end(
-                      failure == null ? outcome.rejection().orElse(null) : null,
-                      failure instanceof CompletionException ? failure.getCause() : failure));
-    } catch (RuntimeException refused) {
-      end(null, refused);
-      throw refused;
-    }
-  }
-
-  private void end(@Nullable Rejection rejection, @Nullable Throwable failure) {
-    long time = System.nanoTime() - startNanos;
+  /** Reports the call's outcome or its failure. */
+  public void end(@Nullable Outcome<?> outcome, @Nullable Throwable failure) {
+    long now = System.nanoTime();
+    long waitedUntil = call == null || call.attempts() == 0 ? now : call.firstAttemptNanos();
     var ended =
         new EndedCommand(
-            call.command().kind(),
-            rejection,
+            kind,
+            outcome == null ? null : outcome.rejection().orElse(null),
             failure,
-            Duration.ofNanos(time),
-            Duration.ofNanos(call.attempts() == 0 ? time : call.firstAttemptNanos() - startNanos),
-            call.attempts(),
-            failure == null ? null : firstId(UserId::of, Table.USERS, Table.BALANCES),
-            failure == null ? null : firstId(OrderId::of, Table.ORDERS));
+            Duration.ofNanos(now - startNanos),
+            Duration.ofNanos(waitedUntil - startNanos),
+            call == null ? 0 : call.attempts(),
+            failure == null
+                ? null
+                : firstId(Table.USERS, Table.BALANCES).map(UserId::of).orElse(null),
+            failure == null ? null : firstId(Table.ORDERS).map(OrderId::of).orElse(namedOrder));
     record(ended);
-    listeners.commandEnded(ended);
+    CommandCall.LockWait wait = call == null ? null : call.lockWait();
+    if (wait == null) {
+      listeners.commandEnded(ended);
+    } else {
+      listeners.commandEndedAfterLock(
+          ended, wait.lock(), Duration.ofNanos(now - wait.sinceNanos()));
+    }
   }
 
   /**
-   * Returns the id of the first row that the command reads from any of the given tables, or null if
-   * there is none. The balances table can supply a user id, because a balance has the same id as
-   * its user.
+   * Returns the id of the first row that the command reads from any of the given tables. The
+   * balances table can supply a user id, because a balance has the same id as its user.
    */
-  private <I> @Nullable I firstId(LongFunction<I> type, Table<?>... tables) {
-    return Stream.of(tables)
-        .map(call.command().keys()::ids)
+  private Optional<Long> firstId(Table<?>... tables) {
+    return Stream.ofNullable(call)
+        .flatMap(each -> Stream.of(tables).map(each.command().keys()::ids))
         .filter(ids -> !ids.isEmpty())
         .findFirst()
-        .map(ids -> type.apply(ids.toArray()[0]))
-        .orElse(null);
+        .map(ids -> ids.get(0));
   }
 
   private void record(EndedCommand ended) {

@@ -3,8 +3,10 @@ package io.orderingengine.internal.execution;
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.monitoring.EngineListener;
 import io.orderingengine.support.CallerContext;
+import io.orderingengine.support.LockWaitListener;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,8 +26,8 @@ public final class CompositeListener implements EngineListener {
     return !listeners.isEmpty() || new CommandJfrEvent().isEnabled();
   }
 
-  /** Returns the listeners for an async call that this thread is starting. */
-  public CompositeListener forAsyncCall() {
+  /** Returns the listeners for one call of this thread, which may end on another thread. */
+  public CompositeListener capture() {
     List<EngineListener> captured = new ArrayList<>();
     notifyListeners(
         each ->
@@ -37,6 +39,17 @@ public final class CompositeListener implements EngineListener {
   @Override
   public void commandEnded(EndedCommand command) {
     notifyListeners(listener -> listener.commandEnded(command));
+  }
+
+  void commandEndedAfterLock(EndedCommand command, String lock, Duration time) {
+    capture()
+        .notifyListeners(
+            listener -> {
+              if (listener instanceof LockWaitListener waits) {
+                waits.waitedForLock(lock, time);
+              }
+              listener.commandEnded(command);
+            });
   }
 
   @Override

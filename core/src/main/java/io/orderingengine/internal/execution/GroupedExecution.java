@@ -129,7 +129,7 @@ public final class GroupedExecution implements ExecutionStrategy {
 
   @Override
   public <R> R lookUp(Function<StoreQueries, R> query, Deadline deadline) {
-    return retry.run(deadline, () -> context.asCommand(deadline, () -> readOnce(query)));
+    return retry.runCommand(deadline, () -> context.asCommand(deadline, () -> readOnce(query)));
   }
 
   /** Reads the result of a committed command. The command timeout starts again for this read. */

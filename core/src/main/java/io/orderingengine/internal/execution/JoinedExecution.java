@@ -52,16 +52,12 @@ public final class JoinedExecution extends DirectExecution {
         });
   }
 
-  @Override
-  <R> R retrying(Deadline deadline, Supplier<R> query) {
-    return within(deadline, () -> super.retrying(deadline, query));
-  }
-
   /**
    * Runs the work, and waits for locks only until the deadline. Aborts the application's
    * transaction if the work throws {@link HostTransactionLostException}.
    */
-  private <R> R within(Deadline deadline, Supplier<R> work) {
+  @Override
+  <R> R within(Deadline deadline, Supplier<R> work) {
     try {
       return context.store().waitingAtMost(deadline.remaining(), work);
     } catch (HostTransactionLostException lost) {

@@ -103,7 +103,7 @@ final class LockedRowTracker {
    * Defers a command. If the command times out, {@code reason} becomes the cause of its exception.
    */
   void defer(QueuedCommand<?> command, @Nullable StoreTimeoutException reason) {
-    command.setDeferral(new QueuedCommand.Deferral(lockedRows, reason));
+    command.defer(lockedRows, reason);
     size.incrementAndGet();
     waiting.add(command);
   }

@@ -64,8 +64,8 @@ final class QueuedCommand<T> {
 
   private @Nullable AtomicInteger sleepers;
 
-  /** The rows that were known to be locked when a command was deferred, and the store's timeout. */
-  record Deferral(RowKeys lockedRows, @Nullable StoreTimeoutException cause) {}
+  /** The row for which a command was deferred, if known, and the store's timeout. */
+  record Deferral(@Nullable String lockedRow, @Nullable StoreTimeoutException cause) {}
 
   /**
    * Creates a queued command.
@@ -149,8 +149,11 @@ final class QueuedCommand<T> {
     return decision instanceof Decision.Undecided;
   }
 
-  void setDeferral(Deferral latest) {
-    deferral = latest;
+  /** Records that the command must wait, while these rows are known to be locked. */
+  void defer(RowKeys lockedRows, @Nullable StoreTimeoutException cause) {
+    String row = TimeoutDiagnosis.lockedRow(keys, lockedRows);
+    deferral = new Deferral(row, cause);
+    call.recordLockWait(row, queuedAt);
   }
 
   @Nullable Deferral deferral() {

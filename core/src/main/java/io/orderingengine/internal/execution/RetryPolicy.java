@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Retries transactions and reads until a deadline, with exponential backoff and full jitter. The
- * number of attempts is limited for conflicts, but not while the store is unavailable. Thread-safe.
+ * number of attempts is limited for conflicts, but not for locks, or while the store is
+ * unavailable. Thread-safe.
  *
  * <p>The thread's interrupt flag is cleared before each attempt and restored on return, because
  * databases and pools would abort the call or swallow the interrupt. An attempt that fails while
@@ -69,8 +70,8 @@ public final class RetryPolicy {
   }
 
   /**
-   * Runs a command with retries. Also retries lock timeouts, unless the command runs in the
-   * application's transaction.
+   * Runs a command or its lookup with retries. Also retries lock timeouts, unless the command runs
+   * in the application's transaction.
    */
   <R> R runCommand(Deadline deadline, Supplier<R> command) {
     return run(
@@ -108,6 +109,13 @@ public final class RetryPolicy {
         work);
   }
 
+  /**
+   * Runs work that retries other failures itself, and retries its lock timeouts until the deadline.
+   */
+  public static <R> R retryLockTimeouts(Deadline deadline, Supplier<R> work) {
+    return run(deadline, StoreTimeoutException.class::isInstance, false, work);
+  }
+
   static boolean isTransient(StoreException failure) {
     return failure instanceof StoreConflictException
         || failure instanceof StoreUnavailableException;
@@ -143,7 +151,8 @@ public final class RetryPolicy {
             throw failure;
           }
           if (!failedByInterrupt) {
-            if (!(failure instanceof StoreUnavailableException)) {
+            if (!(failure instanceof StoreUnavailableException
+                || failure instanceof StoreTimeoutException)) {
               conflicts.add(failure);
             }
             paused += pause(++pauses);

@@ -6,6 +6,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Names what a command that has timed out was waiting for, and reports timeouts in the queue to the
@@ -22,8 +23,7 @@ record TimeoutDiagnosis(LoadShedder shedder, BooleanSupplier waitsForPool) {
     Deadline deadline = command.deadline();
     QueuedCommand.Deferral deferral = command.deferral();
     if (deferral != null) {
-      return deadline.timeoutException(
-          lock(command.keys(), deferral.lockedRows()), deferral.cause());
+      return deadline.timeoutException(lock(deferral.lockedRow()), deferral.cause());
     }
     long now = System.nanoTime();
     if (shedder.isStalled(now)) {
@@ -43,15 +43,22 @@ record TimeoutDiagnosis(LoadShedder shedder, BooleanSupplier waitsForPool) {
     return deadline.timeoutException("it waited in the queue behind other commands", overload);
   }
 
-  private static String lock(RowKeys wanted, RowKeys locked) {
+  private static String lock(@Nullable String row) {
+    return row == null
+        ? "its statements timed out in the database, usually because a row or a table is locked"
+        : "another transaction has locked " + row;
+  }
+
+  /** Describes the first wanted row that is locked, or returns null if there is none. */
+  static @Nullable String lockedRow(RowKeys wanted, RowKeys locked) {
     for (Table<? extends Row> table : locked.tables()) {
       for (long id : wanted.ids(table).toArray()) {
         if (locked.ids(table).indexOf(id) >= 0) {
           String row = SHOP_TABLES.contains(table) ? "row " + id : "a row";
-          return "another transaction has locked " + row + " of the table " + table.name();
+          return row + " of the table " + table.name();
         }
       }
     }
-    return "its statements timed out in the database, usually because a row or a table is locked";
+    return null;
   }
 }

@@ -6,7 +6,6 @@ import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.CommandLookup;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.command.KeyedCommand;
-import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.execution.CommandContext;
 import io.orderingengine.internal.execution.CommandMonitor;
 import io.orderingengine.internal.execution.CompositeListener;
@@ -21,6 +20,7 @@ import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderingStore;
@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -104,24 +103,22 @@ public final class CommandGateway {
   }
 
   public <T> Outcome<T> run(Command<T> command) {
-    return run(command, deadline());
+    return run(command.kind(), call -> call.run(command));
   }
 
-  public <T> Outcome<T> run(Command<T> command, Deadline deadline) {
-    return run(new CommandCall<>(command), deadline);
+  /** Runs a call that reads the store before or after its command, and reports all steps as one. */
+  public <T> Outcome<T> run(String kind, Function<MonitoredCall, Outcome<T>> steps) {
+    return run(kind, null, steps);
   }
 
-  public <T> Outcome<T> run(CommandCall<T> call, Deadline deadline) {
-    return lifecycle.track(
-        () ->
-            listeners.isEnabled()
-                ? new CommandMonitor<>(call, listeners).run(execution(), deadline)
-                : execution().run(call, deadline));
+  <T> Outcome<T> run(
+      String kind, @Nullable OrderId order, Function<MonitoredCall, Outcome<T>> steps) {
+    return lifecycle.track(() -> begin(kind, order, listeners).complete(steps));
   }
 
-  public <T> Outcome<T> run(CommandLookup<T> lookup) {
-    Deadline deadline = deadline();
-    return run(new CommandCall<>(read(lookup::command, deadline), lookup), deadline);
+  private MonitoredCall begin(String kind, @Nullable OrderId order, CompositeListener ofCall) {
+    return new MonitoredCall(
+        this, ofCall.isEnabled() ? new CommandMonitor(kind, order, ofCall) : null);
   }
 
   /**
@@ -146,7 +143,7 @@ public final class CommandGateway {
    * Returns the execution strategy for the calling thread. If the application has a transaction
    * open on this thread, the strategy runs commands in that transaction.
    */
-  private ExecutionStrategy execution() {
+  ExecutionStrategy execution() {
     OrderingStore joined = context.store().joined();
     return joined == null ? ownExecution : joinedExecutionFactory.apply(context.withStore(joined));
   }
@@ -169,46 +166,18 @@ public final class CommandGateway {
   }
 
   public <T> CompletionStage<Outcome<T>> submit(Command<T> command) {
-    return submit(new CommandCall<>(command), deadline(), listeners.forAsyncCall());
-  }
-
-  /**
-   * Runs a command without blocking the calling thread. If the command cannot be submitted, returns
-   * a failed stage.
-   */
-  private <T> CompletionStage<Outcome<T>> submit(
-      CommandCall<T> call, Deadline deadline, CompositeListener ofCall) {
-    requireNoTransaction();
-    try {
-      return lifecycle.trackAsync(
-          () ->
-              listeners.isEnabled()
-                  ? new CommandMonitor<>(call, ofCall).submit(ownExecution, deadline)
-                  : ownExecution.submit(call, deadline));
-    } catch (RuntimeException refused) {
-      return CompletableFuture.failedStage(refused);
-    }
+    return beginAsync(command.kind(), null).submit(command);
   }
 
   public <T> CompletionStage<Outcome<T>> submit(IdempotentCommand<T> command, String key) {
     return submit(new KeyedCommand<>(command, key));
   }
 
-  /**
-   * Builds a command by running {@code lookup} on the executor, and then submits the command. No
-   * thread blocks while waiting for the outcome.
-   */
-  public <T> CompletionStage<Outcome<T>> submit(CommandLookup<T> lookup) {
+  /** Starts to measure an async call, which may name an order. */
+  public AsyncCall beginAsync(String kind, @Nullable OrderId order) {
     requireNoTransaction();
-    CompositeListener ofCall = listeners.forAsyncCall();
-    return CompletableFuture.supplyAsync(
-            () -> {
-              Deadline deadline = deadline();
-              return submit(
-                  new CommandCall<>(read(lookup::command, deadline), lookup), deadline, ofCall);
-            },
-            executor)
-        .thenCompose(outcome -> outcome);
+    return new AsyncCall(
+        begin(kind, order, listeners.capture()), this::deadline, ownExecution, executor, lifecycle);
   }
 
   /**
@@ -236,11 +205,14 @@ public final class CommandGateway {
 
   /**
    * Reads a setting of the shop, which both commands and queries need. The read has a command's
-   * priority, but fails as quickly as a query if the store is unavailable.
+   * priority and waits as long for a lock, but fails as quickly as a query if the store is
+   * unavailable.
    */
   <R> R readSetting(Function<StoreQueries, R> query) {
     Deadline deadline = deadline();
-    return read(queries -> context.asCommand(deadline, () -> query.apply(queries)));
+    Supplier<R> read =
+        () -> read(queries -> context.asCommand(deadline, () -> query.apply(queries)));
+    return isJoined() ? read.get() : RetryPolicy.retryLockTimeouts(deadline, read);
   }
 
   /** Runs a query as part of a command, within the command's deadline. */

@@ -22,6 +22,7 @@ import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -47,17 +48,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param metadataEvents whether a change of metadata writes an event
  * @param caller the user whose orders are visible, or null for the shop, which sees all orders
+ * @param checks throws if the shop cannot run the command. It may read the store, so it is measured
+ *     with the command
  */
 public record OrderGateway(
     CommandGateway gateway,
     RefundTrackingResolver trackingResolver,
     boolean metadataEvents,
     @Nullable UserId caller,
-    OrderChangeOptions options) {
+    OrderChangeOptions options,
+    Runnable checks) {
   /** Creates an instance that acts on behalf of the shop. */
   public OrderGateway(
       CommandGateway gateway, RefundTrackingResolver trackingResolver, boolean metadataEvents) {
-    this(gateway, trackingResolver, metadataEvents, null, OrderChangeOptions.NONE);
+    this(gateway, trackingResolver, metadataEvents, null, OrderChangeOptions.NONE, () -> {});
   }
 
   public RefundTrackingMode tracking() {
@@ -65,27 +69,61 @@ public record OrderGateway(
   }
 
   public OrderGateway with(OrderChangeOptions others) {
-    return new OrderGateway(gateway, trackingResolver, metadataEvents, caller, others);
+    return new OrderGateway(gateway, trackingResolver, metadataEvents, caller, others, checks);
   }
 
   /** Returns an instance that acts on behalf of a user. */
   public OrderGateway forUser(UserId userId) {
-    return new OrderGateway(gateway, trackingResolver, metadataEvents, userId, options);
+    return new OrderGateway(gateway, trackingResolver, metadataEvents, userId, options, checks);
+  }
+
+  /** Returns an instance whose commands first run a further check. */
+  public OrderGateway after(Runnable check) {
+    Runnable all =
+        () -> {
+          checks.run();
+          check.run();
+        };
+    return new OrderGateway(gateway, trackingResolver, metadataEvents, caller, options, all);
+  }
+
+  /** Returns an instance whose commands need a table that an older store may lack. */
+  public OrderGateway requiring(Table<? extends Row> table) {
+    return after(() -> gateway.requireTable(table));
+  }
+
+  /** Returns an instance whose commands need the tracking of refunds. */
+  public OrderGateway requiringTracking() {
+    return after(trackingResolver::requireOn);
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {
-    return run(lookup(orderId, operation, null));
+    return run(operation.kind(), orderId, lookup(orderId, operation, null));
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation, String key) {
-    return run(lookup(orderId, operation, Require.key(key)));
+    return run(operation.kind(), orderId, lookup(orderId, operation, Require.key(key)));
   }
 
-  private <T> Outcome<T> run(CommandLookup<T> lookup) {
+  private <T> Outcome<T> run(String kind, @Nullable OrderId orderId, CommandLookup<T> lookup) {
+    if (options.isDryRun()) {
+      check();
+      return gateway.dryRun(lookup);
+    }
+    return gateway.run(
+        kind,
+        orderId,
+        call -> {
+          check();
+          return call.run(lookup);
+        });
+  }
+
+  private void check() {
+    checks.run();
     if (options.asCredit()) {
       gateway.requireTable(Table.STORE_CREDITS);
     }
-    return options.isDryRun() ? gateway.dryRun(lookup) : gateway.run(lookup);
   }
 
   public <T> CompletionStage<Outcome<T>> submit(
@@ -94,7 +132,8 @@ public record OrderGateway(
       throw new IllegalStateException(
           "a dry run is not asynchronous: call the same method without Async");
     }
-    return gateway.submit(lookup(orderId, operation, key));
+    CommandLookup<T> lookup = lookup(orderId, operation, key);
+    return gateway.beginAsync(operation.kind(), orderId).after(checks).submit(lookup);
   }
 
   /**
@@ -122,7 +161,7 @@ public record OrderGateway(
                 .apply(queries)
                 .map(id -> lookup(OrderId.of(id), operation, key).command(queries))
                 .orElseGet(() -> notFound(operation, notFound, key));
-    return run(lookup);
+    return run(operation.kind(), null, lookup);
   }
 
   private <T> NotFoundCommand<T> notFound(
@@ -253,7 +292,6 @@ public record OrderGateway(
   }
 
   public Outcome<Order> record(OrderId orderId, PaymentEvent event) {
-    trackingResolver().requireOn();
-    return run(orderId, PaymentOperations.record(event));
+    return requiringTracking().run(orderId, PaymentOperations.record(event));
   }
 }

@@ -52,7 +52,11 @@ public final class CouponEndDateUpdater {
    * @param end the new end, or null to end the coupon now
    */
   public Outcome<Coupon> change(CouponId id, @Nullable Instant end) {
-    Outcome<Coupon> changed = gateway.run(new ChangeCouponEnd(id, end));
+    var command = new ChangeCouponEnd(id, end);
+    return gateway.run(command.kind(), call -> withIssued(id, call.run(command)));
+  }
+
+  private Outcome<Coupon> withIssued(CouponId id, Outcome<Coupon> changed) {
     if (changed.isAccepted()) {
       changeIssued(
           gateway.readLatest(

@@ -135,11 +135,14 @@ public final class OrderExpiry {
     for (int done = 0; done < orders.size(); ) {
       List<PrefetchedOrder> batch = firstCommitBatch(orders.subList(done, orders.size()));
       done += batch.size();
-      var call =
+      var expire =
           new CommandCall<>(
               new ExpireOrders(batch, calls.tracking(), period),
               queries -> new ExpireOrders(readAgain(batch, queries), calls.tracking(), period));
-      ExpireOrders.Result result = gateway.run(call, gateway.deadline()).orElseThrow();
+      ExpireOrders.Result result =
+          gateway
+              .run(expire.command().kind(), call -> call.run(expire, gateway.deadline()))
+              .orElseThrow();
       expired += result.expired();
       failedIds.addAll(result.broken());
     }

@@ -4,8 +4,10 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductNotFound;
 import io.orderingengine.internal.command.catalog.RenameProduct;
+import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.MonitoredCall;
 import io.orderingengine.spi.ProductRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.Outcome;
@@ -27,6 +29,11 @@ public final class ProductRenamer {
 
   /** Sets the values that are not null. */
   public Outcome<Product> rename(ProductId id, @Nullable String name, @Nullable String brand) {
+    return gateway.run(RenameProduct.KIND, call -> rename(call, id, name, brand));
+  }
+
+  private Outcome<Product> rename(
+      MonitoredCall call, ProductId id, @Nullable String name, @Nullable String brand) {
     Deadline deadline = gateway.deadline();
     Function<StoreQueries, Optional<ProductRows>> product =
         queries -> Optional.ofNullable(queries.product(id.value()));
@@ -34,11 +41,12 @@ public final class ProductRenamer {
     if (known == null) {
       return Outcome.rejected(new ProductNotFound(id));
     }
-    Outcome<Product> renamed = gateway.run(new RenameProduct(known, name, brand), deadline);
+    Outcome<Product> renamed =
+        call.run(new CommandCall<>(new RenameProduct(known, name, brand)), deadline);
     if (renamed.orElseThrow().options().size() == known.options().size()) {
       return renamed;
     }
     ProductRows complete = gateway.readLatest(product, deadline).orElseThrow();
-    return gateway.run(new RenameProduct(complete, name, brand), deadline);
+    return call.run(new CommandCall<>(new RenameProduct(complete, name, brand)), deadline);
   }
 }

@@ -12,6 +12,7 @@ import io.orderingengine.internal.command.catalog.RecordStockCount;
 import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.MonitoredCall;
 import io.orderingengine.spi.StockMovements;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Outcome;
@@ -45,18 +46,31 @@ public record StockCountRunner(CommandGateway gateway, @Nullable String reason) 
       throw new InvalidArgumentException(
           "countedAt", countedAt, "must not be in the future, but was " + countedAt + " at " + now);
     }
+    return gateway.run(RecordStockCount.KIND, call -> count(call, id, units, countedAt, now));
+  }
+
+  private Outcome<StockLevel> count(
+      MonitoredCall call,
+      ProductOptionId id,
+      long units,
+      @Nullable Instant countedAt,
+      Instant now) {
     boolean isRecent =
         countedAt != null && !countedAt.isBefore(now.minus(RecordStockCount.MAX_AGE));
     Outcome<StockLevel> first =
-        run(id, units, countedAt, isRecent ? Objects.requireNonNull(countedAt) : now);
+        run(call, id, units, countedAt, isRecent ? Objects.requireNonNull(countedAt) : now);
     return first instanceof Outcome.Accepted<StockLevel> counted
             && Math.min(counted.value().available(), counted.value().shortage()) > 0
-        ? run(id, units, Instant.EPOCH, now)
+        ? run(call, id, units, Instant.EPOCH, now)
         : first;
   }
 
   private Outcome<StockLevel> run(
-      ProductOptionId id, long units, @Nullable Instant countedAt, Instant since) {
+      MonitoredCall call,
+      ProductOptionId id,
+      long units,
+      @Nullable Instant countedAt,
+      Instant since) {
     CommandLookup<StockLevel> lookup =
         queries -> {
           StockMovements known = queries.stockSince(id.value(), since);
@@ -68,6 +82,6 @@ public record StockCountRunner(CommandGateway gateway, @Nullable String reason) 
     Command<StockLevel> first = gateway.readLatest(lookup::command, deadline);
     return first instanceof NotFoundCommand<StockLevel> missing
         ? Outcome.rejected(missing.reason())
-        : gateway.run(new CommandCall<>(first, lookup), deadline);
+        : call.run(new CommandCall<>(first, lookup), deadline);
   }
 }

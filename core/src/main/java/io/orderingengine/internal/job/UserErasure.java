@@ -16,6 +16,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Position;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Erases a user, and the metadata of all of the user's orders. Thread-safe.
@@ -30,11 +31,16 @@ public record UserErasure(CommandGateway gateway) {
   private static final int ROWS_PER_COMMIT = 500;
 
   public Outcome<User> erase(UserId id) {
+    ChangeUser command = ChangeUser.erase(id);
+    return gateway.run(command.kind(), call -> withSweeps(id, () -> call.run(command)));
+  }
+
+  private Outcome<User> withSweeps(UserId id, Supplier<Outcome<User>> erase) {
     boolean hasTable = gateway.hasTable(Table.ORDER_METADATA);
     if (hasTable && !gateway.isJoined()) {
       sweep(id);
     }
-    Outcome<User> outcome = gateway.run(ChangeUser.erase(id));
+    Outcome<User> outcome = erase.get();
     if (hasTable && outcome.isAccepted()) {
       try {
         sweep(id);

@@ -72,13 +72,16 @@ class BackgroundLoopsTest {
   }
 
   @Test
-  void everyStartDeliversTheWaitingEvents() {
+  void everyRestartDeliversTheWaitingEvents() {
     for (long seed = FROM; seed < FROM + 20 * SEEDS; seed++) {
       simulate(
           Loop.EVENTS,
           seed,
           30,
           shop -> {
+            Server first = shop.start();
+            RushShop.pause(2);
+            first.process.kill();
             shop.start();
             shop.assertDrains();
           });

@@ -268,8 +268,10 @@ final class BacklogShop {
         return super.queries();
       }
 
+      /** Slow, so that handlers move on while a round collects their results. */
       @Override
       public long reserveIds(int count) {
+        RushShop.pause(DeterministicScheduler.random().nextDouble(0.5));
         request(Step.READ);
         return super.reserveIds(count);
       }

@@ -11,6 +11,11 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.Waits;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
@@ -20,6 +25,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 
@@ -101,6 +109,47 @@ class LockedTableTest {
                 .isZero();
           });
     }
+  }
+
+  /** A card order's lookup reads several tables in one request, under the short lock timeout. */
+  @OnEachDatabase(DatabaseKind.POSTGRESQL)
+  void lookupWaitsForALockedTable(DatabaseKind kind) throws SQLException {
+    var lookups = new AtomicInteger();
+    try (TestDatabase database = kind.take();
+        OrderingStore store =
+            JdbiStore.of(database.dataSource()).tablePrefix(database.prefix()).build();
+        MugShopFixture shop = new MugShopFixture(countingAttempts(store, lookups), MAX_DURATION)) {
+      OrderId order =
+          shop.engine.orders().place(Checkout.by(shop.user).item(shop.mug, 1)).orElseThrow().id();
+      shop.engine
+          .payments()
+          .record(order, PaymentEvent.received("pi_1", Money.of(1)))
+          .orElseThrow();
+      var cancellation = new FutureTask<>(() -> shop.engine.orders().cancel(order).orElseThrow());
+      lookups.set(0);
+
+      whileLocked(
+          database,
+          kind,
+          "order_item",
+          () -> {
+            new Thread(cancellation).start();
+            Waits.await("the first lookup has timed out")
+                .until(() -> lookups.get() > 1 || cancellation.isDone());
+          });
+
+      assertThat(cancellation).succeedsWithin(MAX_DURATION);
+    }
+  }
+
+  private static OrderingStore countingAttempts(OrderingStore store, AtomicInteger attempts) {
+    return new ForwardingStore(store) {
+      @Override
+      public <R> R asCommand(Duration timeout, Supplier<R> calls) {
+        attempts.incrementAndGet();
+        return super.asCommand(timeout, calls);
+      }
+    };
   }
 
   /**

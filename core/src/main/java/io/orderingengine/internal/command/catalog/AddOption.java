@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 public record AddOption(
     ProductId productId, NewProductOption option, @Nullable ProductOptionRow last)
     implements IdempotentCommand<ProductOption> {
+  public static final String KIND = "add-option";
+
   /** Reads the product's last option, and returns the command. */
   public static AddOption lookUp(
       ProductId productId, NewProductOption option, StoreQueries queries) {
@@ -39,7 +41,7 @@ public record AddOption(
 
   @Override
   public String kind() {
-    return "add-option";
+    return KIND;
   }
 
   @Override

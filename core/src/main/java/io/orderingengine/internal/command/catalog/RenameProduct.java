@@ -27,9 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record RenameProduct(ProductRows prefetched, @Nullable String name, @Nullable String brand)
     implements ReadBackCommand<Product> {
+  public static final String KIND = "rename-product";
+
   @Override
   public String kind() {
-    return "rename-product";
+    return KIND;
   }
 
   @Override
