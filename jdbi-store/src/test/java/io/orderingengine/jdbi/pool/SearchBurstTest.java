@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -37,7 +38,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -52,9 +55,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that slow queries delay no command. A slow thread's statements block until the test ends.
- */
+/** Tests that slow queries delay no command. A slow call's statements block until the test ends. */
 @Tag("everything")
 class SearchBurstTest {
   private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -64,6 +65,7 @@ class SearchBurstTest {
 
   private final TestDatabase database = DatabaseKind.POSTGRESQL.take();
   private final List<Thread> slowThreads = new CopyOnWriteArrayList<>();
+  private final Set<String> slowStatements = ConcurrentHashMap.newKeySet();
   private final List<Future<?>> slowCalls = new ArrayList<>();
   private final List<Connection> borrowed = new ArrayList<>();
   private final AtomicInteger blocked = new AtomicInteger();
@@ -82,7 +84,7 @@ class SearchBurstTest {
         JdbcProxy.statements(
             database.unpooled(),
             (sql, proceed) -> {
-              if (slowThreads.contains(Thread.currentThread())) {
+              if (isSlow(sql)) {
                 blocked.incrementAndGet();
                 end.await();
               }
@@ -90,8 +92,17 @@ class SearchBurstTest {
             }));
   }
 
+  /** The first slow callers read on their own threads, and later ones on the engine's threads. */
+  private boolean isSlow(String sql) {
+    if (slowThreads.contains(Thread.currentThread()) && sql.contains(database.prefix())) {
+      slowStatements.add(sql);
+    }
+    return slowStatements.contains(sql) && transaction.get() == null;
+  }
+
   @AfterEach
   void finishSlowCalls() throws SQLException {
+    long escaped = slowCalls.stream().filter(Future::isDone).count();
     end.countDown();
     for (Connection connection : borrowed) {
       connection.close();
@@ -100,6 +111,7 @@ class SearchBurstTest {
         pool;
         MugShopFixture closed = shop) {
       slowCalls.forEach(call -> assertThat(call).succeedsWithin(LIMIT));
+      assertThat(escaped).as("slow calls that were not blocked").isZero();
       assertThat(closed.engine.catalog().search(MUGS).total()).isOne();
     }
   }
@@ -127,6 +139,41 @@ class SearchBurstTest {
     assertThat(start(() -> inTransaction(() -> shop.engine.catalog().search(MUGS))))
         .succeedsWithin(LIMIT);
     assertThat(blocked).hasValue(SHARE);
+  }
+
+  @Test
+  void onePageOfNamedProductsDoesNotWaitForSearches() {
+    shop = new MugShopFixture(store().build());
+    try (OrderingEngine engine =
+        OrderingEngine.builder().store(shop.store).bestSellers(true).build()) {
+      ProductQuery named =
+          ProductQuery.all().among(List.of(sell(engine, "Cup"), sell(engine, "Jug")));
+      startSlow(SHARE, () -> shop.engine.catalog().search(MUGS));
+      awaitBlocked(SHARE);
+      startSlow(1, () -> shop.engine.catalog().search(named.page(1, 1)));
+      startSlow(1, () -> shop.engine.catalog().search(named.containing("cup")));
+
+      assertThat(start(() -> shop.engine.catalog().search(named.page(1, 2)).products().size()))
+          .succeedsWithin(LIMIT)
+          .isEqualTo(2);
+      assertThat(start(() -> engine.catalog().bestSellers(Duration.ofDays(1), 10).size()))
+          .succeedsWithin(LIMIT)
+          .isEqualTo(2);
+      assertThat(blocked).hasValue(SHARE);
+    }
+  }
+
+  private ProductId sell(OrderingEngine engine, String name) {
+    Product product =
+        engine
+            .catalog()
+            .add(NewProduct.of("Acme", name).option("red", Money.of(1), 1))
+            .orElseThrow();
+    engine
+        .orders()
+        .checkout(Checkout.by(shop.user).item(product.options().get(0).id(), 1))
+        .orElseThrow();
+    return product.id();
   }
 
   @ParameterizedTest
