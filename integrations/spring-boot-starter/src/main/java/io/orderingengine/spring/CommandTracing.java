@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.util.ClassUtils;
 
 /**
  * Adds a span for each command to its caller's trace. A command outside any trace, as in
@@ -26,13 +24,15 @@ record CommandTracing(List<SpanSource> tracers) implements EngineListener, Calle
     @Nullable Consumer<CommandSpan> currentParent();
   }
 
-  static Optional<EngineListener> of(BeanFactory beans) {
-    ClassLoader loader = CommandTracing.class.getClassLoader();
+  static Optional<EngineListener> of(TracerBeans beans) {
     List<SpanSource> tracers = new ArrayList<>();
-    if (ClassUtils.isPresent("io.micrometer.tracing.Tracer", loader)) {
+    if (TracerBeans.HAS_MICROMETER) {
       tracers.add(new MicrometerSpans(beans));
     }
-    if (ClassUtils.isPresent("io.opentelemetry.api.OpenTelemetry", loader)) {
+    if (TracerBeans.HAS_OPEN_TELEMETRY) {
+      // Micrometer's bridge also finds the agent's span, but would add a child that is not
+      // exported.
+      tracers.add(0, OpenTelemetrySpans::currentParentOfAgent);
       tracers.add(new OpenTelemetrySpans(beans));
     }
     return tracers.isEmpty() ? Optional.empty() : Optional.of(new CommandTracing(tracers));

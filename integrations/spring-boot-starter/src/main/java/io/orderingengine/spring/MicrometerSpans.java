@@ -7,23 +7,28 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 
 /** Records commands with the application's Micrometer {@link Tracer}. Thread-safe. */
 final class MicrometerSpans implements CommandTracing.SpanSource {
-  private final Tracer tracer;
+  private final TracerBeans beans;
 
-  MicrometerSpans(BeanFactory beans) {
-    tracer = beans.getBeanProvider(Tracer.class).getIfUnique(() -> Tracer.NOOP);
+  MicrometerSpans(TracerBeans beans) {
+    this.beans = beans;
   }
 
   @Override
   public @Nullable Consumer<CommandSpan> currentParent() {
+    Tracer tracer = beans.find(Tracer.class).orElse(Tracer.NOOP);
     Span parent = tracer.currentSpan();
-    return parent == null || parent.isNoop() ? null : command -> add(parent, command);
+    return parent != null && isTraced(parent) ? command -> add(tracer, parent, command) : null;
   }
 
-  private void add(Span parent, CommandSpan command) {
+  /** A span that has ended, as after the response, can be a no-op although it was sampled. */
+  private static boolean isTraced(Span span) {
+    return !span.isNoop() || Boolean.TRUE.equals(span.context().sampled());
+  }
+
+  private static void add(Tracer tracer, Span parent, CommandSpan command) {
     Span span =
         tracer
             .spanBuilder()

@@ -112,6 +112,11 @@ class OrderingEngineAutoConfiguration {
     return new ConnectionReserveLifecycle(stores);
   }
 
+  @Bean
+  TracerBeans orderingEngineTracerBeans(ConfigurableListableBeanFactory beans) {
+    return new TracerBeans(beans);
+  }
+
   /**
    * Returns a preconfigured engine builder. Detects handler beans without instantiating them,
    * because a handler may depend on the engine.
@@ -123,6 +128,7 @@ class OrderingEngineAutoConfiguration {
       OrderingEngineProperties properties,
       ObjectProvider<Clock> clock,
       ObjectProvider<EngineListener> listeners,
+      TracerBeans tracers,
       ConfigurableListableBeanFactory beans) {
     OrderingEngineBuilder builder =
         OrderingEngine.builder()
@@ -144,7 +150,7 @@ class OrderingEngineAutoConfiguration {
       builder.repayments(!Boolean.FALSE.equals(repayments));
     }
     listeners.orderedStream().forEach(builder::listener);
-    CommandTracing.of(beans).ifPresent(builder::listener);
+    CommandTracing.of(tracers).ifPresent(builder::listener);
     return builder;
   }
 

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;
 import io.micrometer.tracing.otel.bridge.OtelTracer;
+import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.context.Context;
+import io.opentelemetry.javaagent.FakeAgent;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
@@ -31,8 +33,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.config.BeanDefinitionCustomizer;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
@@ -64,30 +70,19 @@ class CommandTracingTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void eachCommandInATraceGetsAChildSpan(boolean hasMicrometer) {
-    var runner =
-        new ApplicationContextRunner()
-            .withConfiguration(AutoConfigurations.of(OrderingEngineAutoConfiguration.class))
-            .withBean(OrderingStore.class, () -> store);
-    runner =
-        hasMicrometer
-            ? runner.withBean(
-                Tracer.class,
-                () ->
-                    new OtelTracer(
-                        telemetry.getTracer("shop"), new OtelCurrentTraceContext(), event -> {}))
-            : runner.withBean(OpenTelemetry.class, () -> telemetry);
-    Span request = telemetry.getTracer("shop").spanBuilder("request").startSpan();
+    Span request = startRequest();
 
     List<SpanData> spans = new ArrayList<>();
-    runner.run(
-        context -> {
-          OrderingEngine engine = context.getBean(OrderingEngine.class);
-          UserId user = engine.users().register(NewUser.named(SECRET)).orElseThrow().id();
-          Checkout cart =
-              Checkout.by(user).item(ShopFixtures.over(engine).product("Mug", 1, 9).id(), 1);
-          Context.root().with(request).wrap(() -> buy(engine.orders(), cart)).run();
-          spans.addAll(exporter.getFinishedSpanItems()); // closing the SDK discards them
-        });
+    tracedShop(hasMicrometer)
+        .run(
+            context -> {
+              OrderingEngine engine = context.getBean(OrderingEngine.class);
+              UserId user = engine.users().register(NewUser.named(SECRET)).orElseThrow().id();
+              Checkout cart =
+                  Checkout.by(user).item(ShopFixtures.over(engine).product("Mug", 1, 9).id(), 1);
+              Context.root().with(request).wrap(() -> buy(engine.orders(), cart)).run();
+              spans.addAll(exporter.getFinishedSpanItems()); // closing the SDK discards them
+            });
 
     assertThat(spans)
         .map(span -> span.getName() + " " + attribute(span, "ordering.result"))
@@ -106,6 +101,123 @@ class CommandTracingTest {
               assertThat(attribute(span, "ordering.wait.ms")).containsOnlyDigits();
               assertThat(span.toString()).doesNotContain(SECRET);
             });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void commandAfterTheResponseGetsASpan(boolean hasMicrometer) {
+    Span request = startRequest();
+    request.end();
+    exporter.reset();
+
+    tracedShop(hasMicrometer)
+        .run(context -> assertTraced(context.getBean(OrderingEngine.class), request));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+  void tracerMayDependOnABeanThatRunsACommandAtStartup(boolean hasMicrometer, boolean isLazy) {
+    shop()
+        .withInitializer(
+            context -> {
+              if (isLazy) {
+                context.addBeanFactoryPostProcessor(
+                    new LazyInitializationBeanFactoryPostProcessor());
+              }
+            })
+        .withBean("seeder", Seeder.class)
+        .with(runner -> withTracer(runner, hasMicrometer, tracer -> tracer.setDependsOn("seeder")))
+        .run(context -> assertTraced(context.getBean(OrderingEngine.class), startRequest()));
+  }
+
+  record Seeder(OrderingEngine engine) {
+    Seeder {
+      register(engine);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void commandAtStartupGetsASpanOnceTheTracerExists(boolean hasMicrometer) {
+    Runnable startup =
+        () ->
+            tracedShop(hasMicrometer)
+                .withBean(Seeder.class)
+                .run(context -> assertThat(exporter.getFinishedSpanItems()).hasSize(1));
+
+    Context.root().with(startRequest()).wrap(startup).run();
+  }
+
+  /** Creating the tracer would fail if it needed the bean that is running the command. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void commandAtStartupDoesNotCreateTheTracer(boolean hasMicrometer) {
+    Runnable startup =
+        () ->
+            withTracer(shop().withBean(Seeder.class), hasMicrometer)
+                .run(
+                    context -> {
+                      assertThat(context).hasNotFailed();
+                      assertThat(exporter.getFinishedSpanItems()).isEmpty();
+                    });
+
+    Context.root().with(startRequest()).wrap(startup).run();
+  }
+
+  @Test
+  void agentExportsTheSpanInsteadOfMicrometersBridge() {
+    GlobalOpenTelemetry.resetForTest();
+    GlobalOpenTelemetry.set(telemetry);
+    try {
+      shop()
+          .withBean(OpenTelemetry.class, OpenTelemetry::noop)
+          .withBean(Tracer.class, () -> bridge(OpenTelemetry.noop()))
+          .run(
+              context ->
+                  assertTraced(
+                      context.getBean(OrderingEngine.class), FakeAgent.wrap(startRequest())));
+    } finally {
+      GlobalOpenTelemetry.resetForTest();
+    }
+  }
+
+  private ApplicationContextRunner shop() {
+    return new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(OrderingEngineAutoConfiguration.class))
+        .withBean(OrderingStore.class, () -> store);
+  }
+
+  private ApplicationContextRunner tracedShop(boolean hasMicrometer) {
+    return withTracer(shop(), hasMicrometer);
+  }
+
+  private ApplicationContextRunner withTracer(
+      ApplicationContextRunner runner,
+      boolean hasMicrometer,
+      BeanDefinitionCustomizer... settings) {
+    return hasMicrometer
+        ? runner.withBean(Tracer.class, () -> bridge(telemetry), settings)
+        : runner.withBean(OpenTelemetry.class, () -> telemetry, settings);
+  }
+
+  private static Tracer bridge(OpenTelemetry target) {
+    return new OtelTracer(target.getTracer("shop"), new OtelCurrentTraceContext(), event -> {});
+  }
+
+  private Span startRequest() {
+    return telemetry.getTracer("shop").spanBuilder("request").startSpan();
+  }
+
+  private void assertTraced(OrderingEngine engine, Span request) {
+    Context.root().with(request).wrap(() -> register(engine)).run();
+
+    assertThat(exporter.getFinishedSpanItems())
+        .map(SpanData::getParentSpanId)
+        .containsExactly(request.getSpanContext().getSpanId());
+  }
+
+  private static void register(OrderingEngine engine) {
+    engine.users().register(NewUser.named("Ada")).orElseThrow();
   }
 
   private void buy(Orders orders, Checkout cart) {
