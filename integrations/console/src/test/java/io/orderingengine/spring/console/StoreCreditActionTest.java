@@ -3,16 +3,22 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
 import static io.orderingengine.spring.console.ConsoleFixture.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the action that turns store credit into a refund to the card. */
 final class StoreCreditActionTest {
@@ -47,6 +53,32 @@ final class StoreCreditActionTest {
     assertThat(shop.engine.payments().pendingRefunds(order.id()))
         .map(PendingRefund::amount)
         .containsExactly(Money.of(2_140));
+  }
+
+  private ConsoleFixture hiding(String codes) {
+    return ConsoleFixture.withRules(
+        store, new ActionRules(Money.ZERO, null, Set.of(codes.split(",")), List.of()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"refund-store-credit", "refund,refund-items"})
+  void hiddenActionIsNeitherOfferedNorAccepted(String hidden) throws Exception {
+    ConsoleFixture limited = hiding(hidden);
+    String address = "/ordering-engine/act?do=refund-store-credit&id=" + order.id();
+
+    assertThat(limited.send(post(address)).getStatus()).isEqualTo(400);
+    assertThat(
+            limited.send(ConsoleFixture.form(shop.review(form(), "note", "by phone"))).getStatus())
+        .isEqualTo(400);
+    assertThat(limited.send(get(address)).getContentAsString()).doesNotContain(TITLE);
+    assertThat(limited.orderPage(order.id())).doesNotContain(TITLE);
+    assertThat(shop.engine.payments().pendingRefunds(order.id())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"refund", "refund-items"})
+  void actionStaysWhileAnotherRefundIsAllowed(String hidden) {
+    assertThat(hiding(hidden).orderPage(order.id())).contains(TITLE);
   }
 
   @Test

@@ -28,11 +28,18 @@ public record ActionRules(
           "retry-events",
           "retry-event");
 
+  private static final Set<String> REFUND_FORMS = Set.of("refund", "refund-items");
+
   public static final ActionRules DEFAULT = new ActionRules(Money.ZERO, null, Set.of(), List.of());
 
-  /** Returns whether the action is hidden, or repeats a hidden action. */
+  /**
+   * Returns whether the action is hidden, or repeats a hidden action. Hiding both refund forms also
+   * hides the refund of store credit, which older settings cannot name.
+   */
   public boolean isHidden(String code) {
-    return hidden.contains(code) || hidden.contains(REPEATED.getOrDefault(code, code));
+    return hidden.contains(code)
+        || hidden.contains(REPEATED.getOrDefault(code, code))
+        || (code.equals("refund-store-credit") && hidden.containsAll(REFUND_FORMS));
   }
 
   public boolean restrictsWaivers() {
