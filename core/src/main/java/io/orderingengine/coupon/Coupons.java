@@ -63,7 +63,8 @@ public interface Coupons {
   /**
    * Issues a coupon like {@link #issue(CouponId, UserId)}, but asynchronously. An invalid argument
    * throws immediately; any later failure completes the stage exceptionally. Cancelling the stage's
-   * future, or a coroutine that awaits the stage, does not cancel the command.
+   * future, or a coroutine that awaits the stage, does not cancel the command. For the exception
+   * that a handler of the stage receives, see {@link io.orderingengine.order.Orders#checkoutAsync}.
    *
    * @throws UnsupportedOperationException if the calling thread has an open transaction that the
    *     store is configured to join
