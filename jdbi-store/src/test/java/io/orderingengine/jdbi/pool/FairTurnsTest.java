@@ -81,8 +81,7 @@ class FairTurnsTest {
     for (int poolSize : List.of(5, 10)) {
       try (var shop = new FloodedShop(database, poolSize, SLOW)) {
         for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.AUDIT))) {
-          boolean shares = kind == Kind.QUERY_BY_ID || kind == Kind.SEARCH;
-          try (var flood = new Flood(CALLERS, shares, i -> kind.call(shop, i, i, SLOW))) {
+          try (var flood = shop.flood(CALLERS, i -> kind.call(shop, i, i, SLOW))) {
             flood
                 .starved(kind.others(shop, CALLERS), POOL_BOUND)
                 .forEach(
@@ -93,7 +92,7 @@ class FairTurnsTest {
         for (Kind kind : List.of(Kind.PLAIN_COMMAND, Kind.JOINED_COMMAND, Kind.OWN_TRANSACTION)) {
           boolean isPlain = kind == Kind.PLAIN_COMMAND;
           try (var flood =
-              new Flood(
+              shop.flood(
                   isPlain ? CALLERS : poolSize / 2 + 2, i -> kind.call(shop, i, HOT, ROW_HELD))) {
             flood
                 .starved(kind.others(shop, HOT), isPlain ? POOL_BOUND : ROW_BOUND)
@@ -125,9 +124,8 @@ class FairTurnsTest {
       Map<Kind, Callable<?>> others = Kind.AUDIT.others(shop, CALLERS);
 
       try (var flood =
-          new Flood(
+          shop.flood(
               CALLERS,
-              true,
               i ->
                   isOpenInView
                       ? () -> shop.holdingAConnection(reads.get(i % 4))
@@ -144,7 +142,7 @@ class FairTurnsTest {
       OrderId paid = shop.buy(20, HOT).id();
       OrderId unpaid = orders.place(shop.cart(21, HOT)).orElseThrow().id();
       try (var flood =
-          new Flood(12, i -> Kind.JOINED_COMMAND.call(shop, i, HOT + i % 2, ROW_HELD))) {
+          shop.flood(12, i -> Kind.JOINED_COMMAND.call(shop, i, HOT + i % 2, ROW_HELD))) {
         Waits.await("the order is overdue").until(() -> flood.completed() > 6);
         Map<String, Callable<?>> commands =
             Map.of(
@@ -166,11 +164,14 @@ class FairTurnsTest {
     }
   }
 
-  /** No other call runs here, because it could make the reserve return a connection. */
+  /**
+   * No other call runs here, because it could make the reserve return a connection. So can two
+   * queries that end together; {@link ReserveAllocatorTest} tests the rule without that chance.
+   */
   @Test
   void applicationGetsAConnectionAfterQueriesHaveTakenAll() {
     try (var shop = new FloodedShop(DatabaseKind.POSTGRESQL, 10, SLOW.multipliedBy(4));
-        var flood = new Flood(CALLERS, true, i -> Kind.QUERY_BY_ID.call(shop, i, i, SLOW))) {
+        var flood = shop.flood(CALLERS, i -> Kind.QUERY_BY_ID.call(shop, i, i, SLOW))) {
       Waits.await("the flood has filled the pool").until(() -> flood.completed() > 3 * CALLERS);
       Callable<?> own = Kind.OWN_TRANSACTION.call(shop, 0, COLD, Duration.ZERO);
 

@@ -23,11 +23,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A shop on a small pool, in which the statements and transactions of a {@link Flood} are slow. */
+/** A shop on a small pool, whose reads and transactions are slow during a {@link Flood}. */
 final class FloodedShop implements AutoCloseable {
   static final int BUYERS = 32;
+  private static final Pattern WRITE_OR_LOCK =
+      Pattern.compile("\\b(INSERT|UPDATE|DELETE|SHARE)\\b");
 
   @SuppressWarnings("ThreadLocalUsage") // each shop has its own pool
   private final ThreadLocal<Connection> transaction = new ThreadLocal<>();
@@ -38,8 +42,11 @@ final class FloodedShop implements AutoCloseable {
   final Product product;
   final AtomicInteger lockWaits = new AtomicInteger();
   private final List<UserId> users;
+  private final Duration readTime;
+  private volatile Flood flood;
 
-  FloodedShop(DatabaseKind kind, int poolSize, Duration statementTime) {
+  FloodedShop(DatabaseKind kind, int poolSize, Duration readTime) {
+    this.readTime = readTime;
     database = kind.take();
     pool.setMaximumPoolSize(poolSize);
     pool.setDataSource(
@@ -51,8 +58,8 @@ final class FloodedShop implements AutoCloseable {
                   && !sql.contains("SKIP LOCKED")) {
                 lockWaits.incrementAndGet();
               }
-              if (transaction.get() == null) {
-                Flood.work(statementTime);
+              if (transaction.get() == null && isPlainRead(sql)) {
+                work(readTime);
               }
               return proceed.call();
             }));
@@ -72,6 +79,23 @@ final class FloodedShop implements AutoCloseable {
       mug = mug.option("colour " + i, Money.of(1), 1_000_000);
     }
     product = engine.catalog().add(mug).orElseThrow();
+  }
+
+  private boolean isPlainRead(String sql) {
+    return sql.contains(database.prefix()) && !WRITE_OR_LOCK.matcher(sql).find();
+  }
+
+  /** Starts a flood. {@code calls} supplies the call of each thread, by its index. */
+  Flood flood(int threads, IntFunction<Callable<?>> calls) {
+    flood = new Flood(readTime);
+    flood.start(threads, calls);
+    return flood;
+  }
+
+  private void work(Duration time) {
+    if (flood != null) {
+      flood.work(time);
+    }
   }
 
   ProductOptionId option(int index) {
@@ -96,7 +120,7 @@ final class FloodedShop implements AutoCloseable {
       connection.setAutoCommit(false);
       transaction.set(connection);
       Object result = call.call();
-      Flood.work(time);
+      work(time);
       connection.commit();
       return result;
     } finally {
