@@ -98,7 +98,7 @@ class ClosedOrderMarkTest {
 
   @OnEachDatabase(
       value = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
-      soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+      soakOnly = DatabaseKind.MARIADB)
   @Tag("everything")
   void upgradeMarksOnlyOrdersWithoutOpenWork(DatabaseKind kind) throws Exception {
     try (HikariDataSource database = TestDatabase.pool(kind.newDatabase());
