@@ -4,11 +4,16 @@ import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.monitoring.EndedCommand;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a trace shows of a command. It holds no customer's data. */
-record CommandSpan(EndedCommand command, Instant end) {
+/**
+ * What a trace shows of a command. It holds no customer's data.
+ *
+ * @param lockWait the attributes of a wait for a lock, or none
+ */
+record CommandSpan(EndedCommand command, Instant end, Map<String, String> lockWait) {
   String name() {
     return "ordering-engine " + command.kind();
   }
@@ -18,11 +23,12 @@ record CommandSpan(EndedCommand command, Instant end) {
   }
 
   Map<String, String> attributes() {
-    return Map.of(
-        "ordering.command", command.kind(),
-        "ordering.result", command.result(),
-        "ordering.wait.ms", Long.toString(command.waited().toMillis()),
-        "ordering.attempts", Integer.toString(command.attempts()));
+    Map<String, String> all = new HashMap<>(lockWait);
+    all.put("ordering.command", command.kind());
+    all.put("ordering.result", command.result());
+    all.put("ordering.wait.ms", Long.toString(command.waited().toMillis()));
+    all.put("ordering.attempts", Integer.toString(command.attempts()));
+    return all;
   }
 
   /** Describes the failure, if any. Other messages than these, and all causes, can quote a row. */

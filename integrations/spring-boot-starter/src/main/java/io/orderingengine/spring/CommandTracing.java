@@ -3,9 +3,12 @@ package io.orderingengine.spring;
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.monitoring.EngineListener;
 import io.orderingengine.support.CallerContext;
+import io.orderingengine.support.LockWaitListener;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -45,13 +48,27 @@ record CommandTracing(List<SpanSource> tracers) implements EngineListener, Calle
 
   @Override
   public EngineListener capture() {
-    Optional<Consumer<CommandSpan>> parent =
-        tracers.stream().flatMap(each -> Stream.ofNullable(each.currentParent())).findFirst();
-    return new EngineListener() {
-      @Override
-      public void commandEnded(EndedCommand command) {
-        parent.ifPresent(span -> span.accept(new CommandSpan(command, Instant.now())));
-      }
-    };
+    return new TracedCall(
+        tracers.stream().flatMap(each -> Stream.ofNullable(each.currentParent())).findFirst());
+  }
+
+  private static final class TracedCall implements EngineListener, LockWaitListener {
+    private final Optional<Consumer<CommandSpan>> parent;
+    private Map<String, String> lockWait = Map.of();
+
+    TracedCall(Optional<Consumer<CommandSpan>> parent) {
+      this.parent = parent;
+    }
+
+    @Override
+    public void waitedForLock(String lock, Duration time) {
+      lockWait =
+          Map.of("ordering.lock", lock, "ordering.lock.wait.ms", Long.toString(time.toMillis()));
+    }
+
+    @Override
+    public void commandEnded(EndedCommand command) {
+      parent.ifPresent(span -> span.accept(new CommandSpan(command, Instant.now(), lockWait)));
+    }
   }
 }

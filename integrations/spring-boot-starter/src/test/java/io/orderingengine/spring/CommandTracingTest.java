@@ -19,20 +19,30 @@ import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Outcome;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +64,10 @@ class CommandTracingTest {
                   .addSpanProcessor(SimpleSpanProcessor.create(exporter))
                   .build())
           .build();
-  private boolean fails;
+  private volatile boolean fails;
+
+  /** The rows that are locked until the engine has first looked for them. */
+  private final Queue<RowKeys> locks = new ConcurrentLinkedQueue<>();
 
   private final OrderingStore store =
       new ForwardingStore(InMemoryStore.create()) {
@@ -63,7 +76,20 @@ class CommandTracingTest {
           if (fails) {
             throw new IllegalStateException(SECRET, new SQLException(SECRET));
           }
+          if (!locks.isEmpty()) {
+            throw new StoreTimeoutException("lock timeout");
+          }
           super.commit(changes);
+        }
+
+        @Override
+        public RowKeys held(RowKeys keys) {
+          return Objects.requireNonNullElse(locks.poll(), super.held(keys));
+        }
+
+        @Override
+        public Grouping grouping() {
+          return Grouping.of(1, 1_000);
         }
       };
 
@@ -99,6 +125,7 @@ class CommandTracingTest {
               assertThat(span.getParentSpanId()).isEqualTo(request.getSpanContext().getSpanId());
               assertThat(attribute(span, "ordering.attempts")).isEqualTo("1");
               assertThat(attribute(span, "ordering.wait.ms")).containsOnlyDigits();
+              assertThat(attribute(span, "ordering.lock")).isNull();
               assertThat(span.toString()).doesNotContain(SECRET);
             });
   }
@@ -179,6 +206,32 @@ class CommandTracingTest {
     } finally {
       GlobalOpenTelemetry.resetForTest();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void spanNamesTheRowThatWasLocked(boolean isAsync) {
+    tracedShop(false)
+        .run(
+            context -> {
+              var shop = ShopFixtures.over(context.getBean(OrderingEngine.class));
+              ProductOptionId mug = shop.product("Mug", 1, 9).id();
+              Checkout cart = Checkout.by(shop.user("Ada", 9).id()).item(mug, 1);
+              Orders orders = shop.engine().orders();
+              Callable<Outcome<?>> buy =
+                  () ->
+                      isAsync
+                          ? orders.checkoutAsync(cart).toCompletableFuture().get()
+                          : orders.checkout(cart);
+              locks.add(RowKeys.builder().row(Table.PRODUCT_OPTIONS, mug.value()).build());
+
+              Context.root().with(startRequest()).wrap(buy).call().orElseThrow();
+
+              SpanData span = exporter.getFinishedSpanItems().get(0);
+              assertThat(attribute(span, "ordering.lock"))
+                  .isEqualTo("row " + mug + " of the table product_details");
+              assertThat(attribute(span, "ordering.lock.wait.ms")).containsOnlyDigits();
+            });
   }
 
   private ApplicationContextRunner shop() {
