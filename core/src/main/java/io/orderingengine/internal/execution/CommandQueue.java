@@ -36,7 +36,6 @@ final class CommandQueue {
 
   private final WaitingCommands waiting;
   private final LoadShedder shedder;
-  private final LateCallers lateCallers;
   private final AtomicInteger running = new AtomicInteger();
   private final ReentrantLock takeLock = new ReentrantLock();
 
@@ -62,12 +61,11 @@ final class CommandQueue {
     locked = new LockedRowTracker(context.store());
     waiting = new WaitingCommands(maxRowsPerGroup);
     shedder = new LoadShedder(timeout, System.nanoTime());
-    lateCallers = new LateCallers(timeout, System.nanoTime());
     limit = new CommitThreadLimit(grouping, System.nanoTime());
     commitThreads =
         new WorkerPool("ordering-engine-lane", grouping.lanes(), limit::threads, this::runGroup);
     var diagnosis = new TimeoutDiagnosis(shedder, commitThreads::waitsForConnection);
-    groupCommit = new GroupCommit(context, rowCache, locked, listeners, diagnosis);
+    groupCommit = new GroupCommit(context, rowCache, locked, listeners, shedder, diagnosis);
     turns =
         new LockTurns(context.store(), locked, groupCommit, maxRowsPerGroup, commitThreads::wake);
   }
@@ -119,7 +117,7 @@ final class CommandQueue {
    * and none can be started.
    */
   private boolean wake() {
-    boolean shouldWake = 2 * waiting.ready() >= running.get() || !commitThreads.hasPollingWorker();
+    boolean shouldWake = 2 * waiting.size() >= running.get() || !commitThreads.hasPollingWorker();
     if (!shouldWake || !wakeUpPending.compareAndSet(false, true)) {
       return true;
     }
@@ -157,18 +155,6 @@ final class CommandQueue {
     return isIdle;
   }
 
-  /** Adds the command of a blocked caller, who must later call {@link #recordWakeUp}. */
-  void enqueueBlocking(QueuedCommand<?> command) {
-    command.lateCallers = lateCallers;
-    enqueue(command);
-  }
-
-  /** Records that the caller of a completed command runs again. */
-  void recordWakeUp(QueuedCommand<?> command) {
-    command.pickUp();
-    shedder.recordWakeUp(command.completedAt, System.nanoTime());
-  }
-
   private long runGroup() {
     List<QueuedCommand<?>> group = new ArrayList<>();
     try {
@@ -200,7 +186,6 @@ final class CommandQueue {
     }
     boolean isBusy =
         running.get() > 0
-            || waiting.holdsDemand()
             || !locked.isEmpty()
             || System.nanoTime() - lastTaken < POLL_INTERVAL_NANOS;
     return isBusy ? POLL_INTERVAL_NANOS : WorkerPool.NOTHING_TO_DO;
@@ -214,7 +199,6 @@ final class CommandQueue {
     takeLock.lock();
     try {
       wakeUpPending.set(false);
-      waiting.holdDemand(lateCallers.areMany(System.nanoTime()));
       long sum = 0;
       for (QueuedCommand<?> next = waiting.next(); next != null; next = waiting.next()) {
         sum += next.rows();
@@ -236,7 +220,7 @@ final class CommandQueue {
     } finally {
       takeLock.unlock();
     }
-    if (waiting.ready() > 0) {
+    if (waiting.size() > 0) {
       wake();
     }
     group.sort(BY_ARRIVAL);

@@ -34,6 +34,7 @@ final class GroupCommit {
   private final LockedRowTracker locked;
   private final CompositeListener listeners;
   private final RowCache rowCache;
+  private final LoadShedder shedder;
   private final TimeoutDiagnosis diagnosis;
 
   /** The most recent connection failure, or null. Cleared when an attempt succeeds. */
@@ -44,7 +45,9 @@ final class GroupCommit {
       RowCache rowCache,
       LockedRowTracker locked,
       CompositeListener listeners,
+      LoadShedder shedder,
       TimeoutDiagnosis diagnosis) {
+    this.shedder = shedder;
     this.diagnosis = diagnosis;
     this.rowCache = rowCache;
     this.listeners = listeners;
@@ -189,7 +192,7 @@ final class GroupCommit {
         event.commands = members.size();
         event.commit();
         listeners.groupEnded(members.size());
-        diagnosis.shedder().recordGroup(members.size(), answeredDemand(), System.nanoTime());
+        shedder.recordGroup(answeredDemand(), System.nanoTime());
         members.forEach(QueuedCommand::complete);
       }
     }

@@ -54,9 +54,8 @@ public final class GroupedExecution implements ExecutionStrategy {
   private <T> Decision<T> decide(CommandCall<T> call, Deadline deadline) {
     Thread caller = Thread.currentThread();
     var queued = new QueuedCommand<>(call, deadline, completed -> LockSupport.unpark(caller));
-    queue.enqueueBlocking(queued);
+    queue.enqueue(queued);
     await(queued);
-    queue.recordWakeUp(queued);
     return queued.decisionForCaller();
   }
 

@@ -7,32 +7,35 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses new demand that the shop has no time for.
+ * Refuses new demand that the shop has no time for. It judges only the engine's queue.
  *
- * <p>A long queue is no evidence of overload, because a burst or the backlog of a failover may
- * still drain in time. An overload begins when new demand times out in the queue although groups
- * have succeeded throughout its wait. A steep rush would by then have queued thousands of calls in
- * vain. So it also begins after half of such a wait, if the queue is still growing, and not even
- * the best recent rate would drain it within the timeout.
+ * <p>It counts the new demand that arrives and that is served in windows of a fifth of the command
+ * timeout. A pause is a third of the timeout. The times below are for the default of 10 s. Each
+ * arrival gets the answer of the first rule that applies:
  *
- * <p>From then on, the queue holds as much new demand as the last window has served, and the rest
- * is refused for as long as more arrives than is served. The overload ends after a pause in the
- * refusals, or in the groups.
+ * <ol>
+ *   <li>If no group has succeeded for a pause (3.3 s), it is admitted. An outage is no overload, so
+ *       it also ends one, and calls that waited through it are no evidence for the next.
+ *   <li>If the queue is hopeless, it is refused. That takes three facts: the oldest arrival has
+ *       waited over 5 s; more arrived than was served, both in the last window (2 s) and in the
+ *       last three; and the queue is longer than the best three consecutive windows of the last six
+ *       would serve in 10 s.
+ *   <li>If the shop is overloaded, more arrived than was served in the last window, and the queue
+ *       holds as much as that window has served, it is refused.
+ *   <li>Otherwise it is admitted, because a burst or a failover's backlog may still drain in time.
+ * </ol>
  *
- * <p>If the JVM is the bottleneck, the backlog forms among the callers' threads instead of in the
- * queue. So an overload also begins when most callers of a window wake more than a pause after
- * their results. During an overload, new demand is also refused while callers wake late.
+ * <p>The shop is overloaded for a pause after each refusal, and after each arrival that timed out
+ * in the queue. For example, a shop serves 200 per second, and 800 arrive. After 6.7 s the oldest
+ * has waited 5 s, and rule 2 begins to refuse. Rule 3 then keeps at most 400 waiting.
  *
- * <p>A window is a fifth of the command timeout, and a pause is a third. All times are values of
- * {@link System#nanoTime}. Thread-safe; only commit threads take the lock.
+ * <p>All times are values of {@link System#nanoTime}. Thread-safe; only commit threads take the
+ * lock.
  */
 final class LoadShedder {
   private static final String MESSAGE =
       "the shop is overloaded: more checkouts, coupon requests and registrations arrive than it can"
           + " serve; try again later";
-
-  /** A few stuck threads in a quiet shop are no overload. */
-  private static final int MIN_STARVED_CALLERS = 100;
 
   private static final int WINDOWS_PER_TIMEOUT = 5;
 
@@ -44,13 +47,11 @@ final class LoadShedder {
   private final long windowNanos;
   private final long pauseNanos;
   private final AtomicInteger arrived = new AtomicInteger();
-  private final AtomicInteger starvedCallers = new AtomicInteger();
 
   // The new demand of the recent windows, newest first. They reach back more than one timeout.
   private final int[] recentlyServed = new int[WINDOWS_PER_TIMEOUT + 1];
   private final int[] recentlyArrived = new int[WINDOWS_PER_RATE];
 
-  private int answered;
   private int served;
   private long windowStart;
 
@@ -59,7 +60,6 @@ final class LoadShedder {
   private volatile long lastGroupAt;
   private volatile long steadySince;
   private volatile long overloadedUntil;
-  private volatile long callersLagUntil;
 
   LoadShedder(Duration timeout, long now) {
     windowNanos = timeout.toNanos() / WINDOWS_PER_TIMEOUT;
@@ -68,7 +68,6 @@ final class LoadShedder {
     lastGroupAt = now;
     steadySince = now;
     overloadedUntil = now;
-    callersLagUntil = now;
   }
 
   /**
@@ -82,8 +81,7 @@ final class LoadShedder {
         waiting > hopelessQueue
             && oldestAt - steadySince >= 0
             && 2 * (now - oldestAt) > WINDOWS_PER_TIMEOUT * windowNanos;
-    boolean isExcess =
-        overloadedUntil - now > 0 && (waiting >= queueLimit || callersLagUntil - now > 0);
+    boolean isExcess = overloadedUntil - now > 0 && waiting >= queueLimit;
     if ((isHopeless || isExcess) && !isStalled(now)) {
       throw overload(now);
     }
@@ -92,17 +90,6 @@ final class LoadShedder {
   /** Records that an arrival has timed out, and returns the cause if that proves an overload. */
   @Nullable ShopOverloadedException recordTimeout(long arrivedAt, long now) {
     return arrivedAt - steadySince >= 0 && !isStalled(now) ? overload(now) : null;
-  }
-
-  /** Records that a blocked caller runs again. */
-  void recordWakeUp(long completedAt, long now) {
-    long excess = now - completedAt - windowNanos / 4;
-    if (excess > 0 && completedAt - steadySince >= 0) {
-      callersLagUntil = now + Math.min(excess, windowNanos);
-      if (now - completedAt > pauseNanos) {
-        starvedCallers.incrementAndGet();
-      }
-    }
   }
 
   private ShopOverloadedException overload(long now) {
@@ -124,18 +111,14 @@ final class LoadShedder {
     return now - lastGroupAt > pauseNanos;
   }
 
-  /**
-   * Records a successful group of {@code size} commands, which has answered this much new demand.
-   */
-  synchronized void recordGroup(int size, int demand, long now) {
+  /** Records a successful group, which has answered this much new demand. */
+  synchronized void recordGroup(int demand, long now) {
     if (isStalled(now)) {
-      starvedCallers.set(0);
       steadySince = now;
       overloadedUntil = now;
     }
     lastGroupAt = now;
     served += demand;
-    answered += size;
     if (now - windowStart >= windowNanos) {
       endWindow(now);
     }
@@ -146,10 +129,6 @@ final class LoadShedder {
     push(recentlyServed, served);
     queueLimit = recentlyArrived[0] > served ? Math.max(1, served) : Integer.MAX_VALUE;
     hopelessQueue = isGrowing() ? bestPerTimeout() : Long.MAX_VALUE;
-    if (starvedCallers.getAndSet(0) > Math.max(MIN_STARVED_CALLERS, answered / 2)) {
-      overloadedUntil = now + pauseNanos;
-    }
-    answered = 0;
     served = 0;
     windowStart = now;
   }

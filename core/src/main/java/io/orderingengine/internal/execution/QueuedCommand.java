@@ -56,14 +56,6 @@ final class QueuedCommand<T> {
   /** Increases with each command that is queued. */
   long position;
 
-  /** The {@link System#nanoTime} of the completion. */
-  long completedAt;
-
-  /** Counts the result until a blocked caller picks it up. Null for an async call. */
-  @Nullable LateCallers lateCallers;
-
-  private @Nullable AtomicInteger sleepers;
-
   /** The row for which a command was deferred, if known, and the store's timeout. */
   record Deferral(@Nullable String lockedRow, @Nullable StoreTimeoutException cause) {}
 
@@ -177,16 +169,8 @@ final class QueuedCommand<T> {
 
   /** Completes the command and notifies the caller. Any changes must already be committed. */
   void complete() {
-    completedAt = System.nanoTime();
-    sleepers = lateCallers == null ? null : lateCallers.addResult();
     completed = true;
     onComplete.accept(this);
-  }
-
-  void pickUp() {
-    if (sleepers != null) {
-      sleepers.decrementAndGet();
-    }
   }
 
   /** Completes the command with a failure, unless it is already complete. */

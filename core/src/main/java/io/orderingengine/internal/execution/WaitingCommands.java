@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which queued command runs next. New demand yields to the other commands, so that the shop
  * finishes purchases before it starts more, but keeps an eighth of the rows. Within each class,
- * commands run first come, first served. While callers are {@linkplain LateCallers late}, new
- * demand gets only that eighth.
+ * commands run first come, first served.
  *
  * <p>Thread-safe and without locks, but only one thread at a time may call {@link #next} and {@link
  * #take}.
@@ -32,8 +31,6 @@ final class WaitingCommands {
 
   /** The rows of other commands that have run while new demand was waiting for its share. */
   private long yieldedRows;
-
-  private volatile boolean holdsDemand;
 
   WaitingCommands(int maxRowsPerGroup) {
     this.maxRowsPerGroup = maxRowsPerGroup;
@@ -64,17 +61,8 @@ final class WaitingCommands {
     return command.isNewDemand() ? demandCount : otherCount;
   }
 
-  void holdDemand(boolean isHeld) {
-    holdsDemand = isHeld;
-  }
-
-  boolean holdsDemand() {
-    return holdsDemand;
-  }
-
-  /** Returns the number of waiting commands, without new demand that is held. */
-  int ready() {
-    return otherCount.get() + (holdsDemand ? 0 : demandCount.get());
+  int size() {
+    return otherCount.get() + demandCount.get();
   }
 
   /** Returns the number of waiting commands in this command's class. */
@@ -97,7 +85,7 @@ final class WaitingCommands {
     QueuedCommand<?> other = others.peek();
     QueuedCommand<?> first = resumed.peek();
     QueuedCommand<?> demand = first == null ? arrivals.peek() : first;
-    if (demand == null || (other == null && !holdsDemand)) {
+    if (demand == null || other == null) {
       yieldedRows = 0;
       return demand == null ? other : demand;
     }
