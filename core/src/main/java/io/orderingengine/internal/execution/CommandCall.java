@@ -94,7 +94,7 @@ public final class CommandCall<T> {
    * @param row the locked row, or null if it is unknown
    * @param queuedAt the start of the wait if the lock has prevented the first attempt
    */
-  void recordLockWait(@Nullable String row, long queuedAt) {
+  public void recordLockWait(@Nullable String row, long queuedAt) {
     LockWait earlier =
         Objects.requireNonNullElse(
             lockWait,

@@ -49,7 +49,7 @@ public record CommandContext(
     return new CommandContext(joined, clock, idAllocator, events, sold, knownTables);
   }
 
-  Rows read(RowKeys keys) {
+  public Rows read(RowKeys keys) {
     return store.read(keys);
   }
 
@@ -84,7 +84,7 @@ public record CommandContext(
     return idAllocator.key(id);
   }
 
-  DecisionContext decision(CommandCall<?> call, Rows rows, Instant now) {
+  public DecisionContext decision(CommandCall<?> call, Rows rows, Instant now) {
     return new DecisionContext(rows, call.later(), now, this, sold != null);
   }
 
@@ -92,13 +92,13 @@ public record CommandContext(
    * Waits for durability if a final decision accepts its command without a commit, because it then
    * reports the commit of an earlier call.
    */
-  void awaitEarlierCommits(Decision<?> decision) {
+  public void awaitEarlierCommits(Decision<?> decision) {
     if (decision.changes().isEmpty() && !(decision instanceof Decision.Reject)) {
       store.awaitDurability();
     }
   }
 
-  void commit(Changes changes) {
+  public void commit(Changes changes) {
     Changes all = events ? changes : changes.withoutInserts(Table.EVENTS);
     for (Table<? extends Row> table : DETAILS) {
       if (!all.inserts(table).isEmpty() && !knownTables.contains(table)) {

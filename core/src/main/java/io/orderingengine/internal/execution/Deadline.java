@@ -29,7 +29,7 @@ public record Deadline(Duration timeout, long nanoTime) {
     return after(timeout.compareTo(QUERY_TIMEOUT) < 0 ? timeout : QUERY_TIMEOUT);
   }
 
-  boolean isExpired() {
+  public boolean isExpired() {
     return remainingNanos() <= 0;
   }
 
@@ -38,7 +38,7 @@ public record Deadline(Duration timeout, long nanoTime) {
    *
    * @param reason what the command was waiting for
    */
-  StoreTimeoutException timeoutException(String reason, @Nullable Throwable cause) {
+  public StoreTimeoutException timeoutException(String reason, @Nullable Throwable cause) {
     return new StoreTimeoutException(
         "the command did not run within its timeout of "
             + timeout.toMillis() / 1_000.0
@@ -51,7 +51,7 @@ public record Deadline(Duration timeout, long nanoTime) {
     return Duration.ofNanos(Math.max(0, remainingNanos()));
   }
 
-  long remainingNanos() {
+  public long remainingNanos() {
     return nanoTime - System.nanoTime();
   }
 }

@@ -53,7 +53,7 @@ public final class RetryPolicy {
   }
 
   /** Returns the deadline of work that begins now. */
-  Deadline deadline() {
+  public Deadline deadline() {
     return Deadline.after(timeout);
   }
 
@@ -65,7 +65,7 @@ public final class RetryPolicy {
     return run(deadline(), work);
   }
 
-  <R extends @Nullable Object> R run(Deadline deadline, Supplier<R> work) {
+  public <R extends @Nullable Object> R run(Deadline deadline, Supplier<R> work) {
     return run(deadline, RetryPolicy::isTransient, !forJoinedTransaction, work);
   }
 
@@ -73,7 +73,7 @@ public final class RetryPolicy {
    * Runs a command or its lookup with retries. Also retries lock timeouts, unless the command runs
    * in the application's transaction.
    */
-  <R> R runCommand(Deadline deadline, Supplier<R> command) {
+  public <R> R runCommand(Deadline deadline, Supplier<R> command) {
     return run(
         deadline,
         failure ->
@@ -116,13 +116,13 @@ public final class RetryPolicy {
     return run(deadline, StoreTimeoutException.class::isInstance, false, work);
   }
 
-  static boolean isTransient(StoreException failure) {
+  public static boolean isTransient(StoreException failure) {
     return failure instanceof StoreConflictException
         || failure instanceof StoreUnavailableException;
   }
 
   /** Runs the work. Failures that match {@code isRetryable} are retried until the deadline. */
-  static <R extends @Nullable Object> R run(
+  public static <R extends @Nullable Object> R run(
       Deadline deadline, Predicate<StoreException> isRetryable, Supplier<R> work) {
     return run(deadline, isRetryable, true, work);
   }

@@ -1,6 +1,12 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.execution.CommandCall;
+import io.orderingengine.internal.execution.CommandContext;
+import io.orderingengine.internal.execution.CompositeListener;
+import io.orderingengine.internal.execution.Deadline;
+import io.orderingengine.internal.execution.ExecutionStrategy;
+import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.Outcome;

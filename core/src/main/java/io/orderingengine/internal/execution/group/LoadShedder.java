@@ -1,4 +1,4 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import io.orderingengine.exception.ShopOverloadedException;
 import io.orderingengine.support.ThrottledLogger;

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,12 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.execution.CommandCall;
+import io.orderingengine.internal.execution.CommandContext;
+import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;

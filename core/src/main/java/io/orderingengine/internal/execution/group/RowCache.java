@@ -1,4 +1,4 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import io.orderingengine.internal.rows.CachedRows;
 import io.orderingengine.internal.rows.CouponProductRows;

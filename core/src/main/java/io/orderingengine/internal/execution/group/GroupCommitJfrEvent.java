@@ -1,4 +1,4 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import jdk.jfr.Category;
 import jdk.jfr.Description;

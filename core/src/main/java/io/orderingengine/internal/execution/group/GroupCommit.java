@@ -1,10 +1,14 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.internal.execution.CommandContext;
+import io.orderingengine.internal.execution.CompositeListener;
+import io.orderingengine.internal.execution.Deadline;
+import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.internal.rows.UncommittedRowOverlay;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.RowKeys;

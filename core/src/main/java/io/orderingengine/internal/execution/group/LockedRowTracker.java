@@ -1,4 +1,4 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.spi.OrderingStore;

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreTimeoutException;

@@ -1,6 +1,8 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.internal.execution.CommandContext;
+import io.orderingengine.internal.execution.CompositeListener;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.support.WorkerPool;
 import java.time.Duration;

@@ -1,6 +1,7 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import io.orderingengine.exception.StoreTimeoutException;
+import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;

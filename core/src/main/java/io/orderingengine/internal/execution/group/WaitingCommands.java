@@ -1,4 +1,4 @@
-package io.orderingengine.internal.execution;
+package io.orderingengine.internal.execution.group;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
