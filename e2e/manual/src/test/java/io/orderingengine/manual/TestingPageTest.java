@@ -16,6 +16,7 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.examples.basket.BasketService;
+import io.orderingengine.exception.ShopOverloadedException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
@@ -130,6 +131,17 @@ final class TestingPageTest {
     assertThrows(StoreUnavailableException.class, () -> service.buy(ada, mug, "request-3"));
     shop.store().recover();
     // end::faults[]
+  }
+
+  @Test
+  void refusalReachesTheService() {
+    // tag::refusal[]
+    shop.store().failAll(ShopOverloadedException::new);
+    assertThrows(ShopOverloadedException.class, () -> service.buy(ada, mug, "request-1"));
+    shop.store().recover();
+    service.buy(ada, mug, "request-1").orElseThrow(); // the retry, with the same key
+    // end::refusal[]
+    assertEquals(4, shop.stock(mug));
   }
 
   @Test

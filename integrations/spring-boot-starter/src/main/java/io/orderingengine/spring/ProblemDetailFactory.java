@@ -3,6 +3,9 @@ package io.orderingengine.spring;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.ShopOverloadedException;
+import io.orderingengine.exception.StoreTimeoutException;
+import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.support.ThrottledLogger;
 import io.orderingengine.support.Truncate;
 import io.orderingengine.value.RejectedException;
 import io.orderingengine.value.Rejection;
@@ -30,6 +33,9 @@ final class ProblemDetailFactory {
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
   private static final Logger LOGGER = System.getLogger("io.orderingengine.spring");
+
+  private static final ThrottledLogger TIMEOUTS = new ThrottledLogger(LOGGER);
+  private static final ThrottledLogger OUTAGES = new ThrottledLogger(LOGGER);
 
   private ProblemDetailFactory() {}
 
@@ -68,13 +74,7 @@ final class ProblemDetailFactory {
    */
   static ResponseEntity<ProblemDetail> unavailable(
       RuntimeException failure, HttpMethod method, HttpHeaders headers) {
-    // The engine logs one warning for a whole overload.
-    boolean isOverload =
-        failure instanceof ShopOverloadedException
-            || failure.getCause() instanceof ShopOverloadedException;
-    LOGGER.log(
-        isOverload ? Level.DEBUG : Level.WARNING,
-        () -> "responding with status 503: " + Truncate.failure(failure));
+    log(failure);
     if (SAFE_METHODS.contains(method)) {
       return tryAgain("The shop is busy. Try again in a moment.");
     }
@@ -90,6 +90,21 @@ final class ProblemDetailFactory {
                     "The shop cannot tell whether this was done. Check before you send it again."))
             .build()
         : tryAgain("The shop is busy. Send the same request again.");
+  }
+
+  /** Timeouts and outages fail thousands of requests, so each warns only once per minute. */
+  private static void log(RuntimeException failure) {
+    String message = "responding with status 503: " + Truncate.failure(failure);
+    if (failure instanceof ShopOverloadedException
+        || failure.getCause() instanceof ShopOverloadedException) {
+      LOGGER.log(Level.DEBUG, message); // the engine warns of an overload itself
+    } else if (failure instanceof StoreTimeoutException) {
+      TIMEOUTS.warnOrDebug(message);
+    } else if (failure instanceof StoreUnavailableException) {
+      OUTAGES.warnOrDebug(message);
+    } else {
+      LOGGER.log(Level.WARNING, message);
+    }
   }
 
   private static ResponseEntity<ProblemDetail> tryAgain(String detail) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.ShopOverloadedException;
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
@@ -118,9 +119,23 @@ final class ProblemResponsesTest {
   }
 
   @Test
+  void timeoutsAndOutagesAreNotLoggedOneByOne() {
+    try (var log = new StarterLogCapture()) {
+      for (int i = 0; i < 100; i++) {
+        StoreException failure =
+            i % 2 == 0
+                ? new StoreTimeoutException("crowded")
+                : new StoreUnavailableException("crowded");
+        var unused = ProblemDetailFactory.unavailable(failure, HttpMethod.GET, new HttpHeaders());
+      }
+      assertThat(log.messages()).filteredOn(line -> line.contains("crowded")).hasSizeLessThan(3);
+    }
+  }
+
+  @Test
   void longExceptionMessageIsTruncatedInLog() {
     try (var log = new StarterLogCapture()) {
-      var failure = new StoreUnavailableException("x".repeat(100_000));
+      var failure = new OutcomeUnknownException("x".repeat(100_000), null);
       var unused = ProblemDetailFactory.unavailable(failure, HttpMethod.GET, new HttpHeaders());
       assertThat(log.messages()).anyMatch(line -> line.endsWith("x…") && line.length() < 1_100);
     }

@@ -69,6 +69,7 @@ final class ConsoleFixture {
   private static final ZoneId ZONE = ZoneId.of("Asia/Seoul");
 
   private final AtomicLong nanos = new AtomicLong();
+  final RecentActivity recent = new RecentActivity(nanos::get);
   final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T12:00:00Z"));
   final OrderingEngine engine;
   final NightlyAudit nightly;
@@ -142,7 +143,6 @@ final class ConsoleFixture {
       MoneyFormat money,
       UnaryOperator<OrderingEngine> wrapper,
       ActionRules rules) {
-    var recent = new RecentActivity(nanos::get);
     OrderingEngineBuilder builder =
         settings.apply(OrderingEngine.builder().store(store).clock(clock));
     engine = builder.events(true).bestSellers(true).listener(recent).build();

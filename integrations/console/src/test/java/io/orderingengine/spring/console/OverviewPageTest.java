@@ -6,6 +6,8 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.Delivery;
+import io.orderingengine.exception.ShopOverloadedException;
+import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.payment.PaymentEvent;
@@ -81,6 +83,21 @@ final class OverviewPageTest {
 
     console.engine.maintenance().runOnce().orElseThrow();
     assertThat(console.text("")).doesNotContain("in a row");
+  }
+
+  @Test
+  void refusalsAreShownForTenMinutesEvenWithoutTheDatabase() throws Exception {
+    var refusal = new ShopOverloadedException("busy");
+    for (int i = 0; i < 1_200; i++) {
+      console.recent.commandEnded(
+          new EndedCommand("order", null, refusal, Duration.ZERO, Duration.ZERO, 0, null, null));
+    }
+    console.advanceTime(RecentActivity.INTERVAL);
+    store.failQueriesAfter(0);
+    assertThat(console.text("")).contains("turned away in the last ten minutes: 1,200");
+
+    console.advanceTime(MINUTE.multipliedBy(10));
+    assertThat(console.text("")).doesNotContain("turned away");
   }
 
   @Test
