@@ -7,6 +7,7 @@ import java.net.CookieManager;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -25,15 +26,15 @@ public final class HttpBrowser {
 
   private final String address;
   private final boolean isScript;
-  private final HttpClient client =
-      HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+  private final CookieManager cookies = new CookieManager();
+  private final HttpClient client = HttpClient.newBuilder().cookieHandler(cookies).build();
 
   /**
    * A page that stays open, so that its form can be sent later, or twice.
    *
    * @param path the path within the shop, or the URL of another site
    */
-  public record Tab(int status, String path, String html) {
+  public record Tab(int status, String path, String html, HttpHeaders headers) {
     public String text() {
       return HtmlUtils.htmlUnescape(html.replaceAll("<[^>]*>", " ")).replaceAll("\\s+", " ");
     }
@@ -72,6 +73,12 @@ public final class HttpBrowser {
   /** Returns a client that sends neither a CSRF token nor an {@code Origin}. */
   public static HttpBrowser script(String address) {
     return new HttpBrowser(address, true);
+  }
+
+  void expireCookie(String name) {
+    cookies.getCookieStore().getCookies().stream()
+        .filter(cookie -> cookie.getName().equals(name))
+        .forEach(cookie -> cookie.setMaxAge(0));
   }
 
   public Tab get(String path) {
@@ -121,11 +128,12 @@ public final class HttpBrowser {
     var response = client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
     String next = response.headers().firstValue("Location").orElse(null);
     if (next == null) {
-      return new Tab(response.statusCode(), response.uri().getPath(), response.body());
+      return new Tab(
+          response.statusCode(), response.uri().getPath(), response.body(), response.headers());
     }
     String url = response.uri().resolve(next).toString();
     return url.startsWith(address + "/")
         ? get(url.substring(address.length()))
-        : new Tab(response.statusCode(), url, "");
+        : new Tab(response.statusCode(), url, "", response.headers());
   }
 }

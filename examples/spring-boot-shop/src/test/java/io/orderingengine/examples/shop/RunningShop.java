@@ -11,18 +11,17 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.value.Money;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.context.TypeExcludeFilter;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.core.type.classreading.MetadataReader;
-import org.springframework.core.type.classreading.MetadataReaderFactory;
 
 /**
  * The shop on a free port and a new database in memory. It runs without the demo, Stripe and {@code
@@ -34,6 +33,9 @@ final class RunningShop {
 
   /** The orders whose payment page the customer has finished. */
   final Set<OrderId> paymentsUnderWay = ConcurrentHashMap.newKeySet();
+
+  /** Failures that the next calls to price a cart throw, in place of the engine's. */
+  final Queue<RuntimeException> checkoutFailures = new ConcurrentLinkedQueue<>();
 
   volatile boolean isProviderDown;
   final OrderingEngine engine;
@@ -52,6 +54,7 @@ final class RunningShop {
             "--spring.config.location=classpath:/",
             "--spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID(),
             "--server.port=0",
+            "--entrance.limit=128",
             "--logging.level.root=warn",
             "--spring.main.banner-mode=off",
             "--ordering-engine.stripe.enabled=false",
@@ -85,21 +88,22 @@ final class RunningShop {
     return engine.catalog().add(product).orElseThrow().onlyOption().id();
   }
 
+  void whileFull(Runnable visits) {
+    Crowd.fill(context, visits);
+  }
+
   <T> T bean(Class<T> type) {
     return context.getBean(type);
   }
 
-  private static final class FixedPricing implements UnaryOperator<Checkout> {
+  private final class FixedPricing implements UnaryOperator<Checkout> {
     @Override
     public Checkout apply(Checkout cart) {
+      RuntimeException failure = checkoutFailures.poll();
+      if (failure != null) {
+        throw failure;
+      }
       return cart.addFee(Money.of(4_00)).tax(TaxRates.percentAdded(8));
-    }
-  }
-
-  private static final class WithoutDemo extends TypeExcludeFilter {
-    @Override
-    public boolean match(MetadataReader type, MetadataReaderFactory types) {
-      return type.getClassMetadata().getClassName().contains(".demo.");
     }
   }
 }

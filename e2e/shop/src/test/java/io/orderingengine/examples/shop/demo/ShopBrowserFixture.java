@@ -3,6 +3,7 @@ package io.orderingengine.examples.shop.demo;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.examples.shop.Crowd;
 import io.orderingengine.examples.shop.ShopApplication;
 import java.io.File;
 import java.io.IOException;
@@ -102,6 +103,10 @@ final class ShopBrowserFixture implements AutoCloseable {
 
   <T> T bean(Class<T> type) {
     return shop.getBean(type);
+  }
+
+  void whileFull(Runnable visits) {
+    Crowd.fill(shop, visits);
   }
 
   WebElement find(String selector) {

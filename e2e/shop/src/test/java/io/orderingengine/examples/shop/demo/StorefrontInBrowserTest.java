@@ -47,7 +47,9 @@ final class StorefrontInBrowserTest {
   @Test
   void guestBuysCorrectsAndCancelsAndCustomerSeesCreditNote() throws IOException {
     visit.bean(DemoOrders.class).place();
-    click("#to-store", "Page 1 of 3");
+    visit.whileFull(() -> click("#to-store", "We are very busy"));
+    look("busy");
+    visit.until("the page has tried again", () -> visit.find("#products").isDisplayed());
     look("products");
     click("[rel=next]", "Page 2 of 3");
     visit.find("[name=q]").sendKeys("t-shirt");

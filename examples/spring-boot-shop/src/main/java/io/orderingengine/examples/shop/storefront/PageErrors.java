@@ -3,15 +3,20 @@ package io.orderingengine.examples.shop.storefront;
 import io.orderingengine.examples.shop.payment.PaymentUnavailableException;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.ShopOverloadedException;
 import io.orderingengine.exception.StoreException;
+import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.value.RejectedException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.TypeMismatchException;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.web.bind.annotation.ControllerAdvice;
@@ -22,6 +27,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @ControllerAdvice(annotations = PageController.class)
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class PageErrors {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PageErrors.class);
   private static final int MAX_KEPT_FIELDS = 20;
   private static final int MAX_KEPT_LENGTH = 500;
 
@@ -71,9 +77,31 @@ final class PageErrors {
     response.sendError(HttpServletResponse.SC_BAD_REQUEST);
   }
 
+  /** Returns to the filled form if the shop is only busy. The form's key makes another try safe. */
   @ExceptionHandler({StoreException.class, OutcomeUnknownException.class})
-  void databaseFailed(RuntimeException failure, HttpServletResponse response) throws IOException {
-    LoggerFactory.getLogger(PageErrors.class).warn("The database has failed", failure);
-    response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+  @Nullable String databaseFailed(
+      RuntimeException failure,
+      HttpServletRequest request,
+      HttpServletResponse response,
+      RedirectAttributes next)
+      throws IOException {
+    boolean isOverload =
+        NestedExceptionUtils.getMostSpecificCause(failure) instanceof ShopOverloadedException;
+    if (!isOverload && !(failure instanceof StoreTimeoutException)) {
+      LOGGER.warn("The database has failed", failure);
+      response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+      return null;
+    }
+    if (!isOverload) { // the engine logs an overload itself, once per minute
+      LOGGER.warn("A request has timed out: {}", failure.getMessage());
+    }
+    if (request.getMethod().equals("POST")) {
+      return failed(
+          new CustomerException("We are very busy. Please try again in a few seconds."),
+          request,
+          next);
+    }
+    Entrance.askToWait(response);
+    return null;
   }
 }
