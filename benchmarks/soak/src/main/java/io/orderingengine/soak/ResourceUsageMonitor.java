@@ -71,6 +71,7 @@ final class ResourceUsageMonitor {
    * Returns the maximum size of each of the engine's thread pools. There is at most one commit
    * thread per two connections. The connection reserve has a timer thread, plus one thread per
    * requested connection. The event relay has two dispatcher threads, plus its handler threads.
+   * Each of the four queues of shared reads has up to 128 threads.
    */
   private static Map<String, Integer> threadBounds(int connections) {
     return Map.of(
@@ -78,6 +79,8 @@ final class ResourceUsageMonitor {
         connections / 2,
         "ordering-engine-turns",
         1,
+        "ordering-engine-reads",
+        4 * 128,
         "ordering-engine-connections",
         1 + connections,
         "ordering-engine-events",
