@@ -74,8 +74,11 @@ public final class CommandMonitor {
    * balances table can supply a user id, because a balance has the same id as its user.
    */
   private Optional<Long> firstId(Table<?>... tables) {
-    return Stream.ofNullable(call)
-        .flatMap(each -> Stream.of(tables).map(each.command().keys()::ids))
+    if (call == null) {
+      return Optional.empty();
+    }
+    return Stream.of(tables)
+        .map(call.command().keys()::ids)
         .filter(ids -> !ids.isEmpty())
         .findFirst()
         .map(ids -> ids.get(0));
