@@ -5,33 +5,12 @@ import io.orderingengine.support.Truncate;
 /**
  * A maintenance task whose latest runs have failed; see {@link Maintenance#failingTasks}.
  * Immutable.
+ *
+ * @param task the task
+ * @param failedRuns the number of runs that have failed in a row
+ * @param lastFailure the exception or error of the latest failed run
  */
-public final class FailingTask {
-  private final MaintenanceTask task;
-  private final int failedRuns;
-  private final Throwable lastFailure;
-
-  FailingTask(MaintenanceTask task, int failedRuns, Throwable lastFailure) {
-    this.task = task;
-    this.failedRuns = failedRuns;
-    this.lastFailure = lastFailure;
-  }
-
-  /** Returns the task. */
-  public MaintenanceTask task() {
-    return task;
-  }
-
-  /** Returns the number of runs that have failed in a row. */
-  public int failedRuns() {
-    return failedRuns;
-  }
-
-  /** Returns the exception or error of the latest failed run. */
-  public Throwable lastFailure() {
-    return lastFailure;
-  }
-
+public record FailingTask(MaintenanceTask task, int failedRuns, Throwable lastFailure) {
   /** Returns a sentence with the task, the number of runs and the last failure. */
   @Override
   public String toString() {
