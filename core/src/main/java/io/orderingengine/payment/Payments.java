@@ -167,7 +167,8 @@ public interface Payments {
    * refund to the card. In one commit, the call takes all of the order's credit from the balance,
    * and whatever the card has not yet got becomes a pending refund. After a refund in the
    * provider's dashboard or a chargeback, that can be less than the credit, or nothing. An order
-   * without store credit is left unchanged.
+   * without store credit is left unchanged. If the customer has spent a part of the credit,
+   * {@linkplain #refundStoreCredit(OrderId, Money, String) name the amount}.
    *
    * <p>Credit notes and earlier days stay the same. On this day, the totals move the amount from
    * the balance's refunds to those of the provider. If the card already has a part, this day's
@@ -178,10 +179,7 @@ public interface Payments {
    * key. If the provider refuses that refund again, {@linkplain #recordManualRefund pay it
    * manually}, or settle it as credit again.
    *
-   * <p>The call takes all of the credit or nothing, and is rejected if the balance holds less. If
-   * the customer has spent the credit, cancel or refund the order that it has paid, which returns
-   * the credit to her balance. If the money has left in another way, {@code topUp} the missing
-   * amount when she has paid it back. Then repeat the call.
+   * <p>The call takes all of the credit or nothing, and is rejected if the balance holds less.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * io.orderingengine.balance.InsufficientBalance}.
@@ -190,6 +188,26 @@ public interface Payments {
    * @throws UnsupportedOperationException if the store lacks the table of store credits
    */
   default Outcome<Order> refundStoreCredit(OrderId orderId, String key) {
+    throw new UnsupportedOperationException("these payments cannot refund store credit");
+  }
+
+  /**
+   * Turns up to {@code most} of an order's store credit into a refund to the card, for example the
+   * part that the customer has not spent. The rest stays the order's store credit. Otherwise, the
+   * rules of {@link #refundStoreCredit(OrderId, String)} apply.
+   *
+   * <p>The largest credits are taken first. If only a part of a credit is needed, the histories
+   * show that the whole credit was taken back, and that its rest was credited again.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * io.orderingengine.balance.InsufficientBalance}.
+   *
+   * @param most above zero. A retry must pass the same amount, so do not read it from the balance
+   *     again
+   * @param key an idempotency key; each further refund of the order's credit needs a new one
+   * @throws UnsupportedOperationException if the store lacks the table of store credits
+   */
+  default Outcome<Order> refundStoreCredit(OrderId orderId, Money most, String key) {
     throw new UnsupportedOperationException("these payments cannot refund store credit");
   }
 

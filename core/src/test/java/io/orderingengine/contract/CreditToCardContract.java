@@ -10,10 +10,12 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Totals;
+import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
@@ -37,6 +39,10 @@ public abstract class CreditToCardContract extends AbstractInvoiceContract {
 
   private Outcome<Order> toCard(String key) {
     return engine.payments().refundStoreCredit(order, key);
+  }
+
+  private Outcome<Order> toCard(long most, String key) {
+    return engine.payments().refundStoreCredit(order, Money.of(most), key);
   }
 
   private OrderAccount account() {
@@ -169,5 +175,81 @@ public abstract class CreditToCardContract extends AbstractInvoiceContract {
     }
     assertThat(balance(ada)).isZero();
     assertThat(pendingRefunds()).containsExactly("c 500");
+  }
+
+  @Tag("storage")
+  @Test
+  void unspentPartGoesToTheCardAndALaterReturnIsRefundedInFull() {
+    place(200);
+    Totals firstDay = totals();
+    clock.advance(Duration.ofDays(1));
+    assertRejected(
+        () -> toCard(301, "k"), new InsufficientBalance(ada, Money.of(301), Money.of(300)));
+
+    toCard(300, "k").orElseThrow();
+
+    assertThat(toCard(300, "k").wasReplayed()).isTrue();
+    assertThat(toCard(299, "k").rejection()).containsInstanceOf(KeyReused.class);
+    assertThat(balance(ada)).isZero();
+    assertThat(account().storeCredit()).isEqualTo(Money.of(200));
+    assertThat(totals()).isEqualTo(firstDay);
+    assertThat(totalsOfDay(1).refunds()).isEqualTo(new Amounts(Money.of(-300), Money.of(300)));
+    assertThat(takeBackOne().alreadyReturned()).isEqualTo(Money.ZERO);
+    assertThat(pendingRefunds()).containsExactly("c 300", "c 500");
+  }
+
+  @Test
+  void partsSpanSeveralCreditsAndEndWithTheLast() {
+    engine.orders().asStoreCredit().refund(order, Money.of(100)).orElseThrow();
+    engine.balances().topUp(ada, Money.of(1_000)).orElseThrow();
+
+    toCard(530, "first").orElseThrow();
+    toCard(999, "second").orElseThrow();
+
+    assertThat(pendingRefunds()).containsExactlyInAnyOrder("c 500", "c 30", "c 70");
+    assertThat(balance(ada)).isEqualTo(1_000);
+  }
+
+  /** The purchase leaves 299, and the kept credit must not hide the missing unit. */
+  @Tag("storage")
+  @Test
+  void partIsEitherSpentOrRefunded() {
+    List<OrderId> purchases = new ArrayList<>();
+    try (OrderingEngine slow = overtakenBy(() -> purchases.add(place(201)))) {
+      assertThat(slow.payments().refundStoreCredit(order, Money.of(300), "k").rejection())
+          .contains(new InsufficientBalance(ada, Money.of(300), Money.of(299)));
+    }
+    engine.orders().cancel(purchases.get(0)).orElseThrow();
+
+    try (OrderingEngine slow = overtakenBy(() -> toCard(1, "k").orElseThrow())) {
+      assertThat(slow.orders().checkout(cart(ada, mug, 1)).rejection())
+          .containsInstanceOf(InsufficientBalance.class);
+    }
+    assertThat(balance(ada)).isEqualTo(499);
+    assertThat(pendingRefunds()).containsExactly("c 1");
+  }
+
+  @Test
+  void creditForAReturnDuringAWonDisputeCountsUnderTheBalance() {
+    reversed("dp", 500);
+    takeBackOne();
+    reinstated("dp", 500);
+    assertSettledRefundCountsUnderTheBalance();
+  }
+
+  @Test
+  void creditAfterAFailedDashboardRefundCountsUnderTheBalanceDespiteAnEarlierDuplicate() {
+    received("duplicate", 700);
+    sendRefunds();
+    refundInDashboard(500);
+    takeBackOne();
+    record(PaymentEvent.refundFailed("c", "dashboard", CREDIT));
+    assertSettledRefundCountsUnderTheBalance();
+  }
+
+  private void assertSettledRefundCountsUnderTheBalance() {
+    assertThat(pending().get(0).reason()).isEqualTo(RepaymentReason.REFUND);
+    engine.payments().settleAsStoreCredit(pending().get(0).id(), "settle").orElseThrow();
+    assertThat(totals().net()).isEqualTo(new Amounts(Money.of(-1_000), Money.of(1_000)));
   }
 }

@@ -152,8 +152,11 @@ record TradePayments(TradeSession trade, TradedOrder order) {
   private void refundCredit() {
     Money refunds = today().refunds().total();
     boolean isPlain = order.isPlain && order.due() == 0 && order.collected == 0;
-    trade.expect(true, "refund credit", payments().refundStoreCredit(order.id, trade.key()));
-    order.credited = 0;
+    long kept = order.credited % 3 == 0 ? 0 : order.credited / 3;
+    Money most = Money.of(order.credited - kept);
+    trade.expect(
+        true, "refund credit " + most, payments().refundStoreCredit(order.id, most, trade.key()));
+    order.credited = kept;
     if (isPlain) {
       assertThat(today().refunds().total()).as("the day's refunds").isEqualTo(refunds);
     }

@@ -237,8 +237,10 @@ sealed interface Call {
   /** Credits an order's oldest or newest pending refund to the balance, and repeats the call. */
   record SettleAsCredit(long order, boolean isOldest) implements OnSending {}
 
-  /** Turns an order's store credit into a refund to the card, and repeats the call. */
-  record RefundCredit(long order) implements OnSending {}
+  /**
+   * Refunds up to {@code most} of an order's store credit, or all if null, and repeats the call.
+   */
+  record RefundCredit(long order, Long most) implements OnSending {}
 
   /** Confirms that the provider has not made an order's oldest or newest pending refund. */
   record ConfirmNotMade(long order, boolean isOldest) implements OnSending {}

@@ -12,6 +12,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
 import java.util.ArrayList;
@@ -57,15 +58,19 @@ final class RefundSendingDriver {
       return onRefund("settled", c.order(), c.isOldest(), this::settleTwice);
     } else if (call instanceof Call.RefundCredit c) {
       String key = "refund credit " + ++keys;
-      Outcome<Order> first = engine.payments().refundStoreCredit(id(c.order()), key);
-      return answer(
-          "uncredited",
-          first.isAccepted() ? engine.payments().refundStoreCredit(id(c.order()), key) : first);
+      Outcome<Order> first = refundCredit(c, key);
+      return answer("uncredited", first.isAccepted() ? refundCredit(c, key) : first);
     } else if (call instanceof Call.ConfirmNotMade c) {
       return onRefund(
           "confirmed", c.order(), c.isOldest(), engine.payments()::confirmRefundNotMade);
     }
     return webhook((Call.RefundWebhook) call);
+  }
+
+  private Outcome<Order> refundCredit(Call.RefundCredit call, String key) {
+    return call.most() == null
+        ? engine.payments().refundStoreCredit(id(call.order()), key)
+        : engine.payments().refundStoreCredit(id(call.order()), Money.of(call.most()), key);
   }
 
   private Outcome<Order> settleTwice(long refund) {

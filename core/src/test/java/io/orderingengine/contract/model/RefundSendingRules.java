@@ -49,7 +49,7 @@ final class RefundSendingRules {
     } else if (call instanceof Call.SettleAsCredit c) {
       return onRefund("settled", c.order(), c.isOldest(), this::settle);
     } else if (call instanceof Call.RefundCredit c) {
-      return refundCredit(model.rows.orders.get(c.order()));
+      return refundCredit(model.rows.orders.get(c.order()), c.most());
     } else if (call instanceof Call.ConfirmNotMade c) {
       return onRefund("confirmed", c.order(), c.isOldest(), this::confirmNotMade);
     }
@@ -246,31 +246,46 @@ final class RefundSendingRules {
     return null;
   }
 
-  private String refundCredit(Order order) {
+  private String refundCredit(Order order, Long most) {
     if (order == null) {
       return ResultFormat.rejection("ORDER_NOT_FOUND");
     }
-    long credit = order.credited;
-    order.credited = 0;
+    long credit = most == null ? order.credited : Math.min(most, order.credited);
+    order.credited -= credit;
     long released = payments.releasable(order);
     if (order.user.balance + released < credit) {
-      order.credited = credit;
+      order.credited += credit;
       return ResultFormat.rejection("INSUFFICIENT_BALANCE");
     }
     if (credit > 0) {
+      List<Long> undone = undoCredits(order, credit);
       if (released > 0) {
         order.settled -= released;
         model.refund(order, released);
       }
-      order.credits.sort(Comparator.reverseOrder());
-      order.credits.forEach(each -> model.move(order.user, -each, "WITHDRAWAL", null, null));
-      order.pending.addUpTo(payments.owed(order).longValueExact(), order.credits, model.now);
-      order.credits.clear();
+      undone.forEach(each -> model.move(order.user, -each, "WITHDRAWAL", null, null));
+      order.pending.addUpTo(payments.owed(order).longValueExact(), undone, model.now);
       order.touch(model);
       model.writeEvent("ORDER_MONEY_CHANGED", order, payments.due(order));
       updatePending(order, null);
     }
     return ResultFormat.line("uncredited", pending());
+  }
+
+  /** Removes the largest credits that cover the amount, and credits their rest again. */
+  private List<Long> undoCredits(Order order, long amount) {
+    order.credits.sort(Comparator.reverseOrder());
+    List<Long> undone = new ArrayList<>();
+    long rest = -amount;
+    while (rest < 0) {
+      rest += order.credits.get(0);
+      undone.add(order.credits.remove(0));
+    }
+    if (rest > 0) {
+      order.credits.add(rest);
+      model.move(order.user, rest, "TOP_UP", null, null);
+    }
+    return undone;
   }
 
   private String confirmNotMade(Order order, Pending refund) {

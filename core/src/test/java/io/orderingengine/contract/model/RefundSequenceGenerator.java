@@ -59,7 +59,9 @@ final class RefundSequenceGenerator {
       case 22 ->
           calls.add(new Call.Collect(order, random.nextBoolean() ? null : 4L, "k" + calls.size()));
       case 23, 24 -> calls.add(new Call.AsCredit(new Call.RefundMoney(order, oneOf(5, 40), null)));
-      case 25, 26, 27 -> calls.add(new Call.RefundCredit(order));
+      case 25 -> calls.add(new Call.RefundCredit(order, null));
+      case 26 -> calls.add(new Call.RefundCredit(order, 3L));
+      case 27 -> calls.add(new Call.RefundCredit(order, 42L));
       default -> send(1, oneOf(0, 59, 60, 299, 300, 300, 3_300, 4_000));
     }
   }

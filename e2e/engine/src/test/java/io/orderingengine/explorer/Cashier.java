@@ -75,22 +75,24 @@ record Cashier(SmallShop shop) {
         "a credited refund moves its amount to the balance");
   }
 
-  /** Turns the store credit into a refund to the card. */
-  void refundCredit() {
-    long credit = shop.bill.credit;
+  /** Turns the store credit, except for {@code kept}, into a refund to the card. */
+  void refundCredit(long kept) {
+    long credit = shop.bill.credit - kept;
     long points = shop.pointsSpent();
     long owed = shop.owed();
     shop.mustAccept(
-        shop.payments.refundStoreCredit(shop.id, shop.newId()),
+        kept == 0
+            ? shop.payments.refundStoreCredit(shop.id, shop.newId())
+            : shop.payments.refundStoreCredit(shop.id, Money.of(credit), shop.newId()),
         "unspent credit can go to the card");
-    shop.bill.credit = 0;
+    shop.bill.credit = kept;
     long taken = shop.pointsSpent() - points;
     shop.require(
         taken <= credit && shop.owed() - owed <= taken,
         "the card gets at most what the balance gives back");
     shop.require(
-        shop.orders.account(shop.id).orElseThrow().storeCredit().equals(Money.ZERO),
-        "no store credit is left");
+        shop.orders.account(shop.id).orElseThrow().storeCredit().equals(Money.of(kept)),
+        "only the kept store credit is left");
   }
 
   /** Sends refunds over a network that loses every request or every response. */

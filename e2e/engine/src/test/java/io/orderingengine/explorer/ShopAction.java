@@ -79,6 +79,7 @@ enum ShopAction {
   COLLECT_ALL,
   CREDIT_PENDING_REFUND,
   CREDIT_TO_CARD,
+  SOME_CREDIT_TO_CARD,
   CONFIRM_REFUND_NOT_MADE,
   MAINTENANCE,
   PROVIDER_REFUSES,
@@ -94,6 +95,7 @@ enum ShopAction {
   }
 
   private static final long SOME = 300;
+  private static final long KEPT_CREDIT = 100;
 
   final Source source;
 
@@ -155,6 +157,7 @@ enum ShopAction {
       case CREDIT_PENDING_REFUND, REFUND_REQUEST_LOST, REFUND_RESPONSE_LOST ->
           shop.hasSchema(10) && shop.owed() > 0;
       case CREDIT_TO_CARD -> shop.bill.credit > 0;
+      case SOME_CREDIT_TO_CARD -> shop.bill.credit > KEPT_CREDIT;
       case CONFIRM_REFUND_NOT_MADE -> provider.hasTimedOut && shop.owed() > 0;
       default -> true;
     };
@@ -229,7 +232,8 @@ enum ShopAction {
       case COLLECT_SOME -> new Cashier(shop).collect(SOME);
       case COLLECT_ALL -> new Cashier(shop).collectAll();
       case CREDIT_PENDING_REFUND -> new Cashier(shop).creditRefund();
-      case CREDIT_TO_CARD -> new Cashier(shop).refundCredit();
+      case CREDIT_TO_CARD -> new Cashier(shop).refundCredit(0);
+      case SOME_CREDIT_TO_CARD -> new Cashier(shop).refundCredit(KEPT_CREDIT);
       case CONFIRM_REFUND_NOT_MADE -> new Cashier(shop).confirmRefundNotMade();
       case REFUND_REQUEST_LOST -> new Cashier(shop).timeOut(Provider.Loss.REQUEST);
       case REFUND_RESPONSE_LOST -> new Cashier(shop).timeOut(Provider.Loss.RESPONSE);

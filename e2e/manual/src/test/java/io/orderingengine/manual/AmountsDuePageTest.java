@@ -113,14 +113,21 @@ final class AmountsDuePageTest {
     ship(2, true);
     orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
 
+    engine.balances().withdraw(ada.id(), Money.of(100)).orElseThrow();
+    String requestId = "request-1";
+
     // tag::creditToCard[]
-    engine.payments().refundStoreCredit(orderId, orderId + "/credit-to-card").orElseThrow();
+    Money unspent = Money.of(900); // she has spent 100 of her credit of 1,000
+    engine.payments().refundStoreCredit(orderId, unspent, requestId).orElseThrow();
     // end::creditToCard[]
 
     orders.refundItems(orderId, oneMug()).orElseThrow();
     assertThat(payments.pendingRefunds(orderId))
         .map(PendingRefund::amount)
-        .containsExactly(PRICE, PRICE);
+        .containsExactly(unspent, PRICE);
+
+    engine.balances().topUp(ada.id(), Money.of(100)).orElseThrow();
+    payments.refundStoreCredit(orderId, "request-2").orElseThrow();
     assertEnd(2_000, 0);
   }
 

@@ -162,6 +162,19 @@ final class ExchangeRecipeTest {
   }
 
   @Test
+  void restOfTheCreditAfterACheaperOrderCanGoToTheCard() {
+    OrderId old = shipped(1, 1_000);
+    exchangeForPot(old, 600);
+
+    payments.refundStoreCredit(old, Money.of(shop.balance(ada)), "rest").orElseThrow();
+
+    assertThat(payments.pendingRefunds(old))
+        .map(PendingRefund::amount)
+        .containsExactly(Money.of(400));
+    assertEnd(1_000, 600, 0);
+  }
+
+  @Test
   void creditStaysInTheBalanceIfTheDifferenceIsNeverPaid() {
     exchangeForPot(shipped(1, 1_000), 1_500);
     application.clock.advance(Duration.ofHours(1));

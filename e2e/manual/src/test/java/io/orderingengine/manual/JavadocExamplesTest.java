@@ -76,7 +76,7 @@ final class JavadocExamplesTest {
       orders.ship(orderId).orElseThrow();
 
       NewRefund lost = NewRefund.empty().item(ReturnedItem.discarded(tableId, 1)).remainingFee();
-      Refund refund = orders.grantRefund(orderId, lost, orderId + "/lost").orElseThrow();
+      Refund refund = orders.grantRefund(orderId, lost, orderId + "/lost-1").orElseThrow();
 
       assertThat(refund.amount()).isEqualTo(Money.of(12_495));
     }

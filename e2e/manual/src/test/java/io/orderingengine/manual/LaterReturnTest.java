@@ -238,7 +238,7 @@ final class LaterReturnTest {
 
     // tag::lostParcel[]
     NewRefund lost = NewRefund.empty().item(ReturnedItem.discarded(tableId, 1)).remainingFee();
-    orders.grantRefund(orderId, lost, orderId + "/lost").orElseThrow();
+    orders.grantRefund(orderId, lost, orderId + "/lost-1").orElseThrow();
     // end::lostParcel[]
 
     assertThat(owedToCard(orderId)).isEqualTo(isPaid ? TABLE + DELIVERY : 0);

@@ -181,7 +181,7 @@ final class OrdersPageTest {
           .containsInstanceOf(NotShippable.class);
       // tag::left[]
       NewShipment gone = NewShipment.ofRest().alreadyLeft();
-      engine.orders().ship(order.id(), gone, order.id() + "/last-parcel").orElseThrow();
+      engine.orders().ship(order.id(), gone, order.id() + "/parcel-2").orElseThrow();
       // end::left[]
       assertThat(engine.orders().find(order.id()).orElseThrow().toPay()).isEqualTo(Money.of(4_000));
     }
@@ -302,7 +302,7 @@ final class OrdersPageTest {
     // tag::backorder[]
     ReturnedItem rest = ReturnedItem.toStock(mug.id(), 3).neverShipped();
     NewRefund refund = NewRefund.empty().item(rest);
-    engine.orders().grantRefund(order.id(), refund, order.id() + "/backorder").orElseThrow();
+    engine.orders().grantRefund(order.id(), refund, order.id() + "/backorder-1").orElseThrow();
     // end::backorder[]
     assertThat(engine.orders().find(order.id()).orElseThrow().state())
         .isEqualTo(OrderState.SHIPPED);

@@ -88,7 +88,7 @@ final class ReturnAfterRefundTest {
 
     // tag::reduction[]
     NewRefund scratch = NewRefund.empty().addReduction(tableId, Money.of(2_000));
-    orders.grantRefund(orderId, scratch, orderId + "/scratch").orElseThrow();
+    orders.grantRefund(orderId, scratch, orderId + "/scratch-1").orElseThrow();
 
     NewRefund faulty = NewRefund.empty().item(ReturnedItem.discarded(tableId, 1)).remainingFee();
     Refund refund = orders.grantRefund(orderId, faulty, orderId + "/return-1").orElseThrow();

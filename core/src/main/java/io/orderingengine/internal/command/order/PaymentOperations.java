@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link OrderOperation}s on an order's provider payments. */
 public final class PaymentOperations {
+  /** No limit for {@link #refundStoreCredit}. Its stored fingerprint has no amount. */
+  public static final long ALL_CREDIT = Long.MAX_VALUE;
+
   private PaymentOperations() {}
 
   public static OrderOperation<Order> open(String paymentId) {
@@ -149,7 +152,7 @@ public final class PaymentOperations {
         .keyed(fingerprint -> fingerprint.number(refundId), OrderResults::readOrder);
   }
 
-  public static OrderOperation<Order> refundStoreCredit() {
+  public static OrderOperation<Order> refundStoreCredit(long most) {
     return OrderOperation.<Order>deciding(
             "refund store credit",
             OrderKeys::addBalanceKey,
@@ -157,9 +160,11 @@ public final class PaymentOperations {
                 update.decide(
                     update
                         .order()
-                        .refundStoreCredit(update::isStoreCredit, update.context()::nextId)))
+                        .refundStoreCredit(most, update::isStoreCredit, update.context()::nextId)))
         .withLedger()
-        .keyed(fingerprint -> {}, OrderResults::readOrder);
+        .keyed(
+            most == ALL_CREDIT ? fingerprint -> {} : fingerprint -> fingerprint.number(most),
+            OrderResults::readOrder);
   }
 
   public static OrderOperation<Order> confirmRefundNotMade(long refundId) {

@@ -69,6 +69,16 @@ public final class PaymentLedger {
         payment -> payment.isRefused() ? Math.min(0, payment.held()) : amount.applyAsLong(payment));
   }
 
+  /** Returns what has gone back of overpayments and duplicates, excluding refused payments. */
+  public long returnedOverpayments() {
+    return refunds()
+        .filter(
+            refund -> refund.is(State.SENT) && refund.reason() == RepaymentReason.UNUSABLE_PAYMENT)
+        .filter(refund -> !payment(refund.paymentId()).isRefused())
+        .mapToLong(ProviderRefund::amount)
+        .reduce(0, (sum, more) -> sum + Math.min(more, Long.MAX_VALUE - sum));
+  }
+
   /** Returns the total received, excluding refused payments. */
   public long received() {
     return payments().stream()
@@ -193,15 +203,26 @@ public final class PaymentLedger {
     }
   }
 
-  /** Stores the credits that still count as failed, and returns them, largest first. */
-  public List<ProviderRefund> undoCredits(LongPredicate isCredit) {
+  /** Marks credits as failed, largest first, until they cover {@code amount}, and returns them. */
+  public List<ProviderRefund> undoCredits(LongPredicate isCredit, long amount) {
     List<ProviderRefund> credits =
         refunds()
             .filter(refund -> refund.is(State.SENT) && isCredit.test(refund.id()))
             .sorted(Comparator.comparingLong(ProviderRefund::amount).reversed())
             .toList();
-    credits.forEach(credit -> credit.end(State.FAILED, now));
-    return credits;
+    int count = 0;
+    for (long sum = 0; sum < amount && count < credits.size(); count++) {
+      credits.get(count).end(State.FAILED, now);
+      sum += credits.get(count).amount();
+    }
+    return credits.subList(0, count);
+  }
+
+  /** Adds the part of an undone credit that the customer keeps. */
+  public ProviderRefund creditAgain(ProviderRefund undone, long amount) {
+    ProviderRefund kept = addRefund(undone.paymentId(), amount, undone.reason());
+    kept.markPaidWithoutProvider(now);
+    return kept;
   }
 
   void withdraw(ProviderRefund refund) {

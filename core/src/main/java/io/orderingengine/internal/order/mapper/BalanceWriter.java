@@ -58,10 +58,14 @@ record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) 
     return null;
   }
 
-  /** Takes all of these store credits back, or returns why the balance cannot give them. */
-  @Nullable Rejection withdraw(List<Effects.Withdrawal> credits) {
+  /**
+   * Takes all of these store credits back, or returns why the balance cannot give them.
+   *
+   * @param kept the part that this change has credited again, which a rejection leaves out
+   */
+  @Nullable Rejection withdraw(List<Effects.Withdrawal> credits, long kept) {
     long total = credits.stream().mapToLong(Effects.Withdrawal::amount).reduce(0, Math::addExact);
-    Rejection lacking = BalanceLimits.checkDebit(balance, total);
+    Rejection lacking = BalanceLimits.checkDebit(balance.plus(-kept, context.now()), total - kept);
     if (lacking != null) {
       return lacking;
     }

@@ -167,7 +167,8 @@ public final class OrderWriter {
     Rejection rejection =
         firstRefusal(order.effects().onBalance(), effect -> writeBalance(effect, refundId));
     if (rejection == null && !order.effects().withdrawals().isEmpty()) {
-      rejection = balanceWriter().withdraw(order.effects().withdrawals());
+      rejection =
+          balanceWriter().withdraw(order.effects().withdrawals(), order.effects().storeCredit());
     }
     if (reason != null) {
       context.insert(

@@ -187,15 +187,22 @@ public final class SalesOrder {
   }
 
   /**
-   * Takes the order's store credit back from the balance. Settlement then owes that money through
-   * the provider.
+   * Takes up to {@code most} of the order's store credit back from the balance. Settlement then
+   * owes that money through the provider. A ledger entry cannot shrink, so a credit that is needed
+   * only in part is undone, and its rest becomes a new credit.
    *
    * @param isCredit tells whether a ledger entry is store credit
    * @param ids supplies the ids of the withdrawals
    */
-  public @Nullable Rejection refundStoreCredit(LongPredicate isCredit, LongSupplier ids) {
-    for (ProviderRefund credit : ledger.undoCredits(isCredit)) {
+  public @Nullable Rejection refundStoreCredit(
+      long most, LongPredicate isCredit, LongSupplier ids) {
+    long rest = most;
+    for (ProviderRefund credit : ledger.undoCredits(isCredit, most)) {
       effects.add(new Effects.Withdrawal(ids.getAsLong(), credit.id(), credit.amount()));
+      rest -= credit.amount();
+      if (rest < 0) {
+        effects.add(new Effects.StoreCredit(ledger.creditAgain(credit, -rest).id(), -rest));
+      }
     }
     return null;
   }

@@ -46,7 +46,7 @@ record Settlement(
     // itself, because no API result reports them.
     boolean isPartial = order.lifecycle().paymentId() == null && before.funding().held() > 0;
     var refunds = new PendingRefundReconciler(ledger, route.isTracked() || isPartial);
-    RepaymentReason reason = reason(order);
+    RepaymentReason reason = reason(order, excess);
     long owed = excess;
     if (route.asCredit() && (change == ChangeType.REFUNDED || change == ChangeType.CANCELLED)) {
       long granted = before.money().entitled() - order.money().entitled();
@@ -63,13 +63,19 @@ record Settlement(
     refunds.settle(owed, ledger.hasReceivedMore() ? reportedPayment : null, reason);
   }
 
-  private RepaymentReason reason(OrderFacts order) {
-    if (change.isRefund()) {
+  private RepaymentReason reason(OrderFacts order, long excess) {
+    if (change.isRefund() || (excess > 0 && owesOnlyRefunds(order))) {
       return RepaymentReason.REFUND;
     }
     return order.status() == OrderStatus.CANCELLED && !ledger.hasReceivedMore()
         ? RepaymentReason.CANCELLATION
         : RepaymentReason.UNUSABLE_PAYMENT;
+  }
+
+  /** Without an open overpayment, an excess is an earlier refund, as after a dispute is won. */
+  private boolean owesOnlyRefunds(OrderFacts order) {
+    return order.status() == OrderStatus.PAID
+        && ledger.received() - ledger.returnedOverpayments() <= order.money().providerPart();
   }
 
   /**

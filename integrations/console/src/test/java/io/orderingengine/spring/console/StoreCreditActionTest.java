@@ -94,10 +94,66 @@ final class StoreCreditActionTest {
 
   @Test
   void spentCreditNamesTheWayOut() {
-    shop.engine.balances().withdraw(order.userId(), Money.of(140)).orElseThrow();
+    spend(2_140);
 
     assertThat(form())
-        .contains("the balance holds only $20.00. First cancel or refund the order")
+        .contains("the balance holds only $0.00. First cancel or refund the order")
         .doesNotContain("name=\"note\"");
+  }
+
+  private void spend(long amount) {
+    shop.engine.balances().withdraw(order.userId(), Money.of(amount)).orElseThrow();
+  }
+
+  private List<Long> pending() {
+    return shop.engine.payments().pendingRefunds(order.id()).stream()
+        .map(refund -> refund.amount().amount())
+        .toList();
+  }
+
+  @Test
+  void whatIsLeftIsOfferedReviewedAndRefundedOnce() throws Exception {
+    spend(140);
+    String review = shop.review(form(), "note", "by phone");
+    assertThat(textOf(review))
+        .contains("has $20.00 left", "$20.00 is taken", ": $20.00 through the provider|");
+    assertThat(pending()).isEmpty();
+
+    for (ConsoleFixture process : List.of(shop, shop, ConsoleFixture.inDollars(store))) {
+      assertThat(textOf(process.submitForm(review))).contains("The store credit was taken back.");
+    }
+    assertThat(pending()).containsExactly(2_000L);
+  }
+
+  @Test
+  void onlyTheReviewedAmountIsTakenAlthoughTheBalanceChanges() throws Exception {
+    spend(140);
+    String review = shop.review(form(), "note", "by phone");
+    spend(500);
+    assertThat(textOf(shop.submitForm(review))).contains("has $15.00 left");
+    assertThat(pending()).isEmpty();
+
+    shop.engine.balances().topUp(order.userId(), Money.of(9_000)).orElseThrow();
+    shop.submitForm(review);
+    assertThat(pending()).containsExactly(2_000L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "0", "all", "20.01"})
+  void wrongAmountIsRefused(String amount) throws Exception {
+    spend(140);
+    assertThat(shop.send(ConsoleFixture.form(form(), "amount", amount)).getStatus()).isEqualTo(400);
+    assertThat(pending()).isEmpty();
+  }
+
+  @Test
+  void releasedCodeTakesAllOrNothing() throws Exception {
+    spend(140);
+    String address = "/ordering-engine/act?amount=5&id=" + order.id() + "&do=refund-store-credit";
+    assertThat(shop.send(post(address)).getStatus()).isEqualTo(409);
+    assertThat(hiding("refund-store-credit").send(post(address + "-v2")).getStatus())
+        .isEqualTo(400);
+    shop.send(post(address + "-v2"));
+    assertThat(pending()).containsExactly(500L);
   }
 }

@@ -3,11 +3,11 @@ package io.orderingengine.jdbi.imports;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Samples the values of a source column, to decide whether the import should ask the user about the
@@ -23,8 +23,8 @@ record ColumnSampler(SourceTable table, SourceColumn column, Handle handle) {
    */
   private static final int MAX_DISTINCT = 200;
 
-  /** A sample value of a column, with the id of its row. */
-  record Example(String id, String value) {}
+  /** A sample value of a column, with the id of its row if that is known. */
+  record Example(@Nullable String id, String value) {}
 
   static boolean isNo(String value) {
     return NO.matcher(value).matches();
@@ -81,8 +81,8 @@ record ColumnSampler(SourceTable table, SourceColumn column, Handle handle) {
         .findFirst();
   }
 
-  private static Example example(ResultSet row) throws SQLException {
-    String id = Objects.requireNonNullElse(row.getString(1), "0");
+  private Example example(ResultSet row) throws SQLException {
+    String id = table.has("id") ? row.getString(1) : null;
     return new Example(id, String.valueOf(row.getString(2)));
   }
 

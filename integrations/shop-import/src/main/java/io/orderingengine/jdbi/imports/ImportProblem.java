@@ -73,7 +73,7 @@ enum ImportProblem {
       "the other {} count as a discount, so that only the amount received can be refunded"),
   ORDER_NOT_PAID(
       "the order is marked as paid, but its payment is not",
-      "correct one of them",
+      "%s",
       "all {} count as a discount, so that nothing can be refunded"),
   ORDER_WITHOUT_PAYMENT(
       "the order is marked as paid, but nothing says how",

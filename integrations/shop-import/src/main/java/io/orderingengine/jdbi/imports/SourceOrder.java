@@ -133,6 +133,14 @@ final class SourceOrder {
     return OrderStatus.PLACED;
   }
 
+  private String howToCorrectUnpaid(boolean isRecordedUnpaid) {
+    SourceRow payment = payments.first();
+    if (isRecordedUnpaid || payment == null || payment.has("status") || payment.has("paid_at")) {
+      return "correct one of them";
+    }
+    return "the payment has neither a status nor a paid_at. If its money has arrived, select 'PAID' AS status for Table.PAYMENTS";
+  }
+
   /**
    * Returns the amount by which the payments of a paid order fall short of its cost. The import
    * turns that amount into a discount. Also reports underpayments and overpayments as problems.
@@ -143,7 +151,10 @@ final class SourceOrder {
     long overpaid = money.overpayment(cost);
     boolean hasPayment = payments.first() != null;
     if (due > 0 && (isRecordedUnpaid || (hasPayment && money.providerPayments().isEmpty()))) {
-      row.report(ImportProblem.ORDER_NOT_PAID, due, row.money(due));
+      row.report(
+          ImportProblem.ORDER_NOT_PAID.of(howToCorrectUnpaid(isRecordedUnpaid)),
+          due,
+          row.money(due));
       return due;
     }
     if (hasPayment && received >= 0 && received < due) {

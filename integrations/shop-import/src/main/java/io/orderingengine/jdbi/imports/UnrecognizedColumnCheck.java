@@ -60,7 +60,7 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
         example.apply(column).ifPresent(found -> examples.put(column, found));
       } catch (JdbiException notComparable) {
         if (column.isNumber()) {
-          examples.put(column, new Example("0", "?"));
+          examples.put(column, new Example(null, "?"));
         }
       }
     }
@@ -68,18 +68,29 @@ record UnrecognizedColumnCheck(SourceTables tables, FindingCollector findings, H
   }
 
   private String solution(SourceTable table, Map<SourceColumn, Example> columns) {
+    String targets = possible(table, columns);
+    if (targets.isEmpty()) {
+      return "the engine has no such column, so keep the data in your own table, and say "
+          + ignore(table, columns);
+    }
     return "%s with %s; or %s"
         .formatted(
             table.howToSelect(
                 names(column -> column.suggested() + " AS …", columns), tables.database()),
-            possible(table, columns),
+            targets,
             ignore(table, columns));
   }
 
   private void add(Cause cause, SourceTable table, Map<SourceColumn, Example> examples) {
     examples.forEach(
-        (column, found) ->
-            findings.add(cause, table.table(), found.id(), column.name() + " = " + found.value()));
+        (column, found) -> {
+          String value = column.name() + " = " + found.value();
+          if (found.id() == null) {
+            findings.add(cause, "table " + table.title(), value, 0);
+          } else {
+            findings.add(cause, table.table(), found.id(), value);
+          }
+        });
   }
 
   private static String names(

@@ -260,4 +260,45 @@ class ColumnReportingTest {
             .ignore(Table.USERS, "total_points");
     assertThat(questions(shop)).isEmpty();
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"BIGINT", "VARCHAR(9)"})
+  void columnWithoutACounterpartIsExplainedInASentence(String idType) throws Exception {
+    ShopImport shop =
+        LampShopFixture.with(
+            "ALTER TABLE users ALTER COLUMN id SET DATA TYPE " + idType,
+            add("users", "\"creditLimit\"", "INT", "500"));
+
+    assertThat(questions(shop))
+        .singleElement()
+        .asString()
+        .contains(
+            "user 1", "the engine has no such column", "ignore(Table.USERS, \"credit_limit\")")
+        .doesNotContain("AS …");
+    assertThat(questions(shop.ignore(Table.USERS, "credit_limit"))).isEmpty();
+  }
+
+  @Test
+  void paymentsWithoutAStatusOrATimeGetAnAnswerThatKeepsTheRevenue() throws Exception {
+    ShopImport shop = LampShopFixture.with("ALTER TABLE payment DROP COLUMN status, paid_at");
+
+    assertThat(questions(shop))
+        .isNotEmpty()
+        .allMatch(question -> question.toString().contains("'PAID' AS status"));
+    assertThat(
+            questions(shop.select(Table.PAYMENTS, "SELECT t.*, 'PAID' AS status FROM payment t")))
+        .isEmpty();
+  }
+
+  @Test
+  void rowWithoutAnIdIsNamedByItsTable() throws Exception {
+    ShopImport shop =
+        LampShopFixture.with(
+            "ALTER TABLE balance DROP COLUMN id", add("balance", "credit_limit", "INT", "500"));
+    assertThat(questions(shop))
+        .singleElement()
+        .asString()
+        .contains("table ")
+        .doesNotContain("balance 0");
+  }
 }

@@ -11,11 +11,18 @@ public final class FormCodes {
   /** The code that an action's form posts, if it differs from the action's code. */
   private static final Map<String, String> POSTED =
       Map.of(
-          "waive", "waive-v2", // amount
-          "ship", "ship-v2", // tracking
-          "already-left", "already-left-v2", // tracking
-          "refund", "refund-v3", // v2: refundTo and preview; v3: the review
-          "refund-items", "refund-items-v4"); // v3: reductions and fee; v4: return fees
+          "waive",
+          "waive-v2", // amount
+          "ship",
+          "ship-v2", // tracking
+          "already-left",
+          "already-left-v2", // tracking
+          "refund-store-credit",
+          "refund-store-credit-v2", // amount
+          "refund",
+          "refund-v3", // v2: refundTo and preview; v3: the review
+          "refund-items",
+          "refund-items-v4"); // v3: reductions and fee; v4: return fees
 
   /** The codes that released forms posted, each with its action. */
   private static final Map<String, String> SUPERSEDED =

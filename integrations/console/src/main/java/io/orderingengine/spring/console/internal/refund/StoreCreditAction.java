@@ -7,8 +7,10 @@ import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
+import io.orderingengine.spring.console.internal.action.FormCodes;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.action.Review;
@@ -20,16 +22,21 @@ import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prepares the action that takes an order's store credit from the balance, and refunds it to the
- * card.
+ * card. If the customer has spent a part, the form offers what she has left.
  *
  * @param credit the order's store credit
  */
 public record StoreCreditAction(OrderForm form, Money credit) {
   public static final String CODE = "refund-store-credit";
+  private static final String AMOUNT = "amount";
 
   public static StoreCreditAction read(OrderForm form) {
     OrderId id = form.order().id();
@@ -39,66 +46,122 @@ public record StoreCreditAction(OrderForm form, Money credit) {
 
   /** Spent credit is offered too, so that its page can name the way out. */
   public boolean isOffered() {
-    return credit.isPositive() && form.engine().payments().tracksRefunds() && preview().isKnown();
+    return credit.isPositive()
+        && form.engine().payments().tracksRefunds()
+        && preview(null).isKnown();
   }
 
-  private Preview<Order> preview() {
-    return Preview.of(
-            form.engine().payments(),
-            payments -> payments.refundStoreCredit(form.order().id(), "preview"))
+  private Preview<Order> preview(@Nullable Money most) {
+    return Preview.of(form.engine().payments(), payments -> refund(payments, most, "preview"))
         .onlyIf(after -> credit.isPositive());
+  }
+
+  /** Refunds all credit if {@code most} is null, with the call that older decorators forward. */
+  private Outcome<Order> refund(Payments payments, @Nullable Money most, String key) {
+    OrderId id = form.order().id();
+    return most == null
+        ? payments.refundStoreCredit(id, key)
+        : payments.refundStoreCredit(id, most, key);
   }
 
   public PreparedAction prepare() {
     PageContext context = form.context();
-    Html inputs = tag("div", form.html().hint(Message.REFUND_CREDIT_HINT), form.html().note());
     if (!form.engine().payments().tracksRefunds()) {
       throw new InvalidInputException(context.translate(Message.REFUNDS_OFF));
     }
-    PreparedAction action = new PreparedAction(form.target(), inputs, this::run).withEngineReplay();
-    Preview<Order> preview = preview();
-    return preview
+    Preview<Order> whole = preview(null);
+    Money left = shortage(whole).map(InsufficientBalance::available).orElse(credit);
+    boolean asksForAmount = hasAmount() || !left.equals(credit);
+    if (asksForAmount && left.isPositive() && preview(left).isOffered()) {
+      return withAmount(left);
+    }
+    PreparedAction action = action(form.html().hint(Message.REFUND_CREDIT_HINT));
+    return whole
         .result()
-        .map(after -> reviewed(action, after))
-        .orElseGet(() -> action.refused(refusal(preview)));
+        .map(after -> reviewed(action, credit, after))
+        .orElseGet(() -> action.refused(refusal(whole)));
   }
 
-  private PreparedAction reviewed(PreparedAction action, Order after) {
+  private PreparedAction withAmount(Money left) {
+    PageContext context = form.context();
+    String hint =
+        context.translate(Message.CREDIT_LEFT, context.format(credit), context.format(left));
+    PreparedAction action =
+        action(
+            tag(
+                "div",
+                tag("p", Map.of("class", "hint"), hint),
+                form.html().field(AMOUNT, Message.AMOUNT, context.money().plain(left))));
+    try {
+      Money most = hasAmount() ? context.positiveAmount(AMOUNT) : left;
+      Preview<Order> part = preview(most);
+      Order after = part.result().orElseThrow(() -> new InvalidInputException(AMOUNT, hint));
+      return reviewed(action, taken(most), after);
+    } catch (InvalidInputException invalid) {
+      return action.withReview(new Review("", /* isRequired= */ true, invalid, null));
+    }
+  }
+
+  /** The released code ignores the amount, and takes all of the credit or nothing. */
+  private boolean hasAmount() {
+    return FormCodes.version(form.context().parameter("do")) > 1
+        && form.context().parameters().containsKey(AMOUNT);
+  }
+
+  private Money taken(@Nullable Money most) {
+    return most == null ? credit : Collections.min(List.of(most, credit));
+  }
+
+  private PreparedAction action(Html inputs) {
+    return new PreparedAction(form.target(), tag("div", inputs, form.html().note()), this::run)
+        .withEngineReplay();
+  }
+
+  private PreparedAction reviewed(PreparedAction action, Money taken, Order after) {
     PageContext context = form.context();
     Money collected = form.order().heldFromBalance().minus(after.heldFromBalance());
-    Money sent = sent(after);
+    Money sent = sent(taken, after);
     return action
         .withReview(
             Review.required(
                 context.translate(
-                    Message.CREDIT_LEAVES_BALANCE, context.format(credit.minus(collected)))))
-        .paying(
-            RefundDestination.payout(context, Money.ZERO, sent, Money.ZERO, credit.minus(sent)));
+                    Message.CREDIT_LEAVES_BALANCE, context.format(taken.minus(collected)))))
+        .paying(RefundDestination.payout(context, Money.ZERO, sent, Money.ZERO, taken.minus(sent)));
   }
 
-  /** Returns the part of the credit that the order does not keep for earlier losses. */
-  private Money sent(Order after) {
-    return credit.minus(after.heldFromProviders().minus(form.order().heldFromProviders()));
+  /** Returns the part of the taken credit that the order does not keep for earlier losses. */
+  private Money sent(Money taken, Order after) {
+    return taken.minus(after.heldFromProviders().minus(form.order().heldFromProviders()));
+  }
+
+  private static Optional<InsufficientBalance> shortage(Preview<Order> preview) {
+    return Optional.ofNullable(preview.outcome())
+        .flatMap(Outcome::rejection)
+        .filter(InsufficientBalance.class::isInstance)
+        .map(InsufficientBalance.class::cast);
   }
 
   private String refusal(Preview<Order> preview) {
     PageContext context = form.context();
-    Outcome<Order> outcome = preview.outcome();
-    return outcome != null && outcome.rejection().orElse(null) instanceof InsufficientBalance spent
-        ? context.translate(
-            Message.CREDIT_SPENT,
-            context.format(spent.required()),
-            context.format(spent.available()))
-        : preview.refusal(context);
+    return shortage(preview)
+        .map(
+            spent ->
+                context.translate(
+                    Message.CREDIT_SPENT,
+                    context.format(spent.required()),
+                    context.format(spent.available())))
+        .orElseGet(() -> preview.refusal(context));
   }
 
   private Outcome<ActionResult> run() {
+    Money most = hasAmount() ? form.context().positiveAmount(AMOUNT) : null;
+    Money taken = taken(most);
     return ActionResult.from(
-        form.payments().refundStoreCredit(form.order().id(), form.context().keyOrNew()),
+        refund(form.payments(), most, form.context().keyOrNew()),
         after ->
             form.withPending(
                 ActionResult.of(ActionResultType.CREDIT_WITHDRAWN)
-                    .withDetail(form.context().format(credit)),
-                sent(after)));
+                    .withDetail(form.context().format(taken)),
+                sent(taken, after)));
   }
 }
