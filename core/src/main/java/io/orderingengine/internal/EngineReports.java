@@ -5,18 +5,25 @@ import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.OrderCharges;
+import io.orderingengine.internal.history.OrderTaxes;
 import io.orderingengine.internal.history.ReportDays;
 import io.orderingengine.internal.history.TotalsQuery;
 import io.orderingengine.internal.history.Waivers;
 import io.orderingengine.internal.order.ledger.RefundRetryState;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Reports;
@@ -39,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * The {@link Reports} implementation. Thread-safe.
@@ -93,6 +101,27 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
   @Override
   public Map<OrderId, Charges> charges(Collection<OrderId> orderIds) {
     return byOrder(orderIds, OrderCharges::ofOrders, Charges.ZERO);
+  }
+
+  @Override
+  public Map<OrderId, Money> netTax(Collection<OrderId> orderIds) {
+    gateway().requireGrants(TaxRows.TABLES);
+    return byOrder(orderIds, OrderTaxes::ofOrders, Money.ZERO);
+  }
+
+  @Override
+  public PeriodBalances balances(LocalDate first, LocalDate last, ZoneId zone) {
+    return new BalanceReportReader(gateway(), ReportDays.of(first, last, zone)).read();
+  }
+
+  @Override
+  public Map<OrderId, List<RecordedPaymentEvent>> paymentEvents(Collection<OrderId> orderIds) {
+    return byOrder(orderIds, EngineReports::eventsOf, List.of());
+  }
+
+  private static Map<Long, List<RecordedPaymentEvent>> eventsOf(RowIds ids, StoreQueries queries) {
+    return OrderLoader.load(ids, OrderSelection.of(OrderParts.LEDGER), queries).stream()
+        .collect(Collectors.toMap(LoadedOrder::id, LedgerConverter::history));
   }
 
   private <V> Map<OrderId, V> byOrder(

@@ -4,12 +4,14 @@ import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -50,6 +52,18 @@ public interface Reports {
    */
   default PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone) {
     throw new UnsupportedOperationException("these reports have no taxes");
+  }
+
+  /**
+   * Returns each order's part of {@link TaxTotals#tax}, over all days and rates. It is zero for an
+   * order that has no rates, or does not count as a sale. The result has an entry for every id, in
+   * the same sequence.
+   *
+   * @param orderIds at most {@link PageRequest#MAX_SIZE}
+   * @throws UnsupportedOperationException if the database user may not read the tax tables
+   */
+  default Map<OrderId, Money> netTax(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these reports have no tax per order");
   }
 
   /**
@@ -119,6 +133,40 @@ public interface Reports {
   /** Returns how much of one order was waived; zero if the order does not exist. */
   default Money waived(OrderId orderId) {
     throw new UnsupportedOperationException("these reports have no waivers");
+  }
+
+  /**
+   * Returns what the shop owes on all balances on each day of a period, and why that changed. The
+   * figures come from one moment, and include erased users. An entry counts on the day of its
+   * {@linkplain io.orderingengine.balance.BalanceEntry#createdAt time}, so a day never changes once
+   * it has ended on every server and its transactions have committed.
+   *
+   * <p>Money that an unpaid order holds has left the balances, but is not yet in the {@link
+   * #totals}.
+   *
+   * <p>The time grows with the number of users, and of the entries since {@code first}. In memory,
+   * the call reads all entries, and commands wait meanwhile.
+   *
+   * @param first the first day
+   * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
+   * @param zone the shop's time zone, in which the days begin
+   * @throws ArithmeticException if a sum overflows a {@code long}
+   * @throws UnsupportedOperationException if the database user may not read the table of store
+   *     credits
+   */
+  default PeriodBalances balances(LocalDate first, LocalDate last, ZoneId zone) {
+    throw new UnsupportedOperationException("these reports have no balances");
+  }
+
+  /**
+   * Returns each order's {@linkplain io.orderingengine.payment.Payments#history payment events},
+   * for matching a provider's statement. The result has an entry for every id, in the same
+   * sequence.
+   *
+   * @param orderIds at most {@link PageRequest#MAX_SIZE}
+   */
+  default Map<OrderId, List<RecordedPaymentEvent>> paymentEvents(Collection<OrderId> orderIds) {
+    throw new UnsupportedOperationException("these reports have no payment events");
   }
 
   /** Counts the items of the lists. The call uses indexes, and suits a health check. */

@@ -90,7 +90,10 @@ public interface OrderingStore extends AutoCloseable {
   /** Returns the queries for pages, single rows and whole tables. */
   StoreQueries queries();
 
-  /** Runs several queries on one consistent snapshot. The audit uses this method. */
+  /**
+   * Runs several queries on one consistent snapshot. The audit uses this method, and so does the
+   * report of balances without {@link StoreQueries#balanceSums}.
+   */
   <R> R atOneMoment(Function<StoreQueries, R> reads);
 
   /**

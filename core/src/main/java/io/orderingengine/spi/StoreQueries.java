@@ -627,6 +627,20 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns the sums of the balance entries in the intervals of {@link #paidSums}, and their
+   * {@linkplain BalanceSums#opening opening sum}, from one snapshot and in any order. A sum may
+   * come in several parts, and may be omitted if it is zero.
+   *
+   * <p>The default implementation returns null, because a scan takes several queries. The engine
+   * then scans all entries inside {@link OrderingStore#atOneMoment}.
+   *
+   * @throws ArithmeticException if a sum overflows a {@code long}
+   */
+  default @Nullable List<BalanceSums> balanceSums(List<Instant> bounds) {
+    return null;
+  }
+
+  /**
    * Returns the ids of the orders whose payment is {@code PARTLY_REFUNDED} or {@code REFUNDED}, or
    * that have {@code repayment} rows. The default implementation scans both tables.
    *

@@ -687,6 +687,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class BalanceReport extends BalanceReportContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class CreditToCard extends CreditToCardContract {
     @Override
     protected StoreFixture newFixture() {

@@ -348,6 +348,12 @@ public final class CommandGateway {
     return read(queries -> store.read(keys));
   }
 
+  /** Runs several queries on one snapshot. */
+  public <R> R readAtOneMoment(Function<StoreQueries, R> reads) {
+    OrderingStore store = Objects.requireNonNullElse(context.store().joined(), context.store());
+    return read(queries -> store.atOneMoment(reads));
+  }
+
   /** Lets a command decide on one read of its rows, without locks, and discards its changes. */
   public <T> Outcome<T> dryRun(CommandLookup<T> lookup) {
     OrderingStore store = Objects.requireNonNullElse(context.store().joined(), context.store());

@@ -1,24 +1,51 @@
 package io.orderingengine.internal.history;
 
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.model.AmountsByRate;
 import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.support.CanIgnoreReturnValue;
 import io.orderingengine.value.Money;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /** Derives what one order adds to the tax report, and when. */
-final class OrderTaxes {
+public final class OrderTaxes {
   private OrderTaxes() {}
 
-  /** Reports each change with its time, except what {@link StoreQueries#taxSums} counts. */
-  static void afterSale(MoneyWalk walk, BiConsumer<Instant, TaxColumns> changes) {
+  /** Returns the tax in the orders' revenue, over all days, by order id. May omit zeros. */
+  public static Map<Long, Money> ofOrders(RowIds ids, StoreQueries queries) {
+    Map<Long, Money> taxes = new HashMap<>();
+    for (MoneyWalk walk : read(ids, queries)) {
+      for (TaxTotals rate : afterSale(walk, (time, change) -> {}).rows()) {
+        taxes.merge(walk.order().id(), rate.tax(), Money::plus);
+      }
+    }
+    return taxes;
+  }
+
+  static List<MoneyWalk> read(RowIds ids, StoreQueries queries) {
+    return MoneyWalk.read(ids, OrderParts.TAX.and(OrderPart.REFUND_PARTS), queries);
+  }
+
+  /**
+   * Reports each change with its time, except what {@link StoreQueries#taxSums} counts.
+   *
+   * @return the order's columns over all days
+   */
+  @CanIgnoreReturnValue
+  static TaxColumns afterSale(MoneyWalk walk, BiConsumer<Instant, TaxColumns> changes) {
     StoredOrder order = walk.order();
     OrderTax tax = walk.notes().taxWithReductions();
     var price =
@@ -47,6 +74,7 @@ final class OrderTaxes {
       changes.accept(step.time(), total.minus(reported));
       reported = total;
     }
+    return reported;
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.history;
 
-import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Charges;
@@ -97,10 +96,7 @@ public final class TotalsQuery {
             Long::longValue);
     for (RowIds batch : reader.read(this::changedOrders).and(deducted).chunks().toList()) {
 
-      for (MoneyWalk walk :
-          reader.read(
-              queries ->
-                  MoneyWalk.read(batch, OrderParts.TAX.and(OrderPart.REFUND_PARTS), queries))) {
+      for (MoneyWalk walk : reader.read(queries -> OrderTaxes.read(batch, queries))) {
         OrderTaxes.afterSale(
             walk, (time, change) -> days.merge(period.indexOf(time), change, TaxColumns::plus));
       }

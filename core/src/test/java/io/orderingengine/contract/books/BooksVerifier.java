@@ -13,8 +13,10 @@ import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.report.Amounts;
+import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.DayTotals;
+import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Totals;
 import io.orderingengine.user.UserId;
@@ -31,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -177,6 +180,37 @@ public final class BooksVerifier {
     assertAccountsAddUp(engine, total);
     checkWaivers(first, last);
     checkCharges(first, last);
+    checkBalances(first, last);
+  }
+
+  private void checkBalances(LocalDate first, LocalDate last) {
+    List<Change> changes =
+        books.users().stream().flatMap(user -> books.changes(user).stream()).toList();
+    PeriodBalances period = engine.reports().balances(first, last, activity.zone);
+    assertThat(period.total().closing()).as("all balances").isEqualTo(sum(changes, any -> true));
+    if (activity.timing != ClockMode.SKEWED) {
+      period
+          .days()
+          .forEach(
+              (day, totals) ->
+                  assertThat(totals).as("balances of %s", day).isEqualTo(balances(day, changes)));
+    }
+  }
+
+  private BalanceTotals balances(LocalDate day, List<Change> changes) {
+    Function<Change, LocalDate> date = each -> LocalDate.ofInstant(each.time(), activity.zone);
+    List<Change> ofDay = changes.stream().filter(each -> date.apply(each).equals(day)).toList();
+    return new BalanceTotals(
+        sum(changes, each -> date.apply(each).isBefore(day)),
+        sum(ofDay, each -> each.order() == 0 && each.amount() > 0),
+        /* storeCredit= */ Money.ZERO,
+        sum(ofDay, each -> each.order() != 0 && each.amount() > 0),
+        sum(ofDay, each -> each.order() != 0 && each.amount() < 0).times(-1),
+        sum(ofDay, each -> each.order() == 0 && each.amount() < 0).times(-1));
+  }
+
+  private static Money sum(List<Change> changes, Predicate<Change> filter) {
+    return Money.of(changes.stream().filter(filter).mapToLong(Change::amount).sum());
   }
 
   private void checkCharges(LocalDate first, LocalDate last) {

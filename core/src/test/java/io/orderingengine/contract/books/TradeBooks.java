@@ -16,6 +16,7 @@ import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.Totals;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -193,6 +194,11 @@ final class TradeBooks {
         .as("waived")
         .containsExactlyElementsOf(orders.stream().map(order -> Money.of(order.waived)).toList());
     BooksVerifier.assertAccountsAddUp(engine, totals);
+    BalanceTotals balances = engine.reports().balances(DAY, today, ZoneOffset.UTC).total();
+    assertThat(Stream.of(balances.storeCredit(), balances.closing()).map(Money::amount))
+        .as("store credit and all balances")
+        .containsExactly(
+            sum(order -> order.credited), users.stream().mapToLong(this::balance).sum());
     assertThat(engine.audit().drifts()).isEmpty();
   }
 }

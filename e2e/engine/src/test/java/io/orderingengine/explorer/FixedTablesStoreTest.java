@@ -28,7 +28,9 @@ import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.Reports;
 import io.orderingengine.report.TaxTotals;
+import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TablePresence;
 import io.orderingengine.value.Money;
@@ -40,6 +42,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -251,6 +254,44 @@ class FixedTablesStoreTest {
     assertThat(history(shop)).contains(OrderHistoryType.COUPON_CHANGED);
     assertThat(shop.engine.audit().drifts()).isEmpty();
     assertThat(shop.brokenRules).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, false", "8, true", "9, false"})
+  void olderStoreReportsBalancesOfSeveralChunks(int version, boolean forwardsPresence) {
+    var store = new FixedTablesStore(version);
+    store.forwardsPresence = forwardsPresence;
+    var shop = new SmallShop(Cart.POINTS_AND_COUPON, store);
+    for (int i = 0; i < 1_001; i++) {
+      shop.engine.balances().topUp(shop.user, Money.of(1)).orElseThrow();
+    }
+
+    assertThat(closingBalances(shop))
+        .isEqualTo(shop.engine.balances().find(shop.user).orElseThrow().amount());
+  }
+
+  @Test
+  void scanOfBalancesReadsOnlyTheSnapshot() {
+    var older = new FixedTablesStore(9);
+    var snapshot = new FixedTablesStore(9);
+    Money atSnapshot = closingBalances(new SmallShop(Cart.CARD_ONLY, snapshot));
+    var shop =
+        new SmallShop(
+            Cart.CARD_ONLY,
+            new ForwardingStore(older) {
+              @Override
+              public <R> R atOneMoment(Function<StoreQueries, R> reads) {
+                return snapshot.atOneMoment(reads);
+              }
+            });
+    shop.engine.balances().topUp(shop.user, Money.of(1)).orElseThrow();
+
+    assertThat(closingBalances(shop)).isEqualTo(atSnapshot);
+  }
+
+  private static Money closingBalances(SmallShop shop) {
+    LocalDate day = SmallShop.FIRST_DAY;
+    return shop.engine.reports().balances(day, day, ZoneOffset.UTC).total().closing();
   }
 
   /** What a store of version 12 declares about the newer tables. */

@@ -14,6 +14,7 @@ import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.TaxTotals;
@@ -130,6 +131,17 @@ final class ReportsPageTest {
     // end::taxes[]
 
     assertThat(lines).containsExactly("19%: 1190, including 190", "no rate: 12000, including 0");
+  }
+
+  @Test
+  void balancesAreWhatTheShopOwes() {
+    ZoneId seoul = ZoneId.of("Asia/Seoul");
+    LocalDate first = LocalDate.ofInstant(order.createdAt(), seoul);
+    // tag::balances[]
+    PeriodBalances month = engine.reports().balances(first, first.plusDays(30), seoul);
+    Money owed = month.total().closing(); // days() has the figures of each day
+    // end::balances[]
+    assertThat(owed).isEqualTo(Money.of(4_000));
   }
 
   @Test

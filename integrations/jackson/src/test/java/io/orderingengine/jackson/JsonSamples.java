@@ -7,6 +7,8 @@ import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.report.BalanceTotals;
+import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
@@ -77,7 +79,13 @@ final class JsonSamples {
                 .filter(type -> !Outcome.class.isAssignableFrom(type))
                 .filter(type -> type.isRecord() && Modifier.isPublic(type.getModifiers()));
         return Stream.concat(
-                records, Stream.of(ProductPage.class, ProductMatch.class, OrderDetails.class))
+                records,
+                Stream.of(
+                    ProductPage.class,
+                    ProductMatch.class,
+                    OrderDetails.class,
+                    PeriodBalances.class,
+                    BalanceTotals.class))
             .toList();
       }
     }
@@ -135,7 +143,9 @@ final class JsonSamples {
           (Product) of(Product.class), List.of((ProductOption) of(ProductOption.class)));
     } else if (type == ProductPage.class) {
       return new ProductPage(List.of((ProductMatch) of(ProductMatch.class)), 1, 1, 1);
-    } else if (type == OrderDetails.class) {
+    } else if (type == OrderDetails.class
+        || type == PeriodBalances.class
+        || type == BalanceTotals.class) {
       Constructor<?> constructor = type.getConstructors()[0];
       List<Object> arguments = new ArrayList<>();
       for (Type parameter : constructor.getGenericParameterTypes()) {

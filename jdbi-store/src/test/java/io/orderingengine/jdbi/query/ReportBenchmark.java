@@ -10,10 +10,12 @@ import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.SqlDump;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.Reports;
@@ -28,6 +30,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -101,6 +104,25 @@ class ReportBenchmark {
       SELECT id, id, id, 3, 'closed', CASE WHEN MOD(n, 100) > 0 THEN later END, placed FROM plan WHERE n < 100000;
       """;
 
+  /**
+   * The script that generates a year of balance entries, ten for each user: two top-ups, a store
+   * credit, a refund, five payments and a withdrawal. Each user ends with 900.
+   */
+  private static final String BALANCE_ROWS =
+      """
+      CREATE TABLE plan AS SELECT n + 1 AS id, n / 10 + 1 AS owner, MOD(n, 10) AS step,
+        TIMESTAMPTZ '2026-01-01 00:00:00+00' + $seconds * n * INTERVAL '1 second' AS made FROM numbers;
+      INSERT INTO ordering_user (id, name, created_at, modified_at) SELECT owner, 'Ada', made, made FROM plan WHERE step = 0;
+      INSERT INTO ordering_balance (id, user_id, balance, created_at, modified_at) SELECT owner, owner, 900, made, made FROM plan WHERE step = 0;
+      INSERT INTO ordering_balance_history (id, balance_id, amount, transaction_type, created_at)
+      SELECT id, owner, CASE WHEN step < 4 THEN 600 ELSE -250 END,
+        CASE WHEN step < 3 THEN 'TOP_UP' WHEN step = 3 THEN 'REFUND' WHEN step < 9 THEN 'USE' ELSE 'WITHDRAWAL' END, made FROM plan;
+      INSERT INTO ordering_order (id, user_id, coupon_id, order_date, status, is_expired, total_amount, discount_amount, payment_amount, version, created_at, modified_at)
+      SELECT 1, 1, 0, made, 'PAID', FALSE, 1000, 0, 1000, 1, made, made FROM plan WHERE id = 1;
+      INSERT INTO ordering_store_credit (id, order_id, balance_history_id, repayment_id, amount, created_at)
+      SELECT id, 1, id, id, 600, made FROM plan WHERE step = 2;
+      """;
+
   private static final LocalDate FIRST = LocalDate.of(2026, 1, 1);
   private static final ZoneId ZONE = ZoneId.of("Asia/Seoul");
   private static final QueryTimer PAGES = new QueryTimer(30, 9);
@@ -119,6 +141,41 @@ class ReportBenchmark {
         measureTotals(engine.reports());
       }
     }
+  }
+
+  @OnEachDatabase(DatabaseKind.POSTGRESQL)
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void measureBalances(DatabaseKind kind) {
+    for (String size : System.getProperty("report.entries", "100000,1000000").split(",", -1)) {
+      int entries = Integer.parseInt(size);
+      try (var pool = TestDatabase.pool(withBalances(kind, entries));
+          var engine = OrderingEngine.builder().store(JdbiStore.of(pool).build()).build()) {
+        System.out.printf("%s, %s entries: median and longest time, in ms%n", kind, entries);
+        timeBalances(engine.reports(), entries / 10);
+      }
+    }
+  }
+
+  private static DataSource withBalances(DatabaseKind kind, int entries) {
+    DataSource database = kind.newDatabase();
+    Schema.in(database).migrate();
+    OlderSchemaFixture.createNumbers(database, entries);
+    SqlDump.load(database, BALANCE_ROWS.replace("$seconds", String.valueOf(31.5e6 / entries)));
+    TestSql.execute(database, "VACUUM ANALYZE");
+    return database;
+  }
+
+  private static void timeBalances(Reports reports, long users) {
+    BiFunction<LocalDate, Integer, BalanceTotals> report =
+        (first, days) -> reports.balances(first, first.plusDays(days - 1L), ZONE).total();
+    BalanceTotals year = report.apply(FIRST, 365);
+    assertThat(year.closing()).isEqualTo(Money.of(900 * users));
+    assertThat(year.storeCredit()).isEqualTo(Money.of(600 * users));
+    TOTALS.time("balances of the last day", () -> report.apply(FIRST.plusDays(364), 1).closing());
+    TOTALS.time(
+        "balances of the last month", () -> report.apply(FIRST.withMonth(12), 31).closing());
+    TOTALS.time("balances of the first month", () -> report.apply(FIRST, 31).closing());
+    TOTALS.time("balances of the year", () -> report.apply(FIRST, 365).closing());
   }
 
   private static DataSource filled(DatabaseKind kind) {

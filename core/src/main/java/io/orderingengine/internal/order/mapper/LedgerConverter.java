@@ -12,6 +12,7 @@ import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.Comparator;
@@ -23,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class LedgerConverter {
   private LedgerConverter() {}
 
-  /** Returns the ledger's payment events, oldest first. */
-  public static List<RecordedPaymentEvent> history(StoredLedger ledger) {
+  /** Returns an order's payment events without store credit, oldest first. */
+  public static List<RecordedPaymentEvent> history(LoadedOrder order) {
+    StoredLedger ledger =
+        new StoreCredits(order.get(Table.STORE_CREDITS)).removeFrom(StoredLedger.of(order));
     Stream<RecordedPaymentEvent> received =
         ledger.payments().stream()
             .filter(row -> row.received() > 0)

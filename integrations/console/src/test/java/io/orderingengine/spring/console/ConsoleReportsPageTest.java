@@ -57,6 +57,25 @@ final class ConsoleReportsPageTest {
   }
 
   @Test
+  void balancesAreShownUnlessAllAreZero() throws Exception {
+    assertThat(shop.text("reports?first=2026-03-02"))
+        .contains(
+            "|Customer balances|Opening balances|$1,000.00|Top-ups|$0.00|Net store credit|$0.00|",
+            "|Returned by orders|$10.00|Spent on orders|$38.00|Withdrawals|$0.00|Closing balances|$972.00|");
+    assertThat(shop.text("reports?last=2026-02-28")).doesNotContain("balances");
+    shop.language = "ko";
+    assertThat(shop.text("reports")).contains("|기말 잔액|US$972.00|");
+  }
+
+  @Test
+  void overflowOfBalancesLeavesTheOtherFigures() throws Exception {
+    shop.customer("House account", Long.MAX_VALUE);
+
+    assertThat(shop.text("reports")).contains("|Net sales|$63.00|", "balances could not be loaded");
+    assertThat(shop.page("reports.csv")).endsWith(",15.00,,,,,,,\r\n");
+  }
+
+  @Test
   void defaultPeriodIsTheLast30Days() throws Exception {
     assertThat(shop.page("reports")).contains("value=\"2026-02-02\"", "value=\"2026-03-03\"");
   }
@@ -70,10 +89,12 @@ final class ConsoleReportsPageTest {
                 + "Refunds,Refunds (Balance),Refunds (Providers),Chargebacks,"
                 + "Recovered,Recovered (Balance),Recovered (Providers),"
                 + "Net sales,Net sales (Balance),Net sales (Providers),Waived,"
-                + "Charges collected,Charges refunded,Not allocated to items",
-            "2026-03-01,1,40.00,0.00,40.00,0.00,2.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,40.00,0.00,40.00,0.00,0.00,0.00,0.00",
-            "2026-03-02,1,38.00,38.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,38.00,38.00,0.00,0.00,0.00,0.00,0.00",
-            "2026-03-03,0,0.00,0.00,0.00,0.00,0.00,10.00,10.00,0.00,5.00,0.00,0.00,0.00,-15.00,-10.00,-5.00,0.00,0.00,0.00,15.00");
+                + "Charges collected,Charges refunded,Not allocated to items,"
+                + "Opening balances,Top-ups,Net store credit,Returned by orders,Spent on orders,"
+                + "Withdrawals,Closing balances",
+            "2026-03-01,1,40.00,0.00,40.00,0.00,2.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,40.00,0.00,40.00,0.00,0.00,0.00,0.00,0.00,1000.00,0.00,0.00,0.00,0.00,1000.00",
+            "2026-03-02,1,38.00,38.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,38.00,38.00,0.00,0.00,0.00,0.00,0.00,1000.00,0.00,0.00,0.00,38.00,0.00,962.00",
+            "2026-03-03,0,0.00,0.00,0.00,0.00,0.00,10.00,10.00,0.00,5.00,0.00,0.00,0.00,-15.00,-10.00,-5.00,0.00,0.00,0.00,15.00,962.00,0.00,0.00,10.00,0.00,0.00,972.00");
   }
 
   @ParameterizedTest
@@ -109,7 +130,7 @@ final class ConsoleReportsPageTest {
 
     assertThat(shop.text("reports" + PERIOD))
         .contains("|$4.00|$2.00|$15.00|2026-03-03|", "|$4.00|$2.00|$15.00|2026-03-02|");
-    assertThat(shop.page("reports.csv" + PERIOD)).endsWith(",4.00,2.00,15.00\r\n");
-    assertThat(shop.page("orders.csv")).contains(",\"1 × Mug\",4.00,2.00,0.00,,,\r\n");
+    assertThat(shop.page("reports.csv" + PERIOD)).contains(",4.00,2.00,15.00,962.00,");
+    assertThat(shop.page("orders.csv")).contains(",\"1 × Mug\",4.00,2.00,0.00,,,,");
   }
 }

@@ -10,6 +10,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.report.Charges;
@@ -113,7 +114,7 @@ final class ExportTotalsTest {
       OrderId id =
           (random.nextInt(8) == 0
                   ? orders.checkout(Checkout.by(cart.userId()).item(mug, 2))
-                  : orders.place(cart))
+                  : orders.place(keys % 3 == 0 ? cart : cart.tax(TaxRates.percentIncluded(19))))
               .orElseThrow()
               .id();
       log.clear();
@@ -216,9 +217,7 @@ final class ExportTotalsTest {
     }
 
     List<Money> exported() throws Exception {
-      List<String> lines =
-          console.page("orders.csv").replace(", ", " ").replace("\"", "").lines().toList();
-      List<String> header = List.of(lines.get(0).split(",", -1));
+      ExportedTable file = ExportedTable.of(console, "orders.csv");
       return Stream.of(
               "Sales",
               "Refunded",
@@ -227,19 +226,13 @@ final class ExportTotalsTest {
               "Net sales",
               "Charges collected",
               "Charges refunded",
-              "Not allocated to items")
-          .map(header::indexOf)
-          .map(
-              column ->
-                  Money.of(
-                      lines.stream()
-                          .skip(1)
-                          .mapToLong(row -> Long.parseLong(row.split(",", -1)[column]))
-                          .sum()))
+              "Not allocated to items",
+              "Tax in net sales")
+          .map(title -> Money.of(file.sum(title)))
           .toList();
     }
 
-    List<Money> reported() {
+    List<Money> reported() throws Exception {
       Totals totals =
           console.engine.reports().totals(FIRST_DAY, FIRST_DAY.plusDays(1), ZoneOffset.UTC).total();
       Charges charges =
@@ -258,7 +251,8 @@ final class ExportTotalsTest {
           totals.net().total(),
           charges.collected(),
           charges.refunded(),
-          charges.unallocated());
+          charges.unallocated(),
+          Money.of(ExportedTable.of(console, "taxes.csv").sum("Tax")));
     }
   }
 }

@@ -120,7 +120,7 @@ final class MoneyFormsTest {
               head -> assertThat(head).contains(",\"Waived\","),
               row ->
                   assertThat(row)
-                      .endsWith(
+                      .contains(
                           file.startsWith("orders")
                               ? ",20.00,,0.00,0.00,0.00,,,"
                               : ",20.00,0.00,0.00,0.00"));

@@ -69,6 +69,9 @@ final class OlderApplicationsTest {
           "charges",
           "taxes",
           "hasTaxRates",
+          "balances",
+          "netTax",
+          "paymentEvents",
           "successors",
           "details",
           "grantRefund",
@@ -261,7 +264,9 @@ final class OlderApplicationsTest {
             "orders", "orders.csv", "repayments", EntityType.CUSTOMER.url(cart.userId().value()))) {
       assertThat(shop.page(page)).contains("" + order.id()).doesNotContain("Error");
     }
-    assertThat(shop.text("reports")).contains("|Net sales|").doesNotContain("Tax");
+    assertThat(shop.text("reports"))
+        .contains("|Net sales|")
+        .doesNotContain("Tax", "could not be loaded");
   }
 
   private static String act(ConsoleFixture shop, Order order, String link, String... typed)
@@ -298,7 +303,7 @@ final class OlderApplicationsTest {
     assertThat(shop.exported("Recovered")).as("the refund that was not sent").isEqualTo("5");
     assertThat(shop.exported("Net sales")).isEqualTo("30");
     assertThat(shop.exported("Charges collected")).as("unknown, and not zero").isEmpty();
-    assertThat(shop.page("reports.csv")).endsWith(",,,\r\n");
+    assertThat(shop.page("reports.csv")).endsWith(",".repeat(11) + "\r\n");
     assertThat(shop.text("reports")).contains("|Net sales|30|");
   }
 

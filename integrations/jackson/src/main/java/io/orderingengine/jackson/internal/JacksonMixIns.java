@@ -37,7 +37,9 @@ import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Amounts;
+import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.Charges;
+import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
 import io.orderingengine.user.UserId;
@@ -48,6 +50,7 @@ import io.orderingengine.value.Rejection;
 import java.beans.ConstructorProperties;
 import java.lang.reflect.Method;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +87,8 @@ public final class JacksonMixIns {
           entry(ProductMatch.class, ProductMatchMixIn.class),
           entry(OrderDetails.class, OrderDetailsMixIn.class),
           entry(TaxTotals.class, TaxTotalsMixIn.class),
+          entry(PeriodBalances.class, PeriodBalancesMixIn.class),
+          entry(BalanceTotals.class, BalanceTotalsMixIn.class),
           entry(OrderItem.class, OrderItemMixIn.class),
           entry(RecordedPaymentEvent.class, RecordedPaymentEventMixIn.class));
 
@@ -342,6 +347,49 @@ public final class JacksonMixIns {
 
     @JsonProperty
     abstract List<OrderReason> reasons();
+  }
+
+  private abstract static class PeriodBalancesMixIn {
+    @ConstructorProperties({"days", "total"})
+    PeriodBalancesMixIn(Map<LocalDate, BalanceTotals> days, BalanceTotals total) {}
+
+    @JsonProperty
+    abstract Map<LocalDate, BalanceTotals> days();
+
+    @JsonProperty
+    abstract BalanceTotals total();
+  }
+
+  private abstract static class BalanceTotalsMixIn {
+    @ConstructorProperties({"opening", "topUps", "storeCredit", "refunds", "spent", "withdrawals"})
+    BalanceTotalsMixIn(
+        Money opening,
+        Money topUps,
+        Money storeCredit,
+        Money refunds,
+        Money spent,
+        Money withdrawals) {}
+
+    @JsonProperty
+    abstract Money opening();
+
+    @JsonProperty
+    abstract Money topUps();
+
+    @JsonProperty
+    abstract Money storeCredit();
+
+    @JsonProperty
+    abstract Money refunds();
+
+    @JsonProperty
+    abstract Money spent();
+
+    @JsonProperty
+    abstract Money withdrawals();
+
+    @JsonProperty(access = READ_ONLY)
+    abstract Money closing();
   }
 
   private interface RefundLineMixIn {

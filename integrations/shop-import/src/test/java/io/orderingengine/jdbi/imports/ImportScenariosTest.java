@@ -73,6 +73,7 @@ class ImportScenariosTest {
     assertThat(report.isReady()).as("all was asked before: " + report).isTrue();
     try (var engine = OrderingEngine.builder().store(store).repayments(true).build()) {
       ImportedShopAssertions.assertAddUp(engine);
+      ImportedShopAssertions.assertBalancesAreReported(engine, store.queries());
       var shop = new ScenarioEvaluator(engine, report);
       List<String> expected = file.all("then");
       assertThat(expected.stream().map(shop::evaluate).toList()).isEqualTo(expected);

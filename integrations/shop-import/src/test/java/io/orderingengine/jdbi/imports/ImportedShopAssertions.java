@@ -11,6 +11,9 @@ import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
+import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -61,6 +64,14 @@ final class ImportedShopAssertions {
     assertThat(taxes.stream().map(TaxTotals::gross).reduce(Money.ZERO, Money::plus))
         .as("revenue in %s", taxes)
         .isEqualTo(held.total());
+  }
+
+  static void assertBalancesAreReported(OrderingEngine engine, StoreQueries queries) {
+    LocalDate day = LocalDate.of(9999, 1, 1);
+    assertThat(engine.reports().balances(day, day, ZoneOffset.UTC).total().closing().amount())
+        .as("all balances")
+        .isEqualTo(
+            queries.chunk(Table.BALANCES, 0, 1_000).stream().mapToLong(BalanceRow::balance).sum());
   }
 
   private static Stream<TaxTotals> taxes(OrderingEngine engine, int year) {

@@ -20,8 +20,10 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -29,6 +31,7 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +176,18 @@ public record TolerantReads(OrderingEngine engine) {
                 ? engine.reports().taxes(first, last, zone).total()
                 : List.of(),
         List::of);
+  }
+
+  public Map<OrderId, Money> netTax(Collection<OrderId> ids) {
+    return ids.isEmpty() ? Map.of() : orElse(() -> engine.reports().netTax(ids), Map::of);
+  }
+
+  public Map<OrderId, List<RecordedPaymentEvent>> paymentEvents(List<Order> orders) {
+    return orElse(() -> engine.reports().paymentEvents(ids(orders)), Map::of);
+  }
+
+  public Optional<PeriodBalances> balances(LocalDate first, LocalDate last, ZoneId zone) {
+    return orElse(() -> Optional.of(engine.reports().balances(first, last, zone)), Optional::empty);
   }
 
   public Map<OrderId, Charges> charges(List<Order> orders) {

@@ -5,8 +5,12 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.OrderTax;
+import io.orderingengine.order.Payment;
 import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Charges;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
@@ -21,6 +25,7 @@ import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -71,20 +76,26 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
         .forEach(titles::add);
     List<String> keys = context.rules().addressKeys();
     titles.addAll(keys.isEmpty() ? List.of(context.translate(Message.METADATA)) : keys);
+    titles.add(context.translate(Message.NET_SALES_TAX));
+    titles.add(context.label(OrderHistoryType.PAID) + " (" + zone + ")");
+    titles.add(context.translate(Message.REFERENCE));
+    titles.add(context.translate(Message.RECEIVED_PAYMENTS) + " (" + zone + ")");
     return new CsvFile(
         "orders-" + LocalDate.ofInstant(clock.instant(), zone) + ".csv",
         titles,
         new OrderListFilter(engine, context, clock)
             .batches()
-            .flatMap(batch -> rows(batch, zone, keys)));
+            .flatMap(batch -> rows(batch, context)));
   }
 
-  private Stream<List<@Nullable Object>> rows(
-      List<Order> batch, ZoneId zone, List<String> addressKeys) {
+  private Stream<List<@Nullable Object>> rows(List<Order> batch, PageContext context) {
+    ZoneId zone = context.zone();
     var reads = new TolerantReads(engine);
     Map<OrderId, Money> waived = reads.waived(batch);
     Map<OrderId, Charges> charges = reads.charges(batch);
     Map<OrderId, OrderTax> taxes = reads.taxes(batch);
+    Map<OrderId, Money> netTax = reads.netTax(taxes.keySet());
+    Map<OrderId, List<RecordedPaymentEvent>> events = reads.paymentEvents(batch);
     Map<OrderId, Map<String, String>> metadata = reads.metadata(batch);
     Map<UserId, String> names = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
@@ -94,21 +105,59 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
               String customer = names.computeIfAbsent(each.order().userId(), this::name);
               List<@Nullable Object> cells =
                   ChargeColumns.append(row(each, customer, waived.get(id), zone), charges.get(id));
-              addTax(taxes.get(id), cells);
-              addAddress(metadata.getOrDefault(id, Map.of()), addressKeys, cells);
+              addTax(each, taxes.get(id), cells);
+              addAddress(metadata.getOrDefault(id, Map.of()), context.rules().addressKeys(), cells);
+              cells.add(netTax.get(id));
+              addPayments(
+                  each.order().payment(), events.getOrDefault(id, List.of()), context, cells);
               return cells;
             });
   }
 
   /** An order without rates has empty cells, because zero would read as tax-free. */
-  private static void addTax(@Nullable OrderTax tax, List<@Nullable Object> cells) {
-    cells.add(tax == null ? null : tax.order().tax());
-    cells.add(
-        tax == null
-            ? null
-            : tax.refunds().values().stream()
-                .map(TaxBreakdown::tax)
-                .reduce(Money.ZERO, Money::plus));
+  private static void addTax(
+      OrderWithAccount listed, @Nullable OrderTax tax, List<@Nullable Object> cells) {
+    if (tax == null) {
+      cells.add(null);
+      cells.add(null);
+    } else if (hasEndedUnpaid(listed)) {
+      cells.add(Money.ZERO);
+      cells.add(Money.ZERO);
+    } else {
+      cells.add(tax.order().tax());
+      cells.add(
+          tax.refunds().values().stream().map(TaxBreakdown::tax).reduce(Money.ZERO, Money::plus));
+    }
+  }
+
+  private static boolean hasEndedUnpaid(OrderWithAccount listed) {
+    return listed.order().status() == OrderStatus.CANCELLED
+        && !listed.account().sales().isPositive();
+  }
+
+  /** Adds the payment that made the order paid, and then one cell with all provider payments. */
+  private static void addPayments(
+      Payment payment,
+      List<RecordedPaymentEvent> events,
+      PageContext context,
+      List<@Nullable Object> cells) {
+    Instant paidAt = payment.paidAt();
+    cells.add(paidAt == null ? null : TIME.format(paidAt.atZone(context.zone())));
+    cells.add(payment.reference());
+    List<String> received =
+        events.stream()
+            .filter(each -> each.event().type() == PaymentEvent.Type.RECEIVED)
+            .map(each -> describe(each, context))
+            .toList();
+    cells.add(received.isEmpty() ? null : String.join(", ", received));
+  }
+
+  private static String describe(RecordedPaymentEvent received, PageContext context) {
+    return "%s: %s (%s)"
+        .formatted(
+            received.event().paymentId(),
+            context.money().plain(received.event().amount()),
+            TIME.format(received.recordedAt().atZone(context.zone())));
   }
 
   /** Adds what a packing slip prints: the values of the address keys, or else all metadata. */

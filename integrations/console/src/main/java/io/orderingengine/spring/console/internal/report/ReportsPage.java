@@ -3,6 +3,7 @@ package io.orderingengine.spring.console.internal.report;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.DayTotals;
 import io.orderingengine.report.PeriodTotals;
@@ -31,14 +32,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows and exports the totals of a period. The tax is read last, in the time that the totals
- * leave.
+ * Shows and exports the totals of a period. The tax and the balances are read last, in the time
+ * that the totals leave.
  *
- * @param taxTurn lets one tax report run at a time, so that abandoned reads cannot take the
- *     connections that the totals need
+ * @param turn lets one {@link OptionalSection} run at a time, so that abandoned reads cannot take
+ *     the connections that the totals need
  */
-public record ReportsPage(
-    OrderingEngine engine, PageReadLimiter reads, Clock clock, Semaphore taxTurn)
+public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Semaphore turn)
     implements ConsolePage {
   private static final List<TotalsColumn> FIGURES = List.of(TotalsColumn.values());
   private static final List<Message> PARTS = List.of(Message.BALANCE, Message.PROVIDERS);
@@ -47,7 +47,10 @@ public record ReportsPage(
     this(engine, reads, clock, new Semaphore(1, /* fair= */ true));
   }
 
-  /** The sections above and below the tax. If the totals could not be read, there are no days. */
+  /**
+   * The sections above and below the optional ones. If the totals could not be read, there are no
+   * days.
+   */
   private record Sections(Html summary, @Nullable Html days) {}
 
   /** Returns the tiles for the headline figures, such as sales and refunds. */
@@ -84,9 +87,13 @@ public record ReportsPage(
     if (totals.days() == null) {
       return totals.summary();
     }
-    Duration left = PageReadLimiter.SCAN_TIMEOUT.minusMillis(Math.max(0, clock.millis() - start));
-    Html tax = new TaxReport(engine, period, context).sectionWithin(left, taxTurn);
-    return tag("div", totals.summary(), tax, totals.days());
+    Html tax = new TaxReport(engine, period, context).sectionWithin(timeLeft(start), turn);
+    Html balances = new BalanceReport(engine, period, context).sectionWithin(timeLeft(start), turn);
+    return tag("div", totals.summary(), tax, balances, totals.days());
+  }
+
+  private Duration timeLeft(long startMillis) {
+    return PageReadLimiter.SCAN_TIMEOUT.minusMillis(Math.max(0, clock.millis() - startMillis));
   }
 
   private ReportPeriod period(PageContext context) {
@@ -207,6 +214,8 @@ public record ReportsPage(
     }
     columns.add(context.translate(Message.WAIVED));
     ChargeColumns.TITLES.forEach(title -> columns.add(context.translate(title)));
+    BalanceReport.TITLES.forEach(title -> columns.add(context.translate(title)));
+    Map<LocalDate, BalanceTotals> balances = new BalanceReport(engine, period, context).days();
     Map<LocalDate, Charges> charges =
         new TolerantReads(engine).charges(period.first(), period.last(), zone);
     Map<LocalDate, Money> waived =
@@ -215,7 +224,11 @@ public record ReportsPage(
         "totals-" + period.first() + "-" + period.last() + ".csv",
         columns,
         totals(period, zone).days().stream()
-            .map(day -> exported(day, waived.get(day.date()), charges.get(day.date()))));
+            .map(
+                day ->
+                    BalanceReport.append(
+                        exported(day, waived.get(day.date()), charges.get(day.date())),
+                        balances.get(day.date()))));
   }
 
   private static List<@Nullable Object> exported(

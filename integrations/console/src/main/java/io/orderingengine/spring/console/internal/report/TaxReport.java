@@ -4,7 +4,6 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.report.TaxTotals;
-import io.orderingengine.spring.console.BackgroundRead;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -14,20 +13,16 @@ import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Shows and exports the totals of a period per tax rate. */
-public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context) {
+public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext context)
+    implements OptionalSection {
   public static final String FILE = "taxes.csv";
 
   private static final List<Column> COLUMNS =
@@ -49,33 +44,8 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
     }
   }
 
-  /** Returns the section, or a notice if its read fails or times out. */
-  Html sectionWithin(Duration timeout, Semaphore turn) {
-    try {
-      return new BackgroundRead<Html>("ordering-engine-console", () -> sectionInTurn(timeout, turn))
-          .get(timeout);
-    } catch (CompletionException failure) {
-      return notice(failure.getCause() instanceof TimeoutException ? null : failure.getCause());
-    }
-  }
-
-  private Html sectionInTurn(Duration timeout, Semaphore turn) {
-    try {
-      if (!turn.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-        return notice(null);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return notice(e);
-    }
-    try {
-      return section();
-    } finally {
-      turn.release();
-    }
-  }
-
-  private Html notice(@Nullable Throwable failure) {
+  @Override
+  public Html notice(@Nullable Throwable failure) {
     var html = new LocalizedHtml(context);
     return html.section(
         Message.TAX_BY_RATE,
@@ -85,7 +55,8 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
   }
 
   /** Returns nothing if the period has no rates, or if the query is not forwarded or granted. */
-  private Html section() {
+  @Override
+  public Html section() {
     List<TaxTotals> rates =
         new TolerantReads(engine).taxes(period.first(), period.last(), context.zone());
     if (rates.stream().allMatch(rate -> rate.percent() == null)) {
