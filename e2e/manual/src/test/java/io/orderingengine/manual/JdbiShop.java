@@ -3,7 +3,6 @@ package io.orderingengine.manual;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.testing.SettableClock;
@@ -15,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.Batch;
@@ -37,10 +35,6 @@ final class JdbiShop implements AutoCloseable {
   private final HikariDataSource database;
 
   JdbiShop() {
-    this(builder -> builder);
-  }
-
-  JdbiShop(UnaryOperator<OrderingEngineBuilder> settings) {
     var config = new HikariConfig();
     config.setJdbcUrl("jdbc:h2:mem:recipes;LOCK_TIMEOUT=20000");
     database = new HikariDataSource(config);
@@ -48,7 +42,7 @@ final class JdbiShop implements AutoCloseable {
     createTables();
     Duration lockTimeout = Duration.ofSeconds(20); // generous, for slow machines
     var store = JdbiStore.of(database).joining(jdbi).lockTimeout(lockTimeout).build();
-    engine = settings.apply(OrderingEngine.builder()).store(store).clock(clock).build();
+    engine = OrderingEngine.builder().store(store).clock(clock).build();
     fixtures = ShopFixtures.over(engine);
   }
 

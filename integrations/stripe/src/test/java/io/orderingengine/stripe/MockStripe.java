@@ -59,8 +59,8 @@ public final class MockStripe implements AutoCloseable {
 
   // The settings of the account.
   volatile String apiKey = API_KEY;
-  volatile boolean addsTaxByDefault;
-  volatile boolean hasManagedPaymentsByDefault;
+  public volatile boolean addsTaxByDefault;
+  public volatile boolean hasManagedPaymentsByDefault;
 
   public MockStripe() {
     System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -146,11 +146,11 @@ public final class MockStripe implements AutoCloseable {
   }
 
   /** Fails the next request whose HTTP method and URI contain the text {@code request}. */
-  synchronized void failNext(String request, int status) {
+  public synchronized void failNext(String request, int status) {
     faults.put(request, status);
   }
 
-  synchronized void createRefundsAs(String status) {
+  public synchronized void createRefundsAs(String status) {
     refundStatus = status;
   }
 
@@ -158,13 +158,14 @@ public final class MockStripe implements AutoCloseable {
    * Makes new refund requests fail with this error. A retry with the same idempotency key gets the
    * same error.
    */
-  synchronized void refuseRefunds(int status, String type, String code, String param) {
+  public synchronized void refuseRefunds(int status, String type, String code, String param) {
     var error = Map.of("type", type, "code", code, "param", param, "message", "mock " + code);
     refusal = new Response(status, gson.toJson(Map.of("error", error)));
   }
 
-  synchronized void acceptRefunds() {
+  public synchronized void acceptRefunds() {
     refusal = null;
+    losesRefundResponses = false;
     refundStatus = "pending";
   }
 
@@ -175,7 +176,7 @@ public final class MockStripe implements AutoCloseable {
         .toList();
   }
 
-  synchronized void loseRefundResponses() {
+  public synchronized void loseRefundResponses() {
     losesRefundResponses = true;
   }
 
@@ -187,7 +188,7 @@ public final class MockStripe implements AutoCloseable {
     hooks.put(request, action);
   }
 
-  synchronized void forgetKeys() {
+  public synchronized void forgetKeys() {
     saved.clear();
   }
 
@@ -200,7 +201,7 @@ public final class MockStripe implements AutoCloseable {
     return limited;
   }
 
-  synchronized Object get(String id, String field) {
+  public synchronized Object get(String id, String field) {
     return find(id).get(field);
   }
 
@@ -231,7 +232,7 @@ public final class MockStripe implements AutoCloseable {
     return intent;
   }
 
-  synchronized int requests() {
+  public synchronized int requests() {
     return requests.values().stream().mapToInt(Integer::intValue).sum();
   }
 

@@ -1,0 +1,17 @@
+package com.example.topups;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+final class PostgreSqlTopUpsTest extends TopUpsSuite {
+  @Override
+  String createDatabase() throws IOException {
+    return EmbeddedPostgres.builder()
+        .setOverrideWorkingDirectory(Path.of("target", "postgresql").toAbsolutePath().toFile())
+        .setPGStartupWait(Duration.ofMinutes(1))
+        .start()
+        .getJdbcUrl("postgres", "postgres");
+  }
+}
