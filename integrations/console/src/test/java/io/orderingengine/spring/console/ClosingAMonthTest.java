@@ -89,15 +89,12 @@ final class ClosingAMonthTest {
   void payoutsMatchTheProvidersBooks() throws Exception {
     tradeInApril();
     ExportedTable days = export("reports.csv");
-    long sales = days.sum("Net sales (Providers)");
+    long payments = export("payments.csv").sum("Amount");
     long topUps = days.sum("Top-ups");
     long withdrawals = days.sum("Withdrawals");
-    long pending = 3_300;
 
-    assertThat(shop.text("repayments")).contains("3,300");
-    assertThat(sales + topUps - withdrawals + pending).isEqualTo(atProvider);
-    assertDocumented(
-        "{0} + {1} − {2} + {3} = {4}", sales, topUps, withdrawals, pending, atProvider);
+    assertThat(payments + topUps - withdrawals).isEqualTo(atProvider);
+    assertDocumented("{0} + {1} − {2} = {3}", payments, topUps, withdrawals, atProvider);
   }
 
   @Test
@@ -114,7 +111,7 @@ final class ClosingAMonthTest {
   }
 
   @Test
-  void balancesDifferFromSalesByWhatUnpaidOrdersHold() throws Exception {
+  void allMoneyIsRevenueOrOwed() throws Exception {
     tradeInApril();
     ExportedTable days = export("reports.csv");
     long opening = Long.parseLong(days.column("Opening balances").get(0));
@@ -122,14 +119,16 @@ final class ClosingAMonthTest {
     long credit = days.sum("Net store credit");
     long returned = days.sum("Returned by orders");
     long spent = days.sum("Spent on orders");
-    long sales = days.sum("Net sales (Balance)");
+    long sales = days.sum("Net sales");
+    long payments = export("payments.csv").sum("Amount");
 
     assertThat(closing).isEqualTo(shop.engine.balances().find(ada).orElseThrow().amount().amount());
     assertDocumented(
         "{0} at the start + {1} of top-ups + {2} of credit + {3} returned − {4} spent − {5} withdrawn = {6}",
         opening, days.sum("Top-ups"), credit, returned, spent, days.sum("Withdrawals"), closing);
-    assertThat(spent - returned - credit - sales).isEqualTo(500);
-    assertDocumented("{0} − {1} − {2} − {3} = 500", spent, returned, credit, sales);
+    assertThat(payments + spent - returned - credit - sales).isEqualTo(3_300 + 500);
+    assertDocumented(
+        "{0} + {1} − {2} − {3} − {4} = 3,800", payments, spent, returned, credit, sales);
 
     shop.advanceTime(Duration.ofDays(1));
     assertThat(shop.engine.maintenance().runOnce(MaintenanceTask.EXPIRY).expiredOrders()).isOne();
@@ -184,8 +183,7 @@ final class ClosingAMonthTest {
     OrderId id = orders.place(cart(1)).orElseThrow().id();
     orders.acceptUnpaid(id).orElseThrow();
     record(id, PaymentEvent.received("first", Money.of(400)));
-    assertThat(export("orders.csv").lines().get(1))
-        .endsWith("", "", "first: 400 (2026-04-01 21:00:00)");
+    assertThat(export("orders.csv").lines().get(1)).endsWith("", "");
 
     shop.advanceTime(Duration.ofDays(1));
     record(id, PaymentEvent.received("rest", Money.of(700)));
@@ -193,10 +191,33 @@ final class ClosingAMonthTest {
     record(id, PaymentEvent.received("twice", Money.of(700)));
     record(id, PaymentEvent.refunded("twice", "re_1", Money.of(700)));
 
-    assertThat(export("orders.csv").lines().get(1))
-        .endsWith(
-            "2026-04-02 21:00:00",
-            "rest",
-            "first: 400 (2026-04-01 21:00:00), rest: 700 (2026-04-02 21:00:00), twice: 700 (2026-04-03 21:00:00)");
+    assertThat(export("orders.csv").lines().get(1)).endsWith("2026-04-02 21:00:00", "rest");
+    assertThat(export("payments.csv").lines().stream().skip(1))
+        .map(row -> String.join("|", row).replace("|" + id + "||", "|"))
+        .containsExactly(
+            "2026-04-01 21:00:00|Payment received|first||400",
+            "2026-04-02 21:00:00|Payment received|rest||700",
+            "2026-04-03 21:00:00|Payment received|twice||700",
+            "2026-04-03 21:00:00|Refunded by provider|twice|re_1|-700");
+  }
+
+  @Test
+  void eventsOfAnOldOrderCountInTheirOwnMonth() throws Exception {
+    OrderId id = buyByCard(3);
+    record(id, PaymentEvent.refunded("pi_1", "re_1", Money.of(100)));
+    record(id, PaymentEvent.reversed("pi_1", "dp_1", Money.of(2_000)));
+    ExportedTable april = export("payments.csv");
+    shop.advanceTime(Duration.ofDays(30));
+    record(id, PaymentEvent.refundFailed("pi_1", "re_1", Money.of(100)));
+    record(id, PaymentEvent.reinstated("pi_1", "dp_1", Money.of(1_500)));
+    shop.engine.balances().topUp(ada, Money.of(1_100 * 500)).orElseThrow();
+    for (int newer = 0; newer < 500; newer++) {
+      orders.checkout(cart(1)).orElseThrow(); // a whole batch without events
+    }
+
+    assertThat(april.column("Amount")).containsExactlyInAnyOrder("3300", "-100", "-2000");
+    assertThat(export("payments.csv")).isEqualTo(april);
+    assertThat(ExportedTable.of(shop, "payments.csv?first=2026-05-01").column("Amount"))
+        .containsExactlyInAnyOrder("100", "1500");
   }
 }

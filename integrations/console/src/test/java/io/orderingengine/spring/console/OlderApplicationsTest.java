@@ -266,7 +266,7 @@ final class OlderApplicationsTest {
     }
     assertThat(shop.text("reports"))
         .contains("|Net sales|")
-        .doesNotContain("Tax", "could not be loaded");
+        .doesNotContain("Tax", "provider payments", "could not be loaded");
   }
 
   private static String act(ConsoleFixture shop, Order order, String link, String... typed)
@@ -319,6 +319,7 @@ final class OlderApplicationsTest {
         .doesNotContain("Tax");
     assertThat(shop.text("reports")).contains("|Net sales|357|").doesNotContain("Tax");
     assertThat(shop.send(get("/ordering-engine/taxes.csv")).getStatus()).isEqualTo(501);
+    assertThat(shop.send(get("/ordering-engine/payments.csv")).getStatus()).isEqualTo(501);
   }
 
   @Test

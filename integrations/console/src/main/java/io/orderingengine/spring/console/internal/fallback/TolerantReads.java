@@ -20,7 +20,6 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PendingRefund;
-import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.PeriodBalances;
@@ -182,8 +181,8 @@ public record TolerantReads(OrderingEngine engine) {
     return ids.isEmpty() ? Map.of() : orElse(() -> engine.reports().netTax(ids), Map::of);
   }
 
-  public Map<OrderId, List<RecordedPaymentEvent>> paymentEvents(List<Order> orders) {
-    return orElse(() -> engine.reports().paymentEvents(ids(orders)), Map::of);
+  public boolean hasPaymentEvents() {
+    return orElse(() -> engine.reports().paymentEvents(List.of()).isEmpty(), () -> false);
   }
 
   public Optional<PeriodBalances> balances(LocalDate first, LocalDate last, ZoneId zone) {

@@ -7,10 +7,7 @@ import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.OrderTax;
-import io.orderingengine.order.Payment;
 import io.orderingengine.order.TaxBreakdown;
-import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Charges;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
@@ -25,24 +22,18 @@ import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Clock;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Exports the orders that match the order list's filter as CSV, one order per row. */
 public record OrderExport(OrderingEngine engine, Clock clock) {
-  /** A format that Excel parses as a date and time in every locale. */
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
   private static final List<Enum<?>> COLUMNS =
       List.of(
@@ -79,7 +70,6 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
     titles.add(context.translate(Message.NET_SALES_TAX));
     titles.add(context.label(OrderHistoryType.PAID) + " (" + zone + ")");
     titles.add(context.translate(Message.REFERENCE));
-    titles.add(context.translate(Message.RECEIVED_PAYMENTS) + " (" + zone + ")");
     return new CsvFile(
         "orders-" + LocalDate.ofInstant(clock.instant(), zone) + ".csv",
         titles,
@@ -89,13 +79,11 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
   }
 
   private Stream<List<@Nullable Object>> rows(List<Order> batch, PageContext context) {
-    ZoneId zone = context.zone();
     var reads = new TolerantReads(engine);
     Map<OrderId, Money> waived = reads.waived(batch);
     Map<OrderId, Charges> charges = reads.charges(batch);
     Map<OrderId, OrderTax> taxes = reads.taxes(batch);
     Map<OrderId, Money> netTax = reads.netTax(taxes.keySet());
-    Map<OrderId, List<RecordedPaymentEvent>> events = reads.paymentEvents(batch);
     Map<OrderId, Map<String, String>> metadata = reads.metadata(batch);
     Map<UserId, String> names = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
@@ -104,12 +92,12 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
               OrderId id = each.order().id();
               String customer = names.computeIfAbsent(each.order().userId(), this::name);
               List<@Nullable Object> cells =
-                  ChargeColumns.append(row(each, customer, waived.get(id), zone), charges.get(id));
+                  ChargeColumns.append(row(each, customer, waived.get(id)), charges.get(id));
               addTax(each, taxes.get(id), cells);
               addAddress(metadata.getOrDefault(id, Map.of()), context.rules().addressKeys(), cells);
               cells.add(netTax.get(id));
-              addPayments(
-                  each.order().payment(), events.getOrDefault(id, List.of()), context, cells);
+              cells.add(each.order().payment().paidAt());
+              cells.add(each.order().payment().reference());
               return cells;
             });
   }
@@ -135,31 +123,6 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
         && !listed.account().sales().isPositive();
   }
 
-  /** Adds the payment that made the order paid, and then one cell with all provider payments. */
-  private static void addPayments(
-      Payment payment,
-      List<RecordedPaymentEvent> events,
-      PageContext context,
-      List<@Nullable Object> cells) {
-    Instant paidAt = payment.paidAt();
-    cells.add(paidAt == null ? null : TIME.format(paidAt.atZone(context.zone())));
-    cells.add(payment.reference());
-    List<String> received =
-        events.stream()
-            .filter(each -> each.event().type() == PaymentEvent.Type.RECEIVED)
-            .map(each -> describe(each, context))
-            .toList();
-    cells.add(received.isEmpty() ? null : String.join(", ", received));
-  }
-
-  private static String describe(RecordedPaymentEvent received, PageContext context) {
-    return "%s: %s (%s)"
-        .formatted(
-            received.event().paymentId(),
-            context.money().plain(received.event().amount()),
-            TIME.format(received.recordedAt().atZone(context.zone())));
-  }
-
   /** Adds what a packing slip prints: the values of the address keys, or else all metadata. */
   private static void addAddress(
       Map<String, String> metadata, List<String> keys, List<@Nullable Object> cells) {
@@ -178,13 +141,13 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
   }
 
   private List<@Nullable Object> row(
-      OrderWithAccount listed, String customer, @Nullable Money waived, ZoneId zone) {
+      OrderWithAccount listed, String customer, @Nullable Money waived) {
     Order order = listed.order();
     OrderAccount account = listed.account();
     return Arrays.asList(
         order.id().value(),
         order.externalId(),
-        TIME.format(order.createdAt().atZone(zone)),
+        order.createdAt(),
         order.state(),
         order.userId().value(),
         customer,

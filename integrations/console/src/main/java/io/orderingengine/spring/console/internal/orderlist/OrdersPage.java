@@ -98,7 +98,11 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
         Map.of("class", "filters", "open", ""),
         tag("summary", Map.of("class", "act"), html.context().translate(Message.FILTERS), count),
         filter.form(html),
-        tag("p", Map.of("class", "links"), filter.months(html), html.export("orders.csv")));
+        tag(
+            "p",
+            Map.of("class", "links"),
+            filter.months(html),
+            html.export("orders.csv", Message.EXPORT)));
   }
 
   private static Html bulkActions(Map<String, String> parameters, LocalizedHtml html) {

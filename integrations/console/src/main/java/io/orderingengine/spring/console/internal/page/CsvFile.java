@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,11 +24,15 @@ import org.springframework.web.servlet.function.ServerResponse;
  * UTF-8. Rows are streamed, so the file is never held in memory.
  *
  * @param name the file name, in ASCII
- * @param rows the cells of each row: text, numbers, amounts, dates, enum constants, or null for an
- *     empty cell
+ * @param rows the cells of each row: text, numbers, amounts, dates, instants, enum constants, or
+ *     null for an empty cell
  */
 public record CsvFile(String name, List<String> columns, Stream<List<@Nullable Object>> rows) {
   private static final char BYTE_ORDER_MARK = 0xFEFF;
+
+  /** A format that Excel parses as a date and time in every locale. */
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
   /**
    * Matches the positions where a spreadsheet formula could begin: at the start of a cell, and
@@ -85,6 +92,8 @@ public record CsvFile(String name, List<String> columns, Stream<List<@Nullable O
       return "";
     } else if (value instanceof Money amount) {
       return context.money().plain(amount);
+    } else if (value instanceof Instant time) {
+      return text(TIME.format(time.atZone(context.zone())));
     } else if (value instanceof Number) {
       return value.toString();
     }

@@ -398,11 +398,11 @@ public record LocalizedHtml(PageContext context) {
   }
 
   /** Renders a button that downloads a CSV file for the values that the filter form shows. */
-  public Html export(String file) {
+  public Html export(String file, Message text) {
     return tag(
         "button",
         Map.of("class", "act", "form", FILTER, "formaction", file),
-        context.translate(Message.EXPORT));
+        context.translate(text));
   }
 
   public Html link(String url, Message text) {

@@ -132,7 +132,8 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
             DashboardTile.row(tiles.stream().map(DashboardTile::html).toList()),
             totals.days().size() == 1 ? null : DailySalesChart.of(totals.days(), context),
             split(totals.total(), html),
-            html.hint(Message.REPORT_HINT, context.zone())),
+            html.hint(Message.REPORT_HINT, context.zone()),
+            paymentExport(html)),
         html.section(
             Message.BY_DAY,
             byDay(
@@ -141,6 +142,13 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
                 new TolerantReads(engine).charges(period.first(), period.last(), context.zone()),
                 html),
             html.hint(Message.CHARGES_HINT)));
+  }
+
+  private Html paymentExport(LocalizedHtml html) {
+    return new TolerantReads(engine).hasPaymentEvents()
+        ? tag(
+            "p", Map.of("class", "links"), html.export(PaymentExport.FILE, Message.EXPORT_PAYMENTS))
+        : Html.NOTHING;
   }
 
   /**
@@ -193,6 +201,10 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
 
   private static <T> List<T> join(T first, Stream<? extends T> others) {
     return Stream.<T>concat(Stream.of(first), others).toList();
+  }
+
+  public CsvFile paymentFile(PageContext context) {
+    return new PaymentExport(engine, period(context), context).file();
   }
 
   public CsvFile taxFile(PageContext context) {

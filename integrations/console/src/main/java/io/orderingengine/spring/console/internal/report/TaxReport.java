@@ -73,7 +73,7 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
   }
 
   private Html export(LocalizedHtml html) {
-    return tag("p", Map.of("class", "links"), html.export(FILE));
+    return tag("p", Map.of("class", "links"), html.export(FILE, Message.EXPORT));
   }
 
   /** Exports one row per day and rate. */
