@@ -12,10 +12,10 @@ import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.support.TransparentProxy;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -40,13 +40,14 @@ public abstract class BalanceReportContract extends AbstractInvoiceContract {
 
     @Override
     public StoreQueries queries() {
-      return TransparentProxy.of(
-          StoreQueries.class,
-          super.queries(),
-          (proxy, method, arguments) ->
-              method.getName().equals("balanceSums")
-                  ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                  : method.invoke(super.queries(), arguments));
+      return (StoreQueries)
+          Proxy.newProxyInstance(
+              StoreQueries.class.getClassLoader(),
+              new Class<?>[] {StoreQueries.class},
+              (proxy, method, arguments) ->
+                  method.getName().equals("balanceSums")
+                      ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                      : method.invoke(super.queries(), arguments));
     }
   }
 

@@ -11,6 +11,7 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.io.IOException;
@@ -219,5 +220,24 @@ final class ClosingAMonthTest {
     assertThat(export("payments.csv")).isEqualTo(april);
     assertThat(ExportedTable.of(shop, "payments.csv?first=2026-05-01").column("Amount"))
         .containsExactlyInAnyOrder("100", "1500");
+  }
+
+  @Test
+  void raisedTotalRepeatsItsReferenceAndAManualRefundHasItsOwnType() throws Exception {
+    Payments payments = shop.engine.payments();
+    OrderId id = orders.place(cart(1)).orElseThrow().id();
+    orders.acceptUnpaid(id).orElseThrow();
+    record(id, PaymentEvent.received("p", Money.of(400)));
+    ExportedTable april = export("payments.csv");
+    shop.advanceTime(Duration.ofDays(30));
+    record(id, PaymentEvent.received("p", Money.of(1_100)));
+    orders.refund(id, Money.of(50)).orElseThrow();
+    payments.recordManualRefund(payments.pendingRefunds(id).get(0).id()).orElseThrow();
+
+    ExportedTable may = ExportedTable.of(shop, "payments.csv?first=2026-05-01");
+    assertThat(may.column("Type")).containsExactly("Payment received", "Refunded manually");
+    assertThat(may.column("Payment reference"))
+        .hasSameElementsAs(april.column("Payment reference"));
+    assertThat(may.sum("Amount") - april.sum("Amount")).isEqualTo(700 - 50);
   }
 }

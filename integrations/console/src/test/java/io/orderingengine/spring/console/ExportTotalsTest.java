@@ -106,15 +106,17 @@ final class ExportTotalsTest {
     }
 
     void addOrder() {
+      Money charge = Money.of(101L * random.nextInt(2));
       Checkout cart =
           Checkout.by(console.customer("Ada", 10_000))
-              .item(mug, 2, Money.of(101L * random.nextInt(2)))
+              .item(mug, 2, charge)
               .addFee(Money.of(300L * random.nextInt(2)))
               .fromBalance(Money.of(400L * random.nextInt(2)));
       OrderId id =
           (random.nextInt(8) == 0
                   ? orders.checkout(Checkout.by(cart.userId()).item(mug, 2))
-                  : orders.place(keys % 3 == 0 ? cart : cart.tax(TaxRates.percentIncluded(19))))
+                  : orders.place(
+                      charge.isPositive() ? cart : cart.tax(TaxRates.percentIncluded(19))))
               .orElseThrow()
               .id();
       log.clear();

@@ -120,10 +120,10 @@ final class MoneyFormsTest {
               head -> assertThat(head).contains(",\"Waived\","),
               row ->
                   assertThat(row)
-                      .contains(
+                      .endsWith(
                           file.startsWith("orders")
-                              ? ",20.00,,0.00,0.00,0.00,,,"
-                              : ",20.00,0.00,0.00,0.00"));
+                              ? ",20.00,,0.00,0.00,0.00,,,,,,"
+                              : ",20.00" + ",0.00".repeat(10)));
     }
   }
 

@@ -266,7 +266,7 @@ final class OlderApplicationsTest {
     }
     assertThat(shop.text("reports"))
         .contains("|Net sales|")
-        .doesNotContain("Tax", "provider payments", "could not be loaded");
+        .doesNotContain("Tax", "could not be loaded");
   }
 
   private static String act(ConsoleFixture shop, Order order, String link, String... typed)
@@ -317,7 +317,9 @@ final class OlderApplicationsTest {
     assertThat(ConsoleFixture.textOf(shop.orderPage(order.id())))
         .contains("|Goods|200|Charges|38|Fees|119|Total|357|")
         .doesNotContain("Tax");
-    assertThat(shop.text("reports")).contains("|Net sales|357|").doesNotContain("Tax");
+    assertThat(shop.text("reports"))
+        .contains("|Net sales|357|")
+        .doesNotContain("Tax", "Export provider payments");
     assertThat(shop.send(get("/ordering-engine/taxes.csv")).getStatus()).isEqualTo(501);
     assertThat(shop.send(get("/ordering-engine/payments.csv")).getStatus()).isEqualTo(501);
   }

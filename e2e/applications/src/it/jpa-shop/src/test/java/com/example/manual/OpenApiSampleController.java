@@ -8,6 +8,7 @@ import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.spring.SampleRecords;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
@@ -95,6 +96,11 @@ class OpenApiSampleController {
   @GetMapping("/products")
   ProductPage products() throws Exception {
     return (ProductPage) SampleRecords.sample(ProductPage.class, true);
+  }
+
+  @GetMapping("/balance-report")
+  PeriodBalances balanceReport() throws Exception {
+    return (PeriodBalances) SampleRecords.sample(PeriodBalances.class, true);
   }
 
   @GetMapping("/order-details")

@@ -108,6 +108,11 @@ abstract class OpenApiSuite {
   }
 
   @Test
+  void balanceReportMatchesSchema() {
+    assertDocumented("get /balance-report", 200, http.get("/balance-report"));
+  }
+
+  @Test
   void productPageMatchesSchema() {
     assertDocumented("get /products", 200, http.get("/products"));
     JsonNode schemas = api.root().requiredAt("/components/schemas");

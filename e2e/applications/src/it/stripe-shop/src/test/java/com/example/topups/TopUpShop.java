@@ -5,6 +5,7 @@ import io.orderingengine.examples.providers.StripeTopUps;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.ScheduledFuture;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
@@ -73,7 +74,7 @@ class TopUpShop {
     volatile Runnable task;
 
     @Override
-    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
+    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant start, Duration delay) {
       this.task = task;
       return null;
     }

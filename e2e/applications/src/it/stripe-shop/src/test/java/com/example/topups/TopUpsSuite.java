@@ -54,7 +54,7 @@ abstract class TopUpsSuite extends TopUpsFixture {
     String payment = topUp();
     Order order = buy(1_200);
     wallet.payOut(ada.id());
-    engine.orders().cancel(order.id(), "cancel").orElseThrow();
+    engine.orders().cancel(order.id()).orElseThrow();
     assertThat(payOutAndSend()).as("while the first payout waits").isZero();
     assertThat(payOutAndSend()).isEqualTo(1_200);
     assertThat(refunds(payment)).containsExactly(1_200L, 3_800L);
@@ -161,7 +161,7 @@ abstract class TopUpsSuite extends TopUpsFixture {
     payOutAndSend();
     chargeBack(payment);
     assertBalanceAndDebt(0, 5_000);
-    engine.orders().cancel(order.id(), "cancel").orElseThrow();
+    engine.orders().cancel(order.id()).orElseThrow();
     assertThat(topUps.collectDebt(ada.id())).isEqualTo(Money.of(3_800));
     assertBalanceAndDebt(0, 3_800);
   }

@@ -22,6 +22,7 @@ import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
               addTax(each, taxes.get(id), cells);
               addAddress(metadata.getOrDefault(id, Map.of()), context.rules().addressKeys(), cells);
               cells.add(netTax.get(id));
-              cells.add(each.order().payment().paidAt());
+              cells.add(paidAt(each));
               cells.add(each.order().payment().reference());
               return cells;
             });
@@ -116,6 +117,13 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
       cells.add(
           tax.refunds().values().stream().map(TaxBreakdown::tax).reduce(Money.ZERO, Money::plus));
     }
+  }
+
+  /** An invoice whose goods have all come back has a payment time, although nobody has paid. */
+  private static @Nullable Instant paidAt(OrderWithAccount listed) {
+    Order order = listed.order();
+    boolean isFree = !order.paymentAmount().isPositive();
+    return isFree || listed.account().sales().isPositive() ? order.payment().paidAt() : null;
   }
 
   private static boolean hasEndedUnpaid(OrderWithAccount listed) {
