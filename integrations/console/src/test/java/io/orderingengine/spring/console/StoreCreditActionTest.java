@@ -123,6 +123,9 @@ final class StoreCreditActionTest {
       assertThat(textOf(process.submitForm(review))).contains("The store credit was taken back.");
     }
     assertThat(pending()).containsExactly(2_000L);
+    assertThat(textOf(shop.orderPage(order.id())))
+        .contains("credit of $20.00 was taken back", "by phone")
+        .doesNotContain("store credit instead");
   }
 
   @Test

@@ -36,13 +36,21 @@ final class OrderTimeline {
   private final List<Step> steps = new ArrayList<>();
   private boolean isPaid;
 
-  /** A history entry, with the part of its provider refund that became store credit at once. */
+  /**
+   * A history entry, with the part of its refund or withdrawn credit that became credit at once.
+   */
   private record Step(OrderHistoryEntry entry, Money credit) {
     Money throughProvider() {
       return Money.ZERO.minus(entry.providerChange()).minus(credit);
     }
 
     boolean isCauseOf(OrderHistoryEntry storeCredit) {
+      if (entry.type() == OrderHistoryType.STORE_CREDIT_WITHDRAWN) {
+        return entry.time().equals(storeCredit.time())
+            && entry.amount().minus(credit).compareTo(storeCredit.amount()) > 0
+            && (storeCredit.reason() == null
+                || Objects.equals(storeCredit.reason(), entry.reason()));
+      }
       return (entry.type() == OrderHistoryType.REFUNDED
               || entry.type() == OrderHistoryType.CANCELLED)
           && entry.time().equals(storeCredit.time())
@@ -109,6 +117,10 @@ final class OrderTimeline {
 
   private String sentences(Step step) {
     OrderHistoryEntry entry = step.entry;
+    if (entry.type() == OrderHistoryType.STORE_CREDIT_WITHDRAWN && step.credit.isPositive()) {
+      return context.translate(
+          Message.STEP_CREDIT_WITHDRAWN, context.format(entry.amount().minus(step.credit)));
+    }
     var text = new StringJoiner(" ").add(whatHappened(entry));
     add(text, Message.STEP_TO_BALANCE, Money.ZERO.minus(entry.balanceChange()));
     add(text, Message.STEP_AS_CREDIT, step.credit);
