@@ -66,6 +66,7 @@ public final class StripeTopUps {
     long held; // the payment, less its refunds and chargebacks
     long debt; // still to take from the balance; if negative, still to credit
     long payout; // taken from the balance, but not yet refunded
+    boolean sending; // Stripe may have received the payout
     int payouts;
 
     TopUp(ResultSet row) throws SQLException {
@@ -77,6 +78,7 @@ public final class StripeTopUps {
       held = row.getLong("held");
       debt = row.getLong("debt");
       payout = row.getLong("payout");
+      sending = row.getBoolean("sending");
       payouts = row.getInt("payouts");
     }
 
@@ -88,6 +90,7 @@ public final class StripeTopUps {
     void endPayout() {
       debt -= payout;
       payout = 0;
+      sending = false;
     }
   }
 
@@ -117,6 +120,9 @@ public final class StripeTopUps {
 
   /** Starts a top-up, and returns the URL of the Checkout page on which the customer pays it. */
   public String start(UserId userId, Money amount, String returnUrl) throws StripeException {
+    if (!amount.isPositive()) {
+      throw new IllegalArgumentException("a top-up must be positive, but is " + amount);
+    }
     if (engine.balances().find(userId).isEmpty()) {
       throw new RejectedException(new UserNotFound(userId));
     }
@@ -226,19 +232,29 @@ public final class StripeTopUps {
     String waiting = "SELECT id FROM card_top_up WHERE payout > 0";
     for (String id : database.query(waiting, (row, number) -> row.getString(1))) {
       try {
-        change(id, this::send);
+        change(id, this::prepare);
+        change(id, (topUp, all) -> send(topUp));
       } catch (RuntimeException e) {
         LOGGER.log(Level.WARNING, "the payout of top-up " + id + " will be retried", e);
       }
     }
   }
 
-  private void send(TopUp topUp, List<TopUp> all) {
-    if (topUp.payout > 0) {
-      refresh(topUp); // finds an earlier attempt's refund, even if its idempotency key has expired
+  /** Cancels the payout of a customer in debt, but only if Stripe cannot have received it. */
+  private void prepare(TopUp topUp, List<TopUp> all) {
+    refresh(topUp); // finds an earlier attempt's refund, even if its idempotency key has expired
+    if (topUp.payout > 0 && !topUp.sending) {
+      topUp.sending = topUp.payout <= topUp.held && all.stream().noneMatch(it -> it.debt > 0);
+      if (!topUp.sending) {
+        LOGGER.log(Level.WARNING, "a reversal has cancelled the payout of top-up " + topUp.id);
+        topUp.endPayout();
+      }
     }
-    if (topUp.payout > 0) {
-      if (topUp.payout > topUp.held || all.stream().anyMatch(it -> it.debt > 0) || !refund(topUp)) {
+  }
+
+  private void send(TopUp topUp) {
+    if (topUp.sending) {
+      if (!refund(topUp)) {
         topUp.endPayout();
       }
       refresh(topUp);
@@ -306,9 +322,10 @@ public final class StripeTopUps {
           for (long userId : database.query(owner, (row, number) -> row.getLong(1), id)) {
             List<TopUp> all = lock(UserId.of(userId));
             TopUp topUp = all.stream().filter(it -> it.id.equals(id)).findAny().orElseThrow();
+            String reason = topUp.paymentId.isEmpty() ? "Card payment " : "Restored card payment ";
             change.accept(topUp, all);
             if (topUp.debt < 0) {
-              var balances = engine.balances().withReason("Card payment " + topUp.paymentId);
+              var balances = engine.balances().withReason(reason + topUp.paymentId);
               balances.topUp(topUp.userId, Money.of(-topUp.debt)).orElseThrow();
               topUp.debt = 0;
             }
@@ -353,7 +370,9 @@ public final class StripeTopUps {
 
   private void save(TopUp row) {
     String update =
-        "UPDATE card_top_up SET payment_id = ?, held = ?, debt = ?, payout = ?, payouts = ? WHERE id = ?";
-    database.update(update, row.paymentId, row.held, row.debt, row.payout, row.payouts, row.id);
+        "UPDATE card_top_up SET payment_id = ?, held = ?, debt = ?, payout = ?, "
+            + "sending = ?, payouts = ? WHERE id = ?";
+    database.update(
+        update, row.paymentId, row.held, row.debt, row.payout, row.sending, row.payouts, row.id);
   }
 }

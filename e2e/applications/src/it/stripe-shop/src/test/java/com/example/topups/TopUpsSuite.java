@@ -112,6 +112,8 @@ abstract class TopUpsSuite extends TopUpsFixture {
 
   @Test
   void unsupportedInputIsRefused() {
+    assertThatThrownBy(() -> topUps.start(ada.id(), Money.ZERO, "https://shop.example"))
+        .hasMessageContaining("must be positive");
     assertThatThrownBy(() -> wallet.topUp(UserId.of(404_404)))
         .isInstanceOf(RejectedException.class);
     assertThatThrownBy(() -> topUps.handleWebhook("{\"related_object\": {}}"))
@@ -187,6 +189,48 @@ abstract class TopUpsSuite extends TopUpsFixture {
     sendPayouts(one);
     assertThat(refunds(second)).isEmpty();
     assertBalanceAndDebt(0, 0);
+  }
+
+  @Test
+  void payoutWithAnUnknownOutcomeNeverReturnsToTheBalance() throws Exception {
+    String payment = topUp();
+    buy(1_200);
+    account.failNext("POST /v1/refunds", 500);
+    payOutAndSend();
+    refundInDashboard(payment, 1);
+    account.forgetKeys();
+    sendPayouts(one);
+
+    assertThat(refunds(payment)).containsExactly(3_800L, 1L);
+    assertBalanceAndDebt(0, 1);
+  }
+
+  @Test
+  void transactionThatCollectsFirstDoesNotDeadlockWithAWebhook() throws Exception {
+    topUp();
+    for (int round = 0; round < 5; round++) {
+      OrderId orderId = buy(1_200).id();
+      String event = MockStripe.event(SUCCEEDED, pay(ada));
+      Runnable cancel =
+          () -> {
+            topUps.collectDebt(ada.id());
+            engine.orders().cancel(orderId).orElseThrow();
+            topUps.collectDebt(ada.id());
+          };
+      Callable<Integer> cancelling = Executors.callable(() -> wallet.inTransaction(cancel), 200);
+      assertThat(race(List.of(cancelling, () -> post(other, event)))).containsOnly(200);
+    }
+    assertBalanceAndDebt(30_000, 0);
+  }
+
+  @Test
+  void erasedCustomerCanStillBePaidOut() throws Exception {
+    String payment = pay(ada);
+    engine.users().erase(ada.id()).orElseThrow();
+    deliver(SUCCEEDED, payment);
+
+    assertThat(payOutAndSend()).isEqualTo(5_000);
+    assertThat(refunds(payment)).containsExactly(5_000L);
   }
 
   @Test
