@@ -124,7 +124,7 @@ final class StoreCreditActionTest {
     }
     assertThat(pending()).containsExactly(2_000L);
     assertThat(textOf(shop.orderPage(order.id())))
-        .contains("credit of $20.00 was taken back", "by phone")
+        .contains("keeps $1.40 of that credit", "by phone")
         .doesNotContain("store credit instead");
   }
 

@@ -35,22 +35,15 @@ final class OrderTimeline {
   private final DisplayedItems items;
   private final List<Step> steps = new ArrayList<>();
   private boolean isPaid;
+  private @Nullable Instant creditWithdrawnAt;
 
-  /**
-   * A history entry, with the part of its refund or withdrawn credit that became credit at once.
-   */
+  /** A history entry, with the part of its provider refund that became store credit at once. */
   private record Step(OrderHistoryEntry entry, Money credit) {
     Money throughProvider() {
       return Money.ZERO.minus(entry.providerChange()).minus(credit);
     }
 
     boolean isCauseOf(OrderHistoryEntry storeCredit) {
-      if (entry.type() == OrderHistoryType.STORE_CREDIT_WITHDRAWN) {
-        return entry.time().equals(storeCredit.time())
-            && entry.amount().minus(credit).compareTo(storeCredit.amount()) > 0
-            && (storeCredit.reason() == null
-                || Objects.equals(storeCredit.reason(), entry.reason()));
-      }
       return (entry.type() == OrderHistoryType.REFUNDED
               || entry.type() == OrderHistoryType.CANCELLED)
           && entry.time().equals(storeCredit.time())
@@ -101,6 +94,9 @@ final class OrderTimeline {
                       .orElse(null),
                   entry.reason() == null ? null : tag("small", entry.reason()))));
       isPaid |= entry.type() == OrderHistoryType.PAID;
+      if (entry.type() == OrderHistoryType.STORE_CREDIT_WITHDRAWN) {
+        creditWithdrawnAt = entry.time();
+      }
     }
     return tag(
         "section",
@@ -117,10 +113,6 @@ final class OrderTimeline {
 
   private String sentences(Step step) {
     OrderHistoryEntry entry = step.entry;
-    if (entry.type() == OrderHistoryType.STORE_CREDIT_WITHDRAWN && step.credit.isPositive()) {
-      return context.translate(
-          Message.STEP_CREDIT_WITHDRAWN, context.format(entry.amount().minus(step.credit)));
-    }
     var text = new StringJoiner(" ").add(whatHappened(entry));
     add(text, Message.STEP_TO_BALANCE, Money.ZERO.minus(entry.balanceChange()));
     add(text, Message.STEP_AS_CREDIT, step.credit);
@@ -169,7 +161,12 @@ final class OrderTimeline {
               amount,
               entry.reference() == null ? entry.paymentId() : entry.reference());
       case REFUND_PAID_MANUALLY -> context.translate(Message.STEP_MANUAL, amount);
-      case STORE_CREDIT -> context.translate(Message.STEP_LATE_CREDIT, amount);
+      case STORE_CREDIT ->
+          context.translate(
+              entry.time().equals(creditWithdrawnAt)
+                  ? Message.STEP_CREDIT_KEPT
+                  : Message.STEP_LATE_CREDIT,
+              amount);
       case STORE_CREDIT_WITHDRAWN -> context.translate(Message.STEP_CREDIT_WITHDRAWN, amount);
       case REFUND_FAILED -> withReference(Message.STEP_FAILED, amount, entry.reference());
       case CHARGED_BACK -> withReference(Message.STEP_CHARGED_BACK, amount, entry.reference());
