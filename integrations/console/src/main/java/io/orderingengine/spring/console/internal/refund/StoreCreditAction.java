@@ -135,10 +135,10 @@ public record StoreCreditAction(OrderForm form, Money credit) {
   }
 
   private static Optional<InsufficientBalance> shortage(Preview<Order> preview) {
-    return Optional.ofNullable(preview.outcome())
-        .flatMap(Outcome::rejection)
-        .filter(InsufficientBalance.class::isInstance)
-        .map(InsufficientBalance.class::cast);
+    Outcome<Order> outcome = preview.outcome();
+    return outcome != null && outcome.rejection().orElse(null) instanceof InsufficientBalance spent
+        ? Optional.of(spent)
+        : Optional.empty();
   }
 
   private String refusal(Preview<Order> preview) {
