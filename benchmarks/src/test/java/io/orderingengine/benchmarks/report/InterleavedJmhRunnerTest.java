@@ -27,7 +27,7 @@ class InterleavedJmhRunnerTest {
     Path json = directory.resolve("figures.json");
     JmhResultTable table =
         run(
-            "[.]checkout$",
+            "[.]CheckoutBenchmark[.]checkout$",
             "-p",
             "store=memory",
             "-p",
@@ -44,7 +44,8 @@ class InterleavedJmhRunnerTest {
 
   @Test
   void runFailsForUnsupportedCombinationOfStoreAndImplementation() {
-    assertThatThrownBy(() -> run("[.]checkout$", "-p", "store=memory", "-p", "arm=jdbc"))
+    assertThatThrownBy(
+            () -> run("[.]CheckoutBenchmark[.]checkout$", "-p", "store=memory", "-p", "arm=jdbc"))
         .isInstanceOf(RunnerException.class);
   }
 
