@@ -251,6 +251,30 @@ class SettlementTest {
   }
 
   @Test
+  void creditThatIsNeededOnlyInPartIsUndoneAndItsRestCreditedAgain() {
+    TestOrder order = placed().paidByCard().refundingBy(AS_CREDIT).refunds(1_000).refunds(400);
+    SalesOrder change = order.begin();
+    assertThat(change.refundStoreCredit(1_100, entry -> true, () -> 99)).isNull();
+    order.end(change);
+
+    assertThat(change.effects().withdrawals())
+        .map(Effects.Withdrawal::amount)
+        .containsExactly(1_000L, 400L);
+    assertThat(change.effects().storeCredit()).isEqualTo(300);
+
+    order.accepts(o -> o.refundStoreCredit(300, entry -> true, () -> 99));
+    assertThat(order.onBalance()).isEmpty();
+    assertThat(order.pending().stream().mapToLong(Pending::amount).sum()).isEqualTo(1_400);
+  }
+
+  @Test
+  void refundDuringAWonDisputeIsNoOverpayment() {
+    TestOrder order = placed().paidByCard().refundingBy(UNTRACKED).receives(OTHER_CARD, 700);
+    order.refundingBy(new RefundRoute(true, false)).chargedBack(3_000).refunds(500);
+    assertThat(order.reinstated(3_000).pending()).containsExactly(new Pending(CARD, 500, REFUND));
+  }
+
+  @Test
   void onlyRefundsAndCancellationsBecomeStoreCredit() {
     TestOrder order =
         placed().receives(CARD, 1_000).refundingBy(AS_CREDIT).accepts(SalesOrder::pay);
