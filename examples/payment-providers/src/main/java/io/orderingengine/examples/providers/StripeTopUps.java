@@ -240,11 +240,15 @@ public final class StripeTopUps {
     }
   }
 
-  /** Cancels the payout of a customer in debt, but only if Stripe cannot have received it. */
+  /**
+   * Cancels a payout that its payment no longer covers. A debt cancels a payout only if Stripe
+   * cannot have received it.
+   */
   private void prepare(TopUp topUp, List<TopUp> all) {
     refresh(topUp); // finds an earlier attempt's refund, even if its idempotency key has expired
-    if (topUp.payout > 0 && !topUp.sending) {
-      topUp.sending = topUp.payout <= topUp.held && all.stream().noneMatch(it -> it.debt > 0);
+    if (topUp.payout > 0) {
+      boolean isInDebt = all.stream().anyMatch(it -> it.debt > 0);
+      topUp.sending = topUp.payout <= topUp.held && (topUp.sending || !isInDebt);
       if (!topUp.sending) {
         LOGGER.log(Level.WARNING, "a reversal has cancelled the payout of top-up " + topUp.id);
         topUp.endPayout();

@@ -192,7 +192,7 @@ abstract class TopUpsSuite extends TopUpsFixture {
   }
 
   @Test
-  void payoutWithAnUnknownOutcomeNeverReturnsToTheBalance() throws Exception {
+  void debtDoesNotCancelAPayoutWithAnUnknownOutcome() throws Exception {
     String payment = topUp();
     buy(1_200);
     account.failNext("POST /v1/refunds", 500);
@@ -203,6 +203,36 @@ abstract class TopUpsSuite extends TopUpsFixture {
 
     assertThat(refunds(payment)).containsExactly(3_800L, 1L);
     assertBalanceAndDebt(0, 1);
+  }
+
+  @Test
+  void retryNeverAsksForMoreThanThePaymentHolds() throws Exception {
+    String payment = topUp();
+    account.failNext("POST /v1/refunds", 429);
+    payOutAndSend();
+    update(chargeBack(payment), "lost", "usd", -5_000, 2_000);
+    account.forgetKeys();
+    sendPayouts(one);
+    assertThat(refunds(payment)).isEmpty();
+    assertBalanceAndDebt(2_000, 0);
+
+    assertThat(payOutAndSend()).isEqualTo(2_000);
+    assertThat(refunds(payment)).containsExactly(2_000L);
+    assertBalanceAndDebt(0, 0);
+  }
+
+  @Test
+  void refundThatAppearsAfterItsPayoutWasCancelledIsOwed() throws Exception {
+    String payment = topUp();
+    account.failNext("POST /v1/refunds", 500);
+    payOutAndSend();
+    update(chargeBack(payment), "lost", "usd", -5_000, 2_000);
+    sendPayouts(one);
+    assertBalanceAndDebt(2_000, 0);
+
+    refundInDashboard(payment, 5_000);
+    deliver("refund.created", payment);
+    assertBalanceAndDebt(0, 3_000);
   }
 
   @Test
