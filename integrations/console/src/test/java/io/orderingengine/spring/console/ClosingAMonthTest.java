@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the advice of docs/operations/reports.md, with nothing but the exports. */
 final class ClosingAMonthTest {
@@ -150,12 +151,31 @@ final class ClosingAMonthTest {
       orders.refundItems(id, mugs(1)).orElseThrow();
     }
 
-    ExportedTable order = export("orders.csv");
     ExportedTable report = export("taxes.csv");
     assertThat(report.sum("Tax")).isZero();
     assertThat(report.sum("Tax in losses")).isEqualTo(300);
-    assertThat(order.sum("Tax") - order.sum("Tax in credit notes") - order.sum("Tax in net sales"))
-        .isEqualTo(owed);
+    assertThat(taxOnKeptGoods()).isEqualTo(owed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void dashboardRefundLowersTheTaxOnKeptGoodsOnceItHasACreditNote(boolean isReturn)
+      throws Exception {
+    OrderId id = buyByCard(3);
+    orders.ship(id).orElseThrow();
+    record(id, PaymentEvent.refunded("pi_1", "dashboard", Money.of(1_100)));
+    record(id, PaymentEvent.reversed("pi_1", "dp_1", Money.of(2_200)));
+    assertThat(taxOnKeptGoods()).isEqualTo(300);
+
+    (isReturn ? orders.refundItems(id, mugs(1)) : orders.refund(id, Money.of(1_100))).orElseThrow();
+
+    assertThat(taxOnKeptGoods()).isEqualTo(200);
+    assertThat(shop.engine.payments().pendingRefunds(id)).isEmpty();
+  }
+
+  private long taxOnKeptGoods() throws Exception {
+    ExportedTable order = export("orders.csv");
+    return order.sum("Tax") - order.sum("Tax in credit notes") - order.sum("Tax in net sales");
   }
 
   @Test
