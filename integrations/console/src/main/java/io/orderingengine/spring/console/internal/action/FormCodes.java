@@ -1,5 +1,7 @@
 package io.orderingengine.spring.console.internal.action;
 
+import static java.util.Map.entry;
+
 import java.util.Map;
 
 /**
@@ -10,19 +12,13 @@ import java.util.Map;
 public final class FormCodes {
   /** The code that an action's form posts, if it differs from the action's code. */
   private static final Map<String, String> POSTED =
-      Map.of(
-          "waive",
-          "waive-v2", // amount
-          "ship",
-          "ship-v2", // tracking
-          "already-left",
-          "already-left-v2", // tracking
-          "refund-store-credit",
-          "refund-store-credit-v2", // amount
-          "refund",
-          "refund-v3", // v2: refundTo and preview; v3: the review
-          "refund-items",
-          "refund-items-v4"); // v3: reductions and fee; v4: return fees
+      Map.ofEntries(
+          entry("waive", "waive-v2"), // amount
+          entry("ship", "ship-v2"), // tracking
+          entry("already-left", "already-left-v2"), // tracking
+          entry("refund-store-credit", "refund-store-credit-v2"), // amount
+          entry("refund", "refund-v3"), // v2: refundTo and preview; v3: the review
+          entry("refund-items", "refund-items-v4")); // v3: reductions and fee; v4: return fees
 
   /** The codes that released forms posted, each with its action. */
   private static final Map<String, String> SUPERSEDED =

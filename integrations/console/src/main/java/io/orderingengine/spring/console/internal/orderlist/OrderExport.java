@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Exports the orders that match the order list's filter as CSV, one order per row. */
 public record OrderExport(OrderingEngine engine, Clock clock) {
-
   private static final List<Enum<?>> COLUMNS =
       List.of(
           Message.ORDER,
