@@ -2,10 +2,16 @@ package io.orderingengine.jdbi;
 
 import static io.orderingengine.jdbi.SchemaTestSupport.assertTablesUsable;
 import static io.orderingengine.jdbi.fixture.TestSql.execute;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
@@ -47,6 +53,27 @@ class H2SchemaTest extends SchemaSuite {
       case "code" -> "character varying(20)";
       default -> "timestamp with time zone(6)";
     };
+  }
+
+  @Test
+  void migrationWaitsWhileAnotherProcessRefusesNewConnections() throws SQLException {
+    var requests = new AtomicInteger();
+    try (Connection other = dataSource.getConnection();
+        Statement mode = other.createStatement()) {
+      mode.execute("SET EXCLUSIVE 1");
+      JdbcProxy.Interceptor endingAtTheThirdRequest =
+          (method, proceed) -> {
+            if (method.equals("getConnection") && requests.incrementAndGet() == 3) {
+              mode.execute("SET EXCLUSIVE 0");
+            }
+            return proceed.call();
+          };
+
+      Schema.in(JdbcProxy.of(DataSource.class, dataSource, endingAtTheThirdRequest)).migrate();
+    }
+
+    assertThat(requests).hasValueGreaterThan(3);
+    Schema.in(dataSource).validate();
   }
 
   @ParameterizedTest

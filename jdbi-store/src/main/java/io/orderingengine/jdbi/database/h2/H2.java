@@ -302,6 +302,11 @@ public final class H2 implements Database {
     }
   }
 
+  /** Returns whether H2 has refused a connection because of {@link #limitDdlLockWait}. */
+  public static boolean isInExclusiveMode(SQLException e) {
+    return e.getErrorCode() == H2ErrorClassifier.EXCLUSIVE_MODE;
+  }
+
   /**
    * Enables exclusive mode, which pauses all other connections. H2 adds a column by replacing the
    * table, and two concurrent changes can leave foreign keys that point to a dropped table.

@@ -20,11 +20,13 @@ final class H2ErrorClassifier implements SqlErrorClassifier {
 
   static final int LOCK_TIMEOUT = 50_200;
 
+  static final int EXCLUSIVE_MODE = 90_135;
+
   private static final Map<SqlErrorKind, Set<Integer>> ERROR_KINDS =
       Map.of(
           // A deadlock or a concurrent update occurred, or the database is in exclusive mode.
           SqlErrorKind.SERIALIZATION_FAILURE,
-          Set.of(40_001, 90_131, 90_135),
+          Set.of(40_001, 90_131, EXCLUSIVE_MODE),
           // The connection is broken or closed, or the database is closed.
           SqlErrorKind.UNREACHABLE,
           Set.of(90_007, 90_067, 90_098, 90_121),
