@@ -24,6 +24,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -86,9 +87,11 @@ class LockedTableTest {
     }
   }
 
+  /** Uses new tables, so that no late read of an earlier test waits for the lock. */
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void timedOutQueriesDoNotKeepRunningOnServer(DatabaseKind kind) throws SQLException {
-    try (TestDatabase database = kind.take();
+    try (var newTables = new TestDatabase.Supply(kind.dataSource());
+        TestDatabase database = newTables.take();
         OrderingStore store =
             JdbiStore.of(database.dataSource())
                 .tablePrefix(database.prefix())
@@ -104,9 +107,7 @@ class LockedTableTest {
               assertThatThrownBy(() -> shop.engine.catalog().find(ProductId.of(1)))
                   .isInstanceOf(StoreException.class);
             }
-            assertThat(countRunningQueries(database, kind))
-                .as("queries left in the server")
-                .isZero();
+            assertThat(waitingQueries(database, kind)).as("queries left in the server").isEmpty();
           });
     }
   }
@@ -180,23 +181,14 @@ class LockedTableTest {
     }
   }
 
-  private static int countRunningQueries(TestDatabase database, DatabaseKind kind) {
+  /** Selects by state, because a server may list a query for a moment after its response. */
+  private static List<String> waitingQueries(TestDatabase database, DatabaseKind kind) {
     String sql =
         kind == DatabaseKind.POSTGRESQL
-            ? "SELECT COUNT(*) FROM pg_stat_activity WHERE state = 'active' AND query LIKE 'SELECT %1$s'"
-            : "SELECT COUNT(*) FROM information_schema.processlist WHERE info LIKE '%1$s'";
+            ? "SELECT query FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query LIKE ?"
+            : "SELECT info FROM information_schema.processlist WHERE state LIKE 'Waiting for table%' AND info LIKE ?";
     String ours = "%" + database.prefix() + "product AS%";
     return Jdbi.create(database.unpooled())
-        .withHandle(
-            handle ->
-                handle
-                    .createQuery(
-                        sql.formatted(ours)
-                            + " AND NOT "
-                            + (kind == DatabaseKind.POSTGRESQL
-                                ? "pid = pg_backend_pid()"
-                                : "id = CONNECTION_ID()"))
-                    .mapTo(int.class)
-                    .one());
+        .withHandle(handle -> handle.select(sql, ours).mapTo(String.class).list());
   }
 }
