@@ -16,6 +16,7 @@ module io.orderingengine.core {
       io.orderingengine.imports,
       io.orderingengine.jdbi,
       io.orderingengine.spring,
+      io.orderingengine.spring.console,
       io.orderingengine.stripe;
   exports io.orderingengine.coupon;
   exports io.orderingengine.event;

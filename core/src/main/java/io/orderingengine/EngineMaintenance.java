@@ -9,6 +9,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.orderingengine.MaintenanceReport.Failure;
 import io.orderingengine.event.Delivery;
+import io.orderingengine.internal.isolation.Watchdog;
+import io.orderingengine.internal.isolation.Watchdogs;
 import io.orderingengine.internal.maintenance.LegacyMaintenanceWork;
 import io.orderingengine.internal.maintenance.MaintenanceRunner;
 import io.orderingengine.internal.maintenance.MaintenanceWork;
@@ -122,9 +124,22 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
   @Override
   public List<FailingTask> failingTasks() {
     return Stream.of(MaintenanceTask.values())
-        .flatMap(task -> longestStreak(task).stream())
-        .filter(task -> task.failedRuns() >= MIN_FAILED_RUNS)
+        .flatMap(
+            task ->
+                hanging(task)
+                    .or(() -> longestStreak(task).filter(it -> it.failedRuns() >= MIN_FAILED_RUNS))
+                    .stream())
         .toList();
+  }
+
+  /** Counts a call that has outlasted its lease as a failed run. */
+  private Optional<FailingTask> hanging(MaintenanceTask task) {
+    Watchdogs all = work.watchdogs();
+    Watchdog watchdog =
+        Map.of(EXPIRY, all.closer(), REFUNDS, all.refunds(), EVENTS, all.events()).get(task);
+    List<Throwable> calls = watchdog == null ? List.of() : watchdog.check();
+    int runs = longestStreak(task).map(FailingTask::failedRuns).orElse(1);
+    return calls.stream().findFirst().map(call -> new FailingTask(task, runs, call));
   }
 
   private Optional<FailingTask> longestStreak(MaintenanceTask task) {
@@ -260,5 +275,6 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
   /** Stops all tasks permanently, and closes the engine's event relays with {@code closeRelays}. */
   void close(Duration timeout, Runnable closeRelays) {
     runner.close(timeout, closeRelays);
+    work.watchdogs().closer().interruptAll();
   }
 }

@@ -7,8 +7,9 @@ import io.orderingengine.support.Truncate;
  * Immutable.
  *
  * @param task the task
- * @param failedRuns the number of runs that have failed in a row
- * @param lastFailure the exception or error of the latest failed run
+ * @param failedRuns the number of runs that have failed in a row; at least 1 while a call hangs
+ * @param lastFailure the exception or error of the latest failed run. For a call that hangs, it is
+ *     a {@link java.util.concurrent.TimeoutException} with the stack trace of that call
  */
 public record FailingTask(MaintenanceTask task, int failedRuns, Throwable lastFailure) {
   /** Returns a sentence with the task, the number of runs and the last failure. */

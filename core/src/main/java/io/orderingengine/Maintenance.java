@@ -38,7 +38,8 @@ public interface Maintenance {
    * them. Use this method in tests or from the application's own scheduler. Interrupting the
    * calling thread ends the run early.
    *
-   * <p>Only event handlers and the payment closer run on other threads. The run waits for them.
+   * <p>Only event handlers and the payment closer run on other threads. The run waits for them, but
+   * for a call of the closer only until its lease of five minutes ends.
    *
    * <p>One run handles at most 10,000 orders, 10,000 refunds, about 100,000 events and about
    * 100,000 idempotency keys.
@@ -52,13 +53,15 @@ public interface Maintenance {
   MaintenanceReport runOnce(MaintenanceTask... only);
 
   /**
-   * Returns the tasks that have failed at least three times in a row in this process, for a health
-   * check. Does not read the store.
+   * Returns the tasks that have failed at least three times in a row in this process, and those
+   * with a call into the application that has outlasted its lease. Does not read the store, so it
+   * suits a health check.
    *
-   * <p>A run fails if it throws, or if one of its orders, payments or refunds fails. A task leaves
-   * the list after a run without a failure. Background event delivery leaves the list when it
-   * delivers an event, or after a minute without a failure; its handler's failures are listed by
-   * {@link io.orderingengine.event.Events#delayed} instead.
+   * <p>A run fails if it throws, or if one of its orders, payments or refunds fails. Unless the
+   * application's own code has thrown it, the failure names that item. A task leaves the list after
+   * a run without a failure. Background event delivery leaves the list when it delivers an event,
+   * or after a minute without a failure; its handler's failures are listed by {@link
+   * io.orderingengine.event.Events#delayed} instead.
    */
   default List<FailingTask> failingTasks() {
     return List.of();

@@ -30,9 +30,11 @@ import io.orderingengine.internal.execution.group.GroupedExecution;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.gateway.RefundTrackingResolver;
+import io.orderingengine.internal.isolation.Watchdogs;
 import io.orderingengine.internal.job.BestSellerService;
 import io.orderingengine.internal.job.IdempotencyKeyPurger;
 import io.orderingengine.internal.job.OrderExpiry;
+import io.orderingengine.internal.job.RefundJob;
 import io.orderingengine.internal.job.UnsentRefundMonitor;
 import io.orderingengine.internal.legacy.LegacyConfirmations;
 import io.orderingengine.internal.legacy.LegacyRepayments;
@@ -113,13 +115,18 @@ final class ShopEngine implements OrderingEngine {
     tracking = new RefundTrackingResolver(gateway, settings.repayments, startTracking);
     var calls = new OrderGateway(gateway, tracking, settings.metadataEvents);
     MaintenanceSettings tasks = settings.maintenance.copy();
+    var watchdogs = new Watchdogs(clock);
     var expiry =
         new OrderExpiry(
-            calls, settings.openPaymentGracePeriod, () -> Optional.ofNullable(tasks.paymentCloser));
+            calls,
+            settings.openPaymentGracePeriod,
+            () -> Optional.ofNullable(tasks.paymentCloser),
+            watchdogs.closer());
     orders =
         new EngineOrders(
             calls, LegacyConfirmations::new, settings.unpaidFor, expiry, settings.sharesRefunds);
-    payments = new EnginePayments(calls);
+    var refunds = new RefundJob(calls, watchdogs.refunds());
+    payments = new EnginePayments(calls, refunds);
     reports = new EngineReports(calls, settings.openPaymentGracePeriod);
     repayments = new LegacyRepayments(calls);
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
@@ -138,12 +145,13 @@ final class ShopEngine implements OrderingEngine {
             new ShopMaintenanceWork(
                 gateway,
                 expiry,
-                payments,
+                refunds,
                 checkRefunds,
                 this::enabledEvents,
                 hasEvents,
                 keys,
-                bestSellers),
+                bestSellers,
+                watchdogs),
             tasks);
     payments.afterRetry(() -> maintenance.wake(MaintenanceTask.REFUNDS));
     if (tracking.mode() == RefundTrackingMode.ON) {
@@ -256,6 +264,6 @@ final class ShopEngine implements OrderingEngine {
   @Override
   public int forgetKeys(Duration age, int max) {
     Require.within(1, MAX_KEYS, "max", max);
-    return keys.purge(Require.positive("age", age), max);
+    return keys.purgeOrThrow(Require.positive("age", age), max);
   }
 }

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  * transaction. The subclasses identify failures that an application may want to handle separately.
  *
  * <p>A call that takes several commits keeps the finished ones, so repeat the call. This applies to
- * {@code users().erase}, {@code coupons().stop} and {@code coupons().changeEnd}, and to calls that
- * work through a backlog, such as maintenance.
+ * {@code users().erase}, {@code coupons().stop}, {@code coupons().changeEnd}, {@code
+ * catalog().rename}, {@code catalog().changeBrand} and {@code catalog().setStockOnHand}, and to
+ * calls that work through a backlog, such as maintenance and {@code events().retryAll}.
  */
 public class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1;

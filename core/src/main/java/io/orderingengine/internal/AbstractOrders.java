@@ -161,7 +161,7 @@ abstract class AbstractOrders {
     DetailsView view = calls.caller() == null ? DetailsView.FOR_SHOP : DetailsView.FOR_CUSTOMER;
     Map<OrderId, OrderDetails> found = new HashMap<>();
     calls
-        .loadAs(ids, view.selection(), view::of)
+        .loadAs(ids, view.selection(), (rows, order) -> rows.derive(() -> view.of(rows, order)))
         .forEach(details -> found.put(details.order().id(), details));
     return inSequence(orderIds, found);
   }
@@ -188,7 +188,7 @@ abstract class AbstractOrders {
   public final List<ItemizedRefund> refunds(OrderId orderId) {
     return calls
         .load(orderId, CreditNotes.FOR_ITEMIZED)
-        .map(order -> new CreditNotes(order).itemized())
+        .map(order -> order.derive(() -> new CreditNotes(order).itemized()))
         .orElse(List.of());
   }
 
@@ -200,7 +200,9 @@ abstract class AbstractOrders {
         gateway.read(queries -> OrderLoader.table(Table.ORDER_TAXES, ids, queries)).keySet();
     Map<OrderId, OrderTax> found = new HashMap<>();
     for (LoadedOrder order : calls.load(RowIds.of(taxed, id -> id), CreditNotes.FOR_TAX)) {
-      found.put(OrderId.of(order.id()), Objects.requireNonNull(new CreditNotes(order).tax()));
+      found.put(
+          OrderId.of(order.id()),
+          order.derive(() -> Objects.requireNonNull(new CreditNotes(order).tax())));
     }
     return inSequence(orderIds, found);
   }

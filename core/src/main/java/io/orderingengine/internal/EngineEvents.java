@@ -28,6 +28,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +49,10 @@ public final class EngineEvents implements Events {
   }
 
   /** Delivers the waiting events, and returns how many were delivered. */
-  public int deliverOnce(Delivery delivery) {
+  public int deliverOnce(Delivery delivery, Consumer<Throwable> onFailure) {
     Require.present("delivery", delivery);
     return gateway.outsideTransaction(
-        DELIVERY, () -> new OutboxRelay(outbox, delivery).deliverOnce());
+        DELIVERY, () -> new OutboxRelay(outbox, delivery).deliverOnce(onFailure));
   }
 
   /** Starts a relay, and registers it to be closed by {@link #close}. */
@@ -166,7 +168,12 @@ public final class EngineEvents implements Events {
   @Deprecated
   @Override
   public int deliver(Delivery delivery) {
-    return deliverOnce(delivery);
+    var first = new AtomicReference<Throwable>();
+    int delivered = deliverOnce(delivery, failure -> first.compareAndSet(null, failure));
+    if (first.get() instanceof RuntimeException failure) {
+      throw failure;
+    }
+    return delivered;
   }
 
   @Deprecated

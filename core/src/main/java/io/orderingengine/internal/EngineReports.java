@@ -47,6 +47,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * The {@link Reports} implementation. Thread-safe.
@@ -119,9 +120,19 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
     return byOrder(orderIds, EngineReports::eventsOf, List.of());
   }
 
+  @Override
+  public List<OrderId> ordersWithPaymentEvents(LocalDate first, LocalDate last, ZoneId zone) {
+    ReportDays days = ReportDays.of(first, last, zone);
+    RowIds ids =
+        gateway().read(queries -> queries.ordersWithPaymentEvents(days.start(), days.end()));
+    return LongStream.of(ids.toArray()).mapToObj(OrderId::of).toList();
+  }
+
   private static Map<Long, List<RecordedPaymentEvent>> eventsOf(RowIds ids, StoreQueries queries) {
-    return OrderLoader.load(ids, OrderSelection.of(OrderParts.LEDGER), queries).stream()
-        .collect(Collectors.toMap(LoadedOrder::id, LedgerConverter::history));
+    return OrderLoader.loadAll(ids, OrderSelection.of(OrderParts.LEDGER), queries).stream()
+        .collect(
+            Collectors.toMap(
+                LoadedOrder::id, order -> order.derive(() -> LedgerConverter.history(order))));
   }
 
   private <V> Map<OrderId, V> byOrder(

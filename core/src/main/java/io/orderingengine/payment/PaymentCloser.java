@@ -6,7 +6,9 @@ package io.orderingengine.payment;
  * with {@link io.orderingengine.OrderingEngineBuilder#paymentCloser}.
  *
  * <p>Up to ten threads of each process call it at once, outside any transaction. It may be called
- * more than once for a payment. Set timeouts on all calls to the provider.
+ * more than once for a payment. Set timeouts on all calls to the provider. After five minutes, a
+ * call no longer counts among the ten: it is interrupted, and the payment is checked again. Its
+ * late answer is still recorded.
  */
 @FunctionalInterface
 public interface PaymentCloser {

@@ -66,7 +66,9 @@ public interface RefundHandler {
    * Returns the duration of a refund attempt's lease. No other attempt for the same order starts
    * until the attempt has a definite result, an operator has paid its refund, or the lease expires.
    * The default is five minutes. The lease must exceed the sum of the provider's maximum processing
-   * time, the engine's command timeout, and the clock skew between your servers.
+   * time, the engine's command timeout, and the clock skew between your servers. A call that
+   * outlasts the lease is listed as a failing task, and is interrupted once it has also taken five
+   * minutes.
    */
   default Duration lease() {
     return Duration.ofMinutes(5);

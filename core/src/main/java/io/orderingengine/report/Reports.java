@@ -16,7 +16,8 @@ import java.util.Map;
 
 /**
  * Reports on the whole shop: its totals, and the work that is open. All lists are ordered by
- * creation time. Thread-safe.
+ * creation time. A report that meets a damaged order throws a {@link
+ * io.orderingengine.exception.DamagedRowException} with its id. Thread-safe.
  */
 public interface Reports {
   /**
@@ -167,6 +168,18 @@ public interface Reports {
    */
   default Map<OrderId, List<RecordedPaymentEvent>> paymentEvents(Collection<OrderId> orderIds) {
     throw new UnsupportedOperationException("these reports have no payment events");
+  }
+
+  /**
+   * Returns the orders that may have {@link #paymentEvents} in a period, in the order of their ids.
+   * The time grows with the period's events.
+   *
+   * @param first the first day
+   * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
+   * @param zone the shop's time zone, in which the days begin
+   */
+  default List<OrderId> ordersWithPaymentEvents(LocalDate first, LocalDate last, ZoneId zone) {
+    throw new UnsupportedOperationException("these reports cannot find the orders of a period");
   }
 
   /** Counts the items of the lists. The call uses indexes, and suits a health check. */

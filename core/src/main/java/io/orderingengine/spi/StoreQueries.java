@@ -2,6 +2,7 @@ package io.orderingengine.spi;
 
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.value.SearchText;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Queries that read committed rows without locking them. Each call reads one snapshot. A query that
  * finds no row returns null or an empty list. Implementations must be thread-safe.
+ *
+ * <p>A query that meets a row that it cannot read should throw a {@link DamagedRowException} for
+ * the first such row. So should a page of orders, if an order has no payment or no items.
  *
  * <p>Most default methods scan a whole table or run one query per id, so override them for large
  * data sets. {@link #dueRepayments} and {@link #repayments(String)} throw unless overridden.
@@ -352,8 +356,8 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns a {@linkplain #chunk chunk} of orders with their items and payments. Orders without a
-   * payment or without items are omitted.
+   * Returns a {@linkplain #chunk chunk} of orders with their items and payments. Orders that have
+   * no payment or no items, or cannot be read, are omitted.
    */
   List<OrderRows> orderChunk(long afterId, int limit);
 
@@ -665,6 +669,15 @@ public interface StoreQueries {
    */
   default RowIds writtenOffOrders(Instant from, Instant before) {
     return RowIds.of(new TableScans(this).all(Table.WRITE_OFFS).toList(), WriteOffRow::orderId);
+  }
+
+  /**
+   * Returns at least the ids of the orders with an {@code outside_payment.modified_at}, or a {@code
+   * repayment.done_at} or {@code failed_at}, from {@code from}, inclusive, to {@code before}. The
+   * default implementation scans both tables.
+   */
+  default RowIds ordersWithPaymentEvents(Instant from, Instant before) {
+    return new TableScans(this).ordersWithPaymentEvents(from, before);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.orderingengine.memory;
 
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.memory.InMemoryTables.Expiry;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -21,6 +22,7 @@ import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderSnapshot;
 import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
 import io.orderingengine.spi.RefundRow;
@@ -105,10 +107,11 @@ final class InMemoryQueries implements StoreQueries {
 
   private OrderRows withItemsAndPayment(OrderRow order) {
     TimelineIndex parts = tables.timeline(order.id());
-    return new OrderRows(
-        order,
-        parts.rows(Table.ORDER_ITEMS, tables.rows()),
-        parts.rows(Table.PAYMENTS, tables.rows()).get(0));
+    List<PaymentRow> payments = parts.rows(Table.PAYMENTS, tables.rows());
+    if (payments.isEmpty()) {
+      throw DamagedRowException.ofOrder(order.id(), "it has no payment", null);
+    }
+    return new OrderRows(order, parts.rows(Table.ORDER_ITEMS, tables.rows()), payments.get(0));
   }
 
   @Override

@@ -55,8 +55,10 @@ class H2SchemaTest extends SchemaSuite {
     };
   }
 
-  @Test
-  void migrationWaitsWhileAnotherProcessRefusesNewConnections() throws SQLException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void migrationWaitsWhileAnotherProcessRefusesNewConnections(boolean isWrapped)
+      throws SQLException {
     var requests = new AtomicInteger();
     try (Connection other = dataSource.getConnection();
         Statement mode = other.createStatement()) {
@@ -66,7 +68,14 @@ class H2SchemaTest extends SchemaSuite {
             if (method.equals("getConnection") && requests.incrementAndGet() == 3) {
               mode.execute("SET EXCLUSIVE 0");
             }
-            return proceed.call();
+            try {
+              return proceed.call();
+            } catch (SQLException refused) {
+              // DBCP2 wraps the error of its first connection, and drops the code.
+              throw isWrapped
+                  ? new SQLException("Cannot create PoolableConnectionFactory", refused)
+                  : refused;
+            }
           };
 
       Schema.in(JdbcProxy.of(DataSource.class, dataSource, endingAtTheThirdRequest)).migrate();

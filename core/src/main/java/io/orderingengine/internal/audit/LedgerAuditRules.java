@@ -20,7 +20,6 @@ import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -75,32 +74,41 @@ final class LedgerAuditRules {
   }
 
   /**
-   * Audits the ledgers of a chunk of orders. The ledger of an order without provider payments is
-   * not recomputed, because comparing the sums of its rows is sufficient.
+   * Audits an order's ledger. The ledger of an order without provider payments is not recomputed,
+   * because comparing the sums of its rows is sufficient.
    */
-  void orders(List<LoadedOrder> chunk) {
-    List<OrderRows> marked = new ArrayList<>();
-    for (LoadedOrder order : chunk) {
-      outside.expected(order.id(), new OrderOutline(order.rows()).held());
-      StoredLedger ledger = StoredLedger.of(order);
-      boolean isValid = ledger.entries().stream().allMatch(LedgerEntryEncoding::isValid);
-      if (!ledger.payments().isEmpty() && isValid) {
-        recompute(order.rows(), ledger);
-      }
-      if (ClosedMarkEncoding.isMarked(order.row()) && isValid) {
-        marked.add(order.rows());
-      }
+  void order(LoadedOrder order) {
+    outside.expected(order.id(), new OrderOutline(order.rows()).held());
+    StoredLedger ledger = StoredLedger.of(order);
+    if (!ledger.payments().isEmpty() && isValid(ledger)) {
+      recompute(order.rows(), ledger);
     }
-    OrderLoader.complete(
-            marked, StoredOrder.SELECTION.and(OrderParts.WRITE_OFFS).unverified(), queries)
-        .forEach(this::checkMark);
   }
 
-  private void checkMark(LoadedOrder order) {
+  private static boolean isValid(StoredLedger ledger) {
+    return ledger.entries().stream().allMatch(LedgerEntryEncoding::isValid);
+  }
+
+  /** Audits the orders that are marked as closed. */
+  void checkMarks(List<LoadedOrder> chunk) {
+    List<OrderRows> marked =
+        chunk.stream()
+            .filter(
+                order ->
+                    ClosedMarkEncoding.isMarked(order.row()) && isValid(StoredLedger.of(order)))
+            .map(LoadedOrder::rows)
+            .toList();
+    OrderLoader.complete(
+            marked, StoredOrder.SELECTION.and(OrderParts.WRITE_OFFS).unverified(), queries)
+        .stream()
+        .filter(LedgerAuditRules::hidesOpenWork)
+        .toList()
+        .forEach(order -> hidden.actual(order.id(), 1));
+  }
+
+  private static boolean hidesOpenWork(LoadedOrder order) {
     OrderFacts facts = StoredOrder.of(order).facts();
-    hidden.actual(
-        order.id(),
-        ClosedMarkEncoding.mayBeMarked(facts, WriteOffRows.of(order).cover(facts)) ? 0 : 1);
+    return !ClosedMarkEncoding.mayBeMarked(facts, WriteOffRows.of(order).cover(facts));
   }
 
   private void recompute(OrderRows order, StoredLedger source) {

@@ -2,8 +2,10 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.internal.execution.MissingTables;
 import io.orderingengine.internal.execution.RetryPolicy;
+import io.orderingengine.internal.isolation.ReadableRows;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderPart;
@@ -21,7 +23,10 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
@@ -63,6 +68,8 @@ public final class StoreAuditor {
   private final ExchangeAuditRules exchanges = new ExchangeAuditRules(comparisons);
   private final RefundPartAuditRules refundParts = new RefundPartAuditRules(comparisons);
   private final boolean hasRefundParts;
+  private final SumComparison damagedOrders = comparisons.of("number of damaged rows of order");
+  private final Map<String, SumComparison> damagedRows = new HashMap<>();
   private int completedScans;
   private long rows;
 
@@ -130,8 +137,11 @@ public final class StoreAuditor {
     eachRow(Table.SHIPMENT_ITEMS, shipments::shipmentItem);
     eachRow(Table.COUPON_CLAIMS, rules::claim);
     eachRow(Table.ITEM_EXCHANGES, exchanges::exchange);
-    each(Table.STORE_CREDITS, ORDER_CHUNK_SIZE, credits::credits);
-    each(Table.ORDER_REPLACEMENTS, ORDER_CHUNK_SIZE, replacements::replacements);
+    each(Table.STORE_CREDITS, ORDER_CHUNK_SIZE, chunk -> skippingDamaged(chunk, credits::credits));
+    each(
+        Table.ORDER_REPLACEMENTS,
+        ORDER_CHUNK_SIZE,
+        chunk -> skippingDamaged(chunk, replacements::replacements));
     var shortages = new ShortageAuditRules(shortage);
     each(Table.STOCK_ADJUSTMENTS, ORDER_CHUNK_SIZE, chunk -> adjustments(chunk, shortages));
     each(Table.ORDERS, ORDER_CHUNK_SIZE, chunk -> orders(chunk, shortages));
@@ -151,7 +161,7 @@ public final class StoreAuditor {
   private void adjustments(List<StockAdjustmentRow> chunk, ShortageAuditRules shortages) {
     chunk.forEach(rules::adjustment);
     chunk.forEach(shortages::adjustment);
-    returns.adjustments(chunk);
+    skippingDamaged(chunk, returns::adjustments);
   }
 
   private void option(ProductOptionRow row, ShortageAuditRules shortages) {
@@ -167,32 +177,77 @@ public final class StoreAuditor {
     chunk.forEach(order -> rules.completeOrders.expected(order.id(), 1));
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
     OrderParts parts = LedgerAuditRules.PARTS.and(OrderPart.EXCHANGES).and(taxes.parts());
-    List<LoadedOrder> loaded =
-        OrderLoader.complete(
-            whole,
-            OrderSelection.of(
-                    OrderParts.NONE,
-                    order -> parts.and(RefundItemAuditRules.parts(order, hasRefundParts)))
-                .unverified(),
-            queries);
-    loaded.forEach(order -> rules.order(order.rows(), order.exchanges()));
-    loaded.forEach(order -> exchanges.order(order.rows(), order.exchanges()));
+    OrderSelection selection =
+        OrderSelection.of(
+                OrderParts.NONE,
+                order -> parts.and(RefundItemAuditRules.parts(order, hasRefundParts)))
+            .unverified();
+    List<LoadedOrder> loaded = new ArrayList<>();
+    skippingDamaged(whole, some -> loaded.addAll(OrderLoader.complete(some, selection, queries)));
+    loaded.forEach(this::order);
     whole.forEach(shipments::order);
     whole.forEach(shortages::order);
-    ledgers.orders(loaded);
-    loaded.forEach(refundItems::order);
-    loaded.forEach(refundParts::order);
-    loaded.forEach(taxes::order);
+    skippingDamaged(loaded, ledgers::checkMarks);
     couponProducts.orders(whole);
     rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();
   }
 
+  private void order(LoadedOrder order) {
+    List<Consumer<LoadedOrder>> checks =
+        List.of(
+            it -> rules.order(it.rows(), it.exchanges()),
+            it -> exchanges.order(it.rows(), it.exchanges()),
+            ledgers::order,
+            refundItems::order,
+            refundParts::order,
+            taxes::order);
+    for (Consumer<LoadedOrder> check : checks) {
+      try {
+        var unused =
+            order.derive(
+                () -> {
+                  check.accept(order);
+                  return order;
+                });
+      } catch (DamagedRowException damaged) {
+        list(damaged);
+      }
+    }
+  }
+
+  /** Runs work that reads further rows before it adds to any sum. */
+  private <T> void skippingDamaged(List<T> items, Consumer<List<T>> work) {
+    try {
+      work.accept(items);
+    } catch (DamagedRowException damaged) {
+      if (items.size() == 1) {
+        list(damaged);
+      } else {
+        items.forEach(item -> skippingDamaged(List.of(item), work));
+      }
+    }
+  }
+
+  private void list(DamagedRowException damaged) {
+    damaged
+        .orderId()
+        .ifPresentOrElse(
+            order -> damagedOrders.actual(order, 1),
+            () ->
+                damagedRows
+                    .computeIfAbsent(
+                        damaged.table(),
+                        table -> comparisons.of("number of unknown values of " + table))
+                    .actual(damaged.id(), 1));
+  }
+
   private <R extends Row> void eachRow(Table<R> table, Consumer<R> reader) {
-    each(table, CHUNK_SIZE, chunk -> chunk.forEach(reader));
+    Consumer<List<R>> one = row -> reader.accept(row.get(0));
+    each(table, CHUNK_SIZE, chunk -> chunk.forEach(row -> skippingDamaged(List.of(row), one)));
   }
 
   private <R extends Row> void each(Table<R> table, int size, Consumer<List<R>> reader) {
-    Supplier<List<R>> first = () -> queries.chunk(table, 0, size);
+    Supplier<List<R>> first = () -> chunk(table, 0, size);
     boolean isOptional = MissingTables.isOptional(table);
     List<R> chunk = isOptional ? OptionalTables.read(table, queries, first) : first.get();
     while (!chunk.isEmpty()) {
@@ -200,10 +255,23 @@ public final class StoreAuditor {
       rows += chunk.size();
       long last = chunk.get(chunk.size() - 1).id();
       reportProgress(last);
-      chunk = queries.chunk(table, last, size);
+      chunk = chunk(table, last, size);
     }
     completedScans++;
     reportProgress(0);
+  }
+
+  private <R extends Row> List<R> chunk(Table<R> table, long afterId, int size) {
+    long after = afterId;
+    while (true) {
+      long from = after;
+      try {
+        return ReadableRows.next(size, limit -> queries.chunk(table, from, limit));
+      } catch (DamagedRowException damaged) {
+        list(damaged);
+        after = Math.max(from + 1, damaged.id());
+      }
+    }
   }
 
   /** Reports progress during the first pass only. */

@@ -5,8 +5,10 @@ import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.EventSubject;
+import io.orderingengine.support.WorkItem;
 import io.orderingengine.user.UserId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +30,7 @@ final class EventBatch {
 
   private final long subject;
   private final Queue<EventRow> remaining;
+  private final @Nullable Instant scheduledRetry;
   private @Nullable EventDelayRow delay;
   private List<EventRow> delivered = new ArrayList<>();
   private @Nullable Thread thread;
@@ -37,16 +40,35 @@ final class EventBatch {
   private @Nullable String failure;
   private boolean reportedRunning;
 
-  /**
-   * Creates a batch.
-   *
-   * @param delay the {@code event_delay} row that holds this process's lease on the events, or null
-   *     if the process has leased their whole outbox partition
-   */
-  EventBatch(Collection<EventRow> events, @Nullable EventDelayRow delay) {
+  /** Creates a batch of new events, whose whole outbox partition this process has leased. */
+  EventBatch(Collection<EventRow> events) {
     remaining = new ArrayDeque<>(events);
     subject = EventSubject.of(remaining.element());
+    scheduledRetry = null;
+  }
+
+  /**
+   * Creates a batch for a retry.
+   *
+   * @param delay the {@code event_delay} row that holds this process's lease on the event
+   * @param scheduledRetry for an early retry, the time of the scheduled one; otherwise null
+   */
+  EventBatch(EventRow event, EventDelayRow delay, @Nullable Instant scheduledRetry) {
+    remaining = new ArrayDeque<>(List.of(event));
+    subject = EventSubject.of(event);
     this.delay = delay;
+    this.scheduledRetry = scheduledRetry;
+  }
+
+  /** Returns the name of an {@link EventSubject}. */
+  static WorkItem itemOf(long subject) {
+    return subject >= 0
+        ? WorkItem.order(subject)
+        : new WorkItem("subject", EventSubject.id(subject));
+  }
+
+  @Nullable Instant scheduledRetry() {
+    return scheduledRetry;
   }
 
   /**

@@ -2,6 +2,7 @@ package io.orderingengine.internal.delivery;
 
 import io.orderingengine.event.Delivery;
 import io.orderingengine.internal.delivery.Outbox.Claim;
+import io.orderingengine.internal.isolation.Supervisor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +10,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
 
 /**
  * Delivers events in rounds. Each round claims events from the outbox, passes them to the handler,
@@ -31,7 +32,7 @@ final class EventDispatcher {
   /** The maximum number of threads that may be stuck in handlers that ignore interrupts. */
   private static final int MAX_STUCK_THREADS = 100;
 
-  private final IntFunction<Claim> source;
+  private final BiFunction<Integer, Supervisor, Claim> source;
   private final BooleanSupplier mayHaveEvents;
   private final int threads;
   private final Delivery delivery;
@@ -56,7 +57,7 @@ final class EventDispatcher {
    */
   EventDispatcher(
       Outbox outbox,
-      IntFunction<Claim> source,
+      BiFunction<Integer, Supervisor, Claim> source,
       BooleanSupplier mayHaveEvents,
       int threads,
       Delivery delivery,
@@ -93,14 +94,14 @@ final class EventDispatcher {
    * @return the number of delivered events
    * @throws IllegalStateException if too many threads hang in handlers that ignore interrupts
    */
-  int runRound() throws InterruptedException {
+  int runRound(Supervisor supervisor) throws InterruptedException {
     boolean tooManyStuck = handlers.enforceTimeout() >= MAX_STUCK_THREADS;
     Claim claim = Claim.NOTHING;
     if (!tooManyStuck && handlers.hasFreeThread()) {
-      claim = source.apply(claimLimit);
+      claim = source.apply(claimLimit, supervisor);
       foundEvents = !claim.batches().isEmpty();
     }
-    int delivered = isBusy() ? finish(claim) : 0;
+    int delivered = isBusy() ? finish(claim, supervisor) : 0;
     if (tooManyStuck) {
       throw new IllegalStateException(
           MAX_STUCK_THREADS
@@ -113,18 +114,18 @@ final class EventDispatcher {
    * Stores the results of the handlers from earlier rounds, without claiming more events. Returns
    * the number of delivered events.
    */
-  int finish() throws InterruptedException {
+  int finish(Supervisor supervisor) throws InterruptedException {
     foundEvents = false;
-    return isBusy() ? finish(Claim.NOTHING) : 0;
+    return isBusy() ? finish(Claim.NOTHING, supervisor) : 0;
   }
 
-  private int finish(Claim claim) throws InterruptedException {
+  private int finish(Claim claim, Supervisor supervisor) throws InterruptedException {
     delivering = true;
     try {
       unfinished.addAll(claim.batches());
       boolean wasInterrupted = !deliver(claim.batches());
       var unused = handlers.enforceTimeout();
-      int delivered = outbox.storeResults(unfinished, claim.buckets(), delivery);
+      int delivered = outbox.results().store(unfinished, claim.buckets(), delivery, supervisor);
       if (wasInterrupted) {
         throw new InterruptedException();
       }

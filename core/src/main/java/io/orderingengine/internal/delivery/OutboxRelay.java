@@ -1,6 +1,7 @@
 package io.orderingengine.internal.delivery;
 
 import io.orderingengine.event.Delivery;
+import io.orderingengine.internal.isolation.Supervisor;
 import io.orderingengine.support.FailureStreak;
 import io.orderingengine.support.ThrottledLogger;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -99,13 +101,19 @@ public final class OutboxRelay {
   /**
    * Delivers the waiting events, up to about {@link #MAX_EVENTS_PER_CALL}, and returns how many
    * were delivered.
+   *
+   * @param onFailure receives the failures of single rows, which do not end the delivery
    */
-  public int deliverOnce() {
+  public int deliverOnce(Consumer<Throwable> onFailure) {
+    var supervisor = new Supervisor(() -> false, onFailure);
     int sum = 0;
     try {
       do {
         for (EventDispatcher dispatcher : dispatchers) {
-          sum += sum < MAX_EVENTS_PER_CALL ? dispatcher.runRound() : dispatcher.finish();
+          sum +=
+              sum < MAX_EVENTS_PER_CALL
+                  ? dispatcher.runRound(supervisor)
+                  : dispatcher.finish(supervisor);
         }
       } while (dispatchers.stream().anyMatch(EventDispatcher::isBusy));
     } catch (InterruptedException e) {
@@ -136,7 +144,7 @@ public final class OutboxRelay {
         pause = roundAfter(pause, dispatcher, failures);
       }
       while (dispatcher.isBusy()) {
-        dispatcher.finish();
+        dispatcher.finish(Supervisor.NONE);
       }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
@@ -204,7 +212,7 @@ public final class OutboxRelay {
     try {
       if (!closing.await(pause.toNanos(), TimeUnit.NANOSECONDS)
           && dispatcher.needsRound()
-          && dispatcher.runRound() > 0) {
+          && dispatcher.runRound(new Supervisor(() -> false, failures::add)) > 0) {
         failures.end();
         return BUSY_PAUSE;
       }

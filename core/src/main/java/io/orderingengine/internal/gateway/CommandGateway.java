@@ -348,6 +348,11 @@ public final class CommandGateway {
     return read(queries -> store.read(keys));
   }
 
+  /** Returns the rows that other transactions have locked, without waiting for them. */
+  public RowKeys lockedRows(RowKeys keys) {
+    return read(queries -> context.store().held(keys));
+  }
+
   /** Runs several queries on one snapshot. */
   public <R> R readAtOneMoment(Function<StoreQueries, R> reads) {
     OrderingStore store = Objects.requireNonNullElse(context.store().joined(), context.store());

@@ -53,10 +53,13 @@ final class HistoryReplay {
 
   /** Returns the history of an order, oldest first. */
   static ReplayedOrder of(LoadedOrder order) {
-    var source = new HistoryRows(order);
-    var replay = new HistoryReplay(source);
-    replay.run();
-    return new ReplayedOrder(source, replay.entries, replay.sourceIds);
+    return order.derive(
+        () -> {
+          var source = new HistoryRows(order);
+          var replay = new HistoryReplay(source);
+          replay.run();
+          return new ReplayedOrder(source, replay.entries, replay.sourceIds);
+        });
   }
 
   private HistoryReplay(HistoryRows source) {

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.history;
 
+import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredOrder;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * One order's money, step by step, for the reports of charges and of tax. {@link OrderRevenue}
@@ -34,8 +36,19 @@ record MoneyWalk(ReplayedOrder replayed, CreditNotes notes) {
 
   static List<MoneyWalk> read(RowIds ids, OrderParts more, StoreQueries queries) {
     return OrderHistories.replay(ids, more.and(OrderPart.REFUND_ITEMS), queries).stream()
-        .map(order -> new MoneyWalk(order, new CreditNotes(order.rows().loaded())))
+        .map(MoneyWalk::of)
         .toList();
+  }
+
+  private static MoneyWalk of(ReplayedOrder order) {
+    LoadedOrder loaded = order.rows().loaded();
+    loaded.requireAllItems();
+    return new MoneyWalk(order, loaded.derive(() -> new CreditNotes(loaded)));
+  }
+
+  /** Calculates a result from this order; see {@link LoadedOrder#derive}. */
+  <R> R derive(Supplier<R> result) {
+    return replayed.rows().loaded().derive(result);
   }
 
   StoredOrder order() {

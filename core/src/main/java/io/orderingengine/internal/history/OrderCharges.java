@@ -36,6 +36,10 @@ public final class OrderCharges {
    */
   @CanIgnoreReturnValue
   static Charges afterSale(MoneyWalk walk, BiConsumer<Instant, Charges> changes) {
+    return walk.derive(() -> follow(walk, changes));
+  }
+
+  private static Charges follow(MoneyWalk walk, BiConsumer<Instant, Charges> changes) {
     OrderFacts order = walk.order().facts();
     long all = order.goods().lines().stream().mapToLong(line -> line.price().charge()).sum();
     Charges sale = charges(all, 0, order.money().deducted());

@@ -86,7 +86,7 @@ public final class OrderHistories {
    */
   static List<ReplayedOrder> replay(RowIds ids, OrderParts more, StoreQueries queries) {
     Map<Boolean, List<ReplayedOrder>> byNeed =
-        OrderLoader.load(ids, MONEY.and(more).expecting(more), queries).stream()
+        OrderLoader.loadAll(ids, MONEY.and(more).expecting(more), queries).stream()
             .map(HistoryReplay::of)
             .collect(
                 Collectors.partitioningBy(

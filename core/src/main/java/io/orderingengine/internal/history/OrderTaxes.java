@@ -46,6 +46,10 @@ public final class OrderTaxes {
    */
   @CanIgnoreReturnValue
   static TaxColumns afterSale(MoneyWalk walk, BiConsumer<Instant, TaxColumns> changes) {
+    return walk.derive(() -> follow(walk, changes));
+  }
+
+  private static TaxColumns follow(MoneyWalk walk, BiConsumer<Instant, TaxColumns> changes) {
     StoredOrder order = walk.order();
     OrderTax tax = walk.notes().taxWithReductions();
     var price =

@@ -4,6 +4,7 @@ import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.isolation.Supervisor;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.internal.sales.SalesLedger;
 import io.orderingengine.internal.sales.SalesLedger.Sales;
@@ -102,8 +103,8 @@ public final class BestSellerService {
    *
    * @param removed receives the net number of rows removed
    */
-  public boolean compact(IntConsumer removed) {
-    return gateway.read(queries -> ledger.compact(gateway.now(), queries, removed));
+  public boolean compact(IntConsumer removed, Supervisor supervisor) {
+    return gateway.read(queries -> ledger.compact(gateway.now(), queries, removed, supervisor));
   }
 
   private List<BestSeller> compute(Query query, Instant now, StoreQueries queries) {

@@ -2,49 +2,96 @@ package io.orderingengine.internal.job;
 
 import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.isolation.IsolatedRun;
+import io.orderingengine.internal.isolation.Supervisor;
+import io.orderingengine.internal.isolation.Suspects;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
+import io.orderingengine.support.WorkItem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** Deletes old idempotency keys. Thread-safe. */
-public record IdempotencyKeyPurger(CommandGateway gateway, OrderingStore store, RetryPolicy retry) {
+public final class IdempotencyKeyPurger {
   private static final int READ_BATCH_SIZE = 50_000;
   private static final int DELETE_BATCH_SIZE = 1_000;
+
+  private final CommandGateway gateway;
+  private final OrderingStore store;
+  private final RetryPolicy retry;
+  private final Suspects suspects =
+      new Suspects("io.orderingengine.maintenance", "cannot be deleted");
+
+  public IdempotencyKeyPurger(CommandGateway gateway, OrderingStore store, RetryPolicy retry) {
+    this.gateway = gateway;
+    this.store = store;
+    this.retry = retry;
+  }
 
   /**
    * Deletes up to {@code max} keys of at least the given age, oldest first, and returns their
    * number.
    */
-  public int purge(Duration age, int max) {
+  public int purge(Duration age, int max, Supervisor supervisor) {
+    return purge(age, max, supervisor, run -> {});
+  }
+
+  /** If the store fails for one key, the others are deleted before the failure is thrown. */
+  public int purgeOrThrow(Duration age, int max) {
+    return purge(age, max, Supervisor.NONE, IsolatedRun::throwCurableFailure);
+  }
+
+  private int purge(Duration age, int max, Supervisor supervisor, Consumer<IsolatedRun> atEnd) {
     return gateway.outsideTransaction(
-        "the deletion of idempotency keys", () -> purgeBefore(gateway.now().minus(age), max));
+        "the deletion of idempotency keys",
+        () -> {
+          var deleted = new AtomicInteger();
+          IsolatedRun run = suspects.begin(supervisor.until(() -> deleted.get() >= max));
+          purgeBefore(gateway.now().minus(age), max, deleted, run);
+          run.finish();
+          atEnd.accept(run);
+          return deleted.get();
+        });
   }
 
-  private int purgeBefore(Instant end, int max) {
-    int sum = 0;
+  private void purgeBefore(Instant end, int max, AtomicInteger deleted, IsolatedRun run) {
     Instant begin = Instant.EPOCH;
-    List<CommandKeyRow> found;
-    do {
+    while (!run.isOver()) {
       Instant from = begin;
-      int limit = Math.min(READ_BATCH_SIZE, max - sum);
-      found = retry.run(() -> store.queries().keys(from, end, limit));
-      for (int i = 0; i < found.size(); i += DELETE_BATCH_SIZE) {
-        delete(found.subList(i, Math.min(i + DELETE_BATCH_SIZE, found.size())));
+      int wanted = Math.min(READ_BATCH_SIZE, max - deleted.get());
+      int limit = wanted + run.setAsideCount();
+      List<CommandKeyRow> found = retry.run(() -> store.queries().keys(from, end, limit));
+      List<CommandKeyRow> keys =
+          found.stream().filter(key -> !run.isSetAside(item(key))).limit(wanted).toList();
+      for (int i = 0; i < keys.size(); i += DELETE_BATCH_SIZE) {
+        run.process(
+            keys.subList(i, Math.min(i + DELETE_BATCH_SIZE, keys.size())),
+            IdempotencyKeyPurger::item,
+            some -> deleted.addAndGet(delete(some)));
       }
-      sum += found.size();
-      begin = found.isEmpty() ? end : found.get(found.size() - 1).createdAt();
-    } while (found.size() == READ_BATCH_SIZE && sum < max);
-    return sum;
+      if (keys.size() < wanted) {
+        return;
+      }
+      begin = keys.get(wanted - 1).createdAt();
+    }
   }
 
-  private void delete(List<CommandKeyRow> keys) {
+  private static WorkItem item(CommandKeyRow key) {
+    return new WorkItem(
+        "idempotency key", Objects.requireNonNull(Table.COMMAND_KEYS.keyOf(key)).values());
+  }
+
+  private int delete(List<CommandKeyRow> keys) {
     Changes.Builder changes = Changes.builder();
     keys.forEach(key -> changes.delete(Table.COMMAND_KEYS, key));
     Changes all = changes.build();
     retry.commit(() -> store.commit(all));
+    return keys.size();
   }
 }

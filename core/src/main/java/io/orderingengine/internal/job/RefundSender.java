@@ -1,10 +1,13 @@
 package io.orderingengine.internal.job;
 
-import io.orderingengine.exception.OutcomeUnknownException;
-import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.isolation.IsolatedRun;
+import io.orderingengine.internal.isolation.Supervisor;
+import io.orderingengine.internal.isolation.Suspects;
+import io.orderingengine.internal.isolation.Watchdog;
 import io.orderingengine.internal.order.ledger.FailedAttemptRecorder;
 import io.orderingengine.internal.order.ledger.RefundScheduler;
 import io.orderingengine.internal.order.ledger.RefundScheduler.Attempt;
@@ -12,7 +15,6 @@ import io.orderingengine.internal.order.ledger.RefundScheduler.Lease;
 import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.payment.RefundRequest;
@@ -20,13 +22,14 @@ import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.support.Require;
+import io.orderingengine.support.WorkItem;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.RejectedException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -34,9 +37,8 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -44,46 +46,45 @@ import java.util.function.Function;
  * {@link RefundScheduler}. Each step is a separate command, so no transaction is open while the
  * provider is called.
  */
-public final class RefundSender {
+final class RefundSender {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.payments");
   private static final Duration SHORTEST_LEASE = Duration.ofMillis(1);
   private static final Duration LONGEST_LEASE = Duration.ofDays(1);
   private static final int PAGE = 100;
 
-  /** The number of failing orders that ends a run, because the cause is probably the store. */
-  private static final int MAX_FAILING_ORDERS = 10;
-
   private final OrderGateway calls;
-  private final Payments payments;
   private final RefundHandler handler;
+  private final Watchdog watchdog;
   private final Runnable onSent;
-  private final Consumer<Throwable> onFailure;
+  private final Supervisor supervisor;
   private final Duration leaseTime;
   private final Duration keyLifetime;
+  private int attempts;
 
-  public RefundSender(
+  RefundSender(
       OrderGateway calls,
-      Payments payments,
       RefundHandler handler,
+      Watchdog watchdog,
       Runnable onSent,
-      Consumer<Throwable> onFailure) {
+      Supervisor supervisor) {
     this.calls = calls;
-    this.payments = payments;
     this.handler = handler;
+    this.watchdog = watchdog;
     this.onSent = onSent;
-    this.onFailure = onFailure;
+    this.supervisor = supervisor;
     leaseTime = Require.within(SHORTEST_LEASE, LONGEST_LEASE, "lease", handler.lease());
     keyLifetime = Require.present("keyLifetime", handler.keyLifetime());
   }
 
+  /** Returns the number of attempts, including those in which the store failed. */
+  int attempts() {
+    return attempts;
+  }
+
   /**
-   * Sends pending refunds, and returns the number of attempts. A stop request or an interrupt ends
-   * the run after the current attempt.
-   *
-   * <p>If a step throws for one order, for example because its row is locked, the later orders are
-   * served before the failure is thrown. Otherwise, every run would end at the same order.
+   * Sends pending refunds. A stop request or an interrupt ends the run after the current attempt.
    */
-  public int send(int max, BooleanSupplier isStopped) {
+  IsolatedRun send(int max, Suspects suspects) {
     CommandGateway gateway = calls.gateway();
     Iterator<RepaymentRow> open =
         Page.stream(
@@ -92,41 +93,43 @@ public final class RefundSender {
                     gateway.page(
                         request, StoreQueries::dueRepayments, CommandGateway::position, row -> row))
             .iterator();
-    int attempts = 0;
-    List<RuntimeException> failures = new ArrayList<>();
-    while (attempts < max
-        && failures.size() < MAX_FAILING_ORDERS
-        && !isStopped.getAsBoolean()
-        && !Thread.currentThread().isInterrupted()
-        && open.hasNext()) {
+    IsolatedRun run =
+        suspects.begin(
+            supervisor.until(() -> attempts == max || Thread.currentThread().isInterrupted()));
+    while (!run.isOver() && open.hasNext()) {
       RepaymentRow row = open.next();
-      try {
-        if (RefundScheduler.isReady(LedgerEntryEncoding.refund(row), gateway.now())) {
-          attempts += tryOrder(OrderId.of(row.orderId())) ? 1 : 0;
-        }
-      } catch (StoreUnavailableException | OutcomeUnknownException outage) {
-        throw outage;
-      } catch (RuntimeException failure) {
-        failures.add(failure);
+      WorkItem order = WorkItem.order(row.orderId());
+      if (!run.isSetAside(order) && needsStep(row, run)) {
+        run.process(order, () -> tryOrder(OrderId.of(row.orderId())));
       }
     }
-    if (!failures.isEmpty()) {
-      throw failures.get(0);
-    }
-    return attempts;
+    run.finish();
+    return run;
   }
 
-  /**
-   * Tries to send an order's next refund. If the order's ledger is corrupt, logs the error instead
-   * of throwing it, so that the refunds of later orders are still sent.
-   */
-  private boolean tryOrder(OrderId order) {
+  private boolean needsStep(RepaymentRow row, IsolatedRun run) {
+    Instant now = calls.gateway().now();
     try {
-      return sendNext(order);
-    } catch (RejectedException | NoSuchElementException damaged) {
-      report("the refunds of order " + order + " cannot be sent", damaged);
+      return RefundScheduler.needsStep(LedgerEntryEncoding.refund(row), now, leaseTime);
+    } catch (IllegalArgumentException unknownReason) {
+      run.fail(WorkItem.order(row.orderId()), damaged(row.orderId(), unknownReason));
       return false;
     }
+  }
+
+  private void tryOrder(OrderId order) {
+    try {
+      attempts += sendNext(order) ? 1 : 0;
+    } catch (RejectedException | NoSuchElementException failure) {
+      throw damaged(order.value(), failure);
+    } catch (RuntimeException failure) {
+      attempts++;
+      throw failure;
+    }
+  }
+
+  private static DamagedRowException damaged(long orderId, RuntimeException cause) {
+    return DamagedRowException.ofOrder(orderId, "its ledger cannot be read", cause);
   }
 
   /**
@@ -134,7 +137,7 @@ public final class RefundSender {
    * refund is ready.
    */
   private boolean sendNext(OrderId order) {
-    Lease lease = step(order, "lease refund", attempts -> attempts.lease(leaseTime)).orElse(null);
+    Lease lease = step(order, "lease refund", scheduler -> scheduler.lease(leaseTime)).orElse(null);
     if (lease == null) {
       return false;
     }
@@ -145,7 +148,7 @@ public final class RefundSender {
       fail(order, lease, e, (results, error) -> results.listingFailed(lease, error));
       return true;
     }
-    step(order, "begin refund", attempts -> attempts.begin(lease, listed, keyLifetime, leaseTime))
+    step(order, "begin refund", scheduler -> scheduler.begin(lease, listed, keyLifetime, leaseTime))
         .ifPresent(attempt -> send(order, attempt));
     return true;
   }
@@ -157,7 +160,7 @@ public final class RefundSender {
   private Set<String> recordEvents(OrderId order, Lease lease) throws Exception {
     Set<String> listed = new HashSet<>();
     for (String paymentId : lease.paymentIds()) {
-      Optional<List<PaymentEvent>> events = events(paymentId);
+      Optional<List<PaymentEvent>> events = events(order, paymentId);
       events.ifPresent(any -> listed.add(paymentId));
       for (PaymentEvent event : events.orElse(List.of())) {
         if (!lease.paymentIds().contains(event.paymentId())) {
@@ -165,25 +168,29 @@ public final class RefundSender {
               "the handler listed an event of the payment %s for the payment %s"
                   .formatted(event.paymentId(), paymentId));
         }
-        payments.record(order, event).orElseThrow();
+        calls.record(order, event).orElseThrow();
       }
     }
     return listed;
   }
 
-  private Optional<List<PaymentEvent>> events(String paymentId) throws Exception {
+  private Optional<List<PaymentEvent>> events(OrderId order, String paymentId) throws Exception {
     try {
       return Objects.requireNonNull(
-          handler.events(paymentId), "the handler's events returned null");
+          watched(order, () -> handler.events(paymentId)), "the handler's events returned null");
     } catch (UnknownPaymentException notListed) {
       return Optional.empty();
     }
   }
 
+  private <R> R watched(OrderId order, Callable<R> code) throws Exception {
+    return watchdog.call("refund handler", WorkItem.order(order.value()), leaseTime, code);
+  }
+
   private void send(OrderId order, Attempt attempt) {
     Lease lease = attempt.lease();
     try {
-      complete(order, attempt, handler.refund(attempt.request()));
+      complete(order, attempt, watched(order, () -> handler.refund(attempt.request())));
     } catch (UnknownPaymentException e) {
       fail(order, lease, e, (results, error) -> results.paymentUnknown(attempt, error));
     } catch (RefundRefusedException e) {
@@ -221,8 +228,8 @@ public final class RefundSender {
     step(
         order,
         "refund attempt failed",
-        attempts -> {
-          record.accept(new FailedAttemptRecorder(attempts.ledger()), error);
+        scheduler -> {
+          record.accept(new FailedAttemptRecorder(scheduler.ledger()), error);
           return lease;
         });
   }
@@ -232,7 +239,7 @@ public final class RefundSender {
   }
 
   private void report(String message, Throwable failure) {
-    onFailure.accept(failure);
+    supervisor.onFailure().accept(failure);
     if (failure instanceof InterruptedException) {
       Thread.currentThread().interrupt();
     }

@@ -65,7 +65,7 @@ public final class UnsentRefundMonitor {
   }
 
   private synchronized boolean claimCheck(Instant now) {
-    boolean isDue = !now.isBefore(nextCheck);
+    boolean isDue = !now.isBefore(nextCheck) || nextCheck.isAfter(now.plus(WARNING_INTERVAL));
     nextCheck = isDue ? now.plus(CHECK_INTERVAL) : nextCheck;
     return isDue;
   }

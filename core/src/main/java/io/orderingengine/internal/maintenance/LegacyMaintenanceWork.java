@@ -4,12 +4,14 @@ import io.orderingengine.catalog.Catalog;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.Events;
 import io.orderingengine.internal.EngineOrders;
+import io.orderingengine.internal.isolation.Watchdogs;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.support.FailureStreak;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 
@@ -40,7 +42,7 @@ public record LegacyMaintenanceWork(
   @Override
   public boolean closePayments(PaymentCloser closer, TaskRun run) {
     return orders.get() instanceof EngineOrders own
-        && own.expiry().closePayments(closer, run::isStopped, run::recordFailure);
+        && own.expiry().closePayments(closer, run.supervisor());
   }
 
   @Override
@@ -82,6 +84,12 @@ public record LegacyMaintenanceWork(
   @Override
   public Runnable startRelay(Delivery delivery, Supplier<FailureStreak> streaks) {
     return events.get().relay(delivery)::close;
+  }
+
+  /** Returns idle watchdogs, because the wrapped engine makes the calls. */
+  @Override
+  public Watchdogs watchdogs() {
+    return new Watchdogs(InstantSource.system());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.maintenance;
 
 import io.orderingengine.event.Delivery;
+import io.orderingengine.internal.isolation.Watchdogs;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.support.FailureStreak;
@@ -41,6 +42,8 @@ public interface MaintenanceWork {
    * failure counter of each loop.
    */
   Runnable startRelay(Delivery delivery, Supplier<FailureStreak> streaks);
+
+  Watchdogs watchdogs();
 
   /**
    * Runs {@code call}. Throws without running it if the engine is closed or the calling thread is

@@ -3,19 +3,19 @@ package io.orderingengine.internal.maintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.internal.EngineEvents;
-import io.orderingengine.internal.EnginePayments;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.isolation.Watchdog;
+import io.orderingengine.internal.isolation.Watchdogs;
 import io.orderingengine.internal.job.BestSellerService;
 import io.orderingengine.internal.job.IdempotencyKeyPurger;
 import io.orderingengine.internal.job.OrderExpiry;
+import io.orderingengine.internal.job.RefundJob;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.support.FailureStreak;
-import io.orderingengine.support.Truncate;
+import io.orderingengine.support.WorkItem;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -31,35 +31,30 @@ import org.jspecify.annotations.Nullable;
 public record ShopMaintenanceWork(
     CommandGateway gateway,
     OrderExpiry expiry,
-    EnginePayments payments,
+    RefundJob refunds,
     Runnable checkUnsentRefunds,
     Supplier<EngineEvents> events,
     boolean writesEvents,
     IdempotencyKeyPurger keys,
-    @Nullable BestSellerService bestSellers)
+    @Nullable BestSellerService bestSellers,
+    Watchdogs watchdogs)
     implements MaintenanceWork {
   @Override
   public boolean expireOrders(boolean hasCloser, TaskRun run) {
-    Set<Long> broken = new LinkedHashSet<>();
-    int expired = run.count(expiry.expire(ORDER_BATCH_SIZE, hasCloser, broken));
-    if (!broken.isEmpty()) {
-      run.recordFailure(
-          new IllegalStateException(
-              "these unpaid orders cannot expire: " + Truncate.value(broken)));
-    }
+    watchdogs.all().forEach(Watchdog::check); // logs and interrupts the calls that hang
+    int expired = run.count(expiry.expire(ORDER_BATCH_SIZE, hasCloser, run.supervisor()));
     checkUnsentRefunds.run();
     return expired == ORDER_BATCH_SIZE;
   }
 
   @Override
   public boolean closePayments(PaymentCloser closer, TaskRun run) {
-    return expiry.closePayments(closer, run::isStopped, run::recordFailure);
+    return expiry.closePayments(closer, run.supervisor());
   }
 
   @Override
   public boolean sendRefunds(RefundHandler handler, TaskRun run) {
-    return payments.send(
-            handler, REFUND_BATCH_SIZE, run::isStopped, () -> run.count(1), run::recordFailure)
+    return refunds.send(handler, REFUND_BATCH_SIZE, () -> run.count(1), run.supervisor())
         == REFUND_BATCH_SIZE;
   }
 
@@ -77,26 +72,43 @@ public record ShopMaintenanceWork(
             throw failure;
           }
         };
-    Delivery copy =
-        Delivery.to(observed)
-            .threads(delivery.threads())
-            .timeout(delivery.timeout())
-            .attempts(delivery.attempts());
-    int delivered = run.count(events.get().deliverOnce(copy));
+    int delivered =
+        run.count(events.get().deliverOnce(watched(delivery, observed), run::recordFailure));
     if (notThrown.get() > delivered) {
       run.recordFailure(new TimeoutException("the event handler did not return in time"));
     }
     return delivered >= EVENT_BATCH_SIZE;
   }
 
+  /** Returns a delivery to {@code handler}, whose calls hang if they ignore their timeout. */
+  private Delivery watched(Delivery settings, OrderingEventHandler handler) {
+    Duration limit = settings.timeout().plusSeconds(1);
+    OrderingEventHandler watched =
+        event ->
+            watchdogs
+                .events()
+                .call(
+                    "event handler",
+                    new WorkItem(event.orderId() == null ? "subject" : "order", event.subjectId()),
+                    limit,
+                    () -> {
+                      handler.handle(event);
+                      return event;
+                    });
+    return Delivery.to(watched)
+        .threads(settings.threads())
+        .timeout(settings.timeout())
+        .attempts(settings.attempts());
+  }
+
   @Override
   public boolean purgeKeys(Duration age, TaskRun run) {
-    return run.count(keys.purge(age, KEY_BATCH_SIZE)) == KEY_BATCH_SIZE;
+    return run.count(keys.purge(age, KEY_BATCH_SIZE, run.supervisor())) == KEY_BATCH_SIZE;
   }
 
   @Override
   public boolean compactSales(TaskRun run) {
-    return Objects.requireNonNull(bestSellers).compact(run::count);
+    return Objects.requireNonNull(bestSellers).compact(run::count, run.supervisor());
   }
 
   @Override
@@ -106,7 +118,7 @@ public record ShopMaintenanceWork(
 
   @Override
   public Runnable startRelay(Delivery delivery, Supplier<FailureStreak> streaks) {
-    return events.get().startRelay(delivery, streaks)::close;
+    return events.get().startRelay(watched(delivery, delivery.handler()), streaks)::close;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.maintenance;
 
+import io.orderingengine.internal.isolation.Supervisor;
 import io.orderingengine.support.FailureStreak;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -71,6 +72,11 @@ public final class TaskRun {
 
   public boolean isStopped() {
     return isStopped.getAsBoolean();
+  }
+
+  /** Returns the view of this run that a job gets. */
+  Supervisor supervisor() {
+    return new Supervisor(isStopped, this::recordFailure);
   }
 
   /** Adds {@code handled} to the number of processed items, and returns {@code handled}. */

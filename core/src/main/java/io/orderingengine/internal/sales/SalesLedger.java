@@ -2,13 +2,12 @@ package io.orderingengine.internal.sales;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import io.orderingengine.exception.StoreException;
-import io.orderingengine.spi.Changes;
+import io.orderingengine.internal.isolation.IsolatedRun;
+import io.orderingengine.internal.isolation.Supervisor;
+import io.orderingengine.internal.isolation.Suspects;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.SalesRow;
-import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.spi.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,18 +39,12 @@ public final class SalesLedger {
    */
   private static final int MAX_READ = 100_000;
 
-  /** The maximum number of rows that one transaction replaces or deletes. */
-  private static final int MAX_REPLACED = 2_000;
-
   private final OrderingStore store;
   private final LongSupplier ids;
   private final AtomicBoolean compacting = new AtomicBoolean();
 
-  /** The number of rows removed since {@link #compact} began. Guarded by {@link #compacting}. */
-  private int removedRows;
-
-  /** The last commit failure since {@link #compact} began. Guarded by {@link #compacting}. */
-  private @Nullable StoreException failure;
+  private final Suspects suspects =
+      new Suspects("io.orderingengine.maintenance", "cannot be compacted");
 
   /** The time of the last successful {@link #compact}. Guarded by {@link #compacting}. */
   private Instant compactedAt = Instant.EPOCH;
@@ -78,11 +71,12 @@ public final class SalesLedger {
   public Sales between(
       Instant from, Instant until, int limit, StoreQueries queries, @Nullable Instant compactAt) {
     if (compactAt == null || !compacting.compareAndSet(false, true)) {
-      return sum(queries, from, until, limit, false);
+      return sum(queries, from, until, limit, null);
     }
     try {
-      deleteExpired(oldestKept(compactAt));
-      return sum(queries, from, until, limit, true);
+      var compaction = new SalesCompaction(store, ids, null);
+      compaction.deleteExpired(oldestKept(compactAt));
+      return sum(queries, from, until, limit, compaction);
     } finally {
       compacting.set(false);
     }
@@ -90,30 +84,29 @@ public final class SalesLedger {
 
   /**
    * Deletes expired rows, and merges the rows of recent periods, going back to one hour before the
-   * previous compaction. Does nothing while another thread is compacting.
+   * previous compaction in which no row failed. Does nothing while another thread is compacting.
    *
    * @param removed receives the net number of rows removed
    * @return whether more expired rows may remain
-   * @throws StoreException if a commit has failed; the next call then covers the same periods
    */
-  public boolean compact(Instant now, StoreQueries queries, IntConsumer removed) {
+  public boolean compact(
+      Instant now, StoreQueries queries, IntConsumer removed, Supervisor supervisor) {
     if (!compacting.compareAndSet(false, true)) {
       return false;
     }
     try {
-      removedRows = 0;
-      failure = null;
+      IsolatedRun run = suspects.begin(supervisor);
+      var compaction = new SalesCompaction(store, ids, run);
       Instant oldest = oldestKept(now);
-      deleteExpired(oldest);
-      boolean hasMore = removedRows == MAX_REPLACED;
-      Instant since = compactedAt.isAfter(oldest) ? compactedAt : oldest;
+      boolean hasMore = compaction.deleteExpired(oldest);
+      Instant since =
+          compactedAt.isAfter(oldest) && !compactedAt.isAfter(now) ? compactedAt : oldest;
       Instant from = since.truncatedTo(ChronoUnit.HOURS).minus(1, ChronoUnit.HOURS);
-      var unused = sum(queries, from, SalesRow.periodOf(now).plus(SalesRow.PERIOD), 1, true);
-      removed.accept(removedRows);
-      if (failure != null) {
-        throw failure;
-      }
-      compactedAt = now;
+      var unused = sum(queries, from, SalesRow.periodOf(now).plus(SalesRow.PERIOD), 1, compaction);
+      run.finish();
+      removed.accept(compaction.removedRows());
+      compactedAt =
+          compaction.hasFailed() || run.setAsideCount() > 0 || run.isOver() ? compactedAt : now;
       return hasMore;
     } finally {
       compacting.set(false);
@@ -125,15 +118,19 @@ public final class SalesLedger {
   }
 
   private Sales sum(
-      StoreQueries queries, Instant from, Instant until, int limit, boolean mayMerge) {
+      StoreQueries queries,
+      Instant from,
+      Instant until,
+      int limit,
+      @Nullable SalesCompaction compaction) {
     var sum = new SalesTally();
     int rows = 0;
     Instant end;
     for (Instant day = from; day.isBefore(until); day = end) {
       Instant next = day.truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
       end = next.isBefore(until) ? next : until;
-      List<SalesRow> found = day(queries, day, end, mayMerge);
-      add(found, sum, mayMerge);
+      List<SalesRow> found = day(queries, day, end, compaction);
+      add(found, sum, compaction);
       rows += found.size();
     }
     return new Sales(rows, sum.top(limit));
@@ -143,21 +140,23 @@ public final class SalesLedger {
    * Reads a day's rows in a single query, so that a concurrent merge cannot cause units to be
    * missed or counted twice.
    */
-  private List<SalesRow> day(StoreQueries queries, Instant from, Instant end, boolean mayMerge) {
+  private List<SalesRow> day(
+      StoreQueries queries, Instant from, Instant end, @Nullable SalesCompaction compaction) {
     List<SalesRow> found = queries.sales(from, end, MAX_READ);
-    while (found.size() == MAX_READ && add(found, new SalesTally(), mayMerge)) {
+    while (found.size() == MAX_READ && add(found, new SalesTally(), compaction)) {
       found = queries.sales(from, end, MAX_READ);
     }
     return found.size() < MAX_READ ? found : queries.sales(from, end, Integer.MAX_VALUE);
   }
 
   /**
-   * Adds the rows to {@code sum} hour by hour. If {@code mayMerge} is true, also merges small rows
-   * in the store. Returns whether any rows were merged.
+   * Adds the rows to {@code sum} hour by hour. With a compaction, also merges small rows in the
+   * store. Returns whether any rows were merged.
    */
-  private boolean add(List<SalesRow> rows, SalesTally sum, boolean mayMerge) {
+  private boolean add(List<SalesRow> rows, SalesTally sum, @Nullable SalesCompaction compaction) {
     Map<Instant, Map<Instant, List<SalesRow>>> hours =
         rows.stream()
+            .filter(row -> compaction == null || !compaction.skipsAsDamaged(row))
             .collect(
                 groupingBy(
                     row -> row.createdAt().truncatedTo(ChronoUnit.HOURS),
@@ -168,63 +167,10 @@ public final class SalesLedger {
       for (List<SalesRow> quarter : hour.values()) {
         SalesTally units = SalesTally.of(quarter);
         sold.addAll(units);
-        replaced |= mayMerge && units.isFragmented() && replaceAll(quarter);
+        replaced |= compaction != null && units.isFragmented() && compaction.merge(quarter);
       }
       sum.addSold(sold);
     }
     return replaced;
-  }
-
-  private boolean replaceAll(List<SalesRow> quarter) {
-    boolean replaced = false;
-    for (int i = 0; i < quarter.size(); i += MAX_REPLACED) {
-      replaced |= replace(quarter.subList(i, Math.min(i + MAX_REPLACED, quarter.size())));
-    }
-    return replaced;
-  }
-
-  /**
-   * Merges the rows into fewer rows if possible. The commit checks that each old row still exists,
-   * so only one of two concurrent merges succeeds.
-   */
-  private boolean replace(List<SalesRow> rows) {
-    List<String> texts = SalesTally.of(rows).texts();
-    if (texts.size() >= rows.size()) {
-      return false;
-    }
-    var changes = Changes.builder();
-    for (SalesRow row : rows) {
-      changes.update(Table.SALES, row, row).delete(Table.SALES, row);
-    }
-    Instant time = rows.get(0).createdAt();
-    texts.forEach(units -> changes.insert(Table.SALES, new SalesRow(ids.getAsLong(), units, time)));
-    return commit(changes, rows.size() - texts.size());
-  }
-
-  private void deleteExpired(Instant before) {
-    var changes = Changes.builder();
-    List<SalesRow> expired = store.queries().sales(Instant.EPOCH, before, MAX_REPLACED);
-    expired.forEach(row -> changes.delete(Table.SALES, row));
-    commit(changes, expired.size());
-  }
-
-  /**
-   * Commits the changes and returns whether the commit succeeded. The totals stay correct after a
-   * failure, so a query ignores it.
-   */
-  private boolean commit(Changes.Builder changes, int fewerRows) {
-    Changes all = changes.build();
-    try {
-      if (!all.isEmpty()) {
-        store.commit(all);
-      }
-      removedRows += fewerRows;
-      return true;
-    } catch (StoreGuardException mergedByAnotherProcess) {
-      return false;
-    } catch (StoreException e) {
-      failure = e;
-      return false;
-    }
   }
 }

@@ -1,6 +1,8 @@
 package io.orderingengine.internal.sales;
 
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +26,14 @@ final class SalesTally {
   /** Returns the sum of the given rows. */
   static SalesTally of(List<SalesRow> rows) {
     var sum = new SalesTally();
-    rows.forEach(row -> sum.add(row.units()));
+    for (SalesRow row : rows) {
+      try {
+        sum.add(row.units());
+      } catch (NumberFormatException | IndexOutOfBoundsException unreadable) {
+        throw new DamagedRowException(
+            Table.SALES.name(), row.id(), null, "its units cannot be parsed", unreadable);
+      }
+    }
     return sum;
   }
 

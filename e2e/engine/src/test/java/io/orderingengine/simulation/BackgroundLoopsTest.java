@@ -218,7 +218,8 @@ class BackgroundLoopsTest {
                   assertThat(maintenance.failingTasks())
                       .map(FailingTask::task)
                       .containsExactly(loop.task);
-                  assertThat(maintenance.failingTasks().get(0).lastFailure()).hasMessage("planted");
+                  assertThat(maintenance.failingTasks().get(0).lastFailure())
+                      .hasMessageEndingWith("planted");
 
                   shop.beforeCommit = changes -> {};
                   shop.assertDrains();

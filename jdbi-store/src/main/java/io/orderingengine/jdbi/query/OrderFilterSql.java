@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * uses a partial index only if the statement's text implies the index's condition.
  *
  * @param names returns a table's prefixed name
+ * @param startsAtOrders whether a filter by option must not start at that option's items
  */
-record OrderFilterSql(Function<Table<?>, String> names) {
+record OrderFilterSql(Function<Table<?>, String> names, boolean startsAtOrders) {
   /** The orders that were paid as usual, and have neither shipped nor been marked as closed. */
   static final String PLAIN_UNSHIPPED =
       "t.open_payments IS NULL AND t.outside_amount IS NULL AND t.status = 'PAID' AND t.shipped_at IS NULL";
@@ -172,7 +173,9 @@ record OrderFilterSql(Function<Table<?>, String> names) {
     where.add("t.created_at >= ?", filter.since());
     where.add("t.created_at < ?", filter.before());
     where.add(
-        "t.id IN (SELECT x.order_id FROM %s AS x WHERE x.product_detail_id = ?)"
+        (startsAtOrders
+                ? "(SELECT COUNT(CASE WHEN x.product_detail_id = ? THEN 1 END) FROM %s AS x WHERE x.order_id = t.id) > 0"
+                : "t.id IN (SELECT x.order_id FROM %s AS x WHERE x.product_detail_id = ?)")
             .formatted(names.apply(Table.ORDER_ITEMS)),
         filter.optionId());
     if (filter.status() != null) {

@@ -3,6 +3,7 @@ package io.orderingengine.internal.order.ledger;
 import io.orderingengine.support.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -166,10 +167,7 @@ public final class RefundRetryState {
    * the end of the lease.
    */
   void backOff(String error, Instant now) {
-    // The attempt count can be zero here: an operator may have reset it while an attempt was still
-    // running after its lease had expired.
-    Instant next = now.plus(BACKOFF.delay(Math.max(1, count)));
-    retryAt = leasedUntil != null && leasedUntil.isAfter(next) ? leasedUntil : next;
+    retryAt = latestRetry(now);
     setError(error);
   }
 
@@ -193,6 +191,42 @@ public final class RefundRetryState {
     return error
         .substring(0, Math.min(error.length(), MAX_ERROR))
         .replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
+  }
+
+  /** Returns whether {@link #limitWaits} would change anything. */
+  boolean waitsTooLong(Instant now, Duration lease) {
+    return isLeased(now.plus(lease)) || isBackingOff(latestRetry(now));
+  }
+
+  /** Ends the lease and the backoff no later than if both began now. */
+  void limitWaits(Instant now, Duration lease) {
+    if (isLeased(now.plus(lease))) {
+      leasedUntil = now.plus(lease).truncatedTo(ChronoUnit.MICROS);
+    }
+    if (isBackingOff(latestRetry(now))) {
+      retryAt = latestRetry(now);
+    }
+  }
+
+  private Instant latestRetry(Instant now) {
+    // The attempt count can be zero here: an operator may have reset it while an attempt was still
+    // running after its lease had expired.
+    Instant next = now.plus(BACKOFF.delay(Math.max(1, count)));
+    return leasedUntil != null && leasedUntil.isAfter(next) ? leasedUntil : next;
+  }
+
+  /**
+   * Returns the age of the first request whose outcome is unknown. If a wrong clock has dated it in
+   * the future, the age is the sum of the backoffs since the first attempt.
+   */
+  Duration ageOfRequest(Instant now) {
+    Duration age = Duration.between(Objects.requireNonNull(unresolvedSince), now);
+    return age.isNegative() ? BACKOFF.delay(count + 1) : age;
+  }
+
+  /** Returns whether a lease has ended while its sender was hanging, or after it crashed. */
+  public boolean hasOutlastedLease(Instant now) {
+    return leasedUntil != null && retryAt == null && !isLeased(now);
   }
 
   /** Copies the attempt count, retry time and last error from the refund being replaced. */

@@ -10,6 +10,7 @@ import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,12 @@ import org.jspecify.annotations.Nullable;
 public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   private static final String UNKNOWN_OUTCOME = "the outcome of the request with the key ";
 
+  /** A row that is dated further ahead was written by a wrong clock. */
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
+
+  /** The default of {@code RefundHandler.lease}, for a command that has no handler. */
+  private static final Duration DEFAULT_LEASE = Duration.ofMinutes(5);
+
   /**
    * The exclusive, time-limited right to send an order's refunds. The lease is stored in the row of
    * one refund.
@@ -52,11 +59,42 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
    * Returns whether a refund is due for an attempt. Does not check for leases on the order's other
    * refunds.
    */
-  public static boolean isReady(ProviderRefund refund, Instant now) {
+  static boolean isReady(ProviderRefund refund, Instant now) {
     return refund.isPending()
         && !refund.attempts().isExhausted()
         && !refund.isLeased(now)
         && !refund.attempts().isBackingOff(now);
+  }
+
+  /** Returns whether {@link #lease} would do anything for this refund. */
+  public static boolean needsStep(ProviderRefund refund, Instant now, Duration lease) {
+    return isReady(refund, now)
+        || (isDatedAhead(refund, now)
+            && refund.attempts().waitsTooLong(now, longestLease(refund, lease)));
+  }
+
+  private static boolean isDatedAhead(ProviderRefund refund, Instant now) {
+    return refund.match().changedAt().isAfter(now.plus(MAX_CLOCK_SKEW));
+  }
+
+  /** Another process's handler may have a longer lease, which the row shows. */
+  private static Duration longestLease(ProviderRefund refund, Duration lease) {
+    Instant until = refund.attempts().leasedUntil();
+    return until == null
+        ? lease
+        : Collections.max(List.of(lease, Duration.between(refund.match().changedAt(), until)));
+  }
+
+  /**
+   * Shortens the waits that a clock has stored while it was ahead. A lease starts again instead of
+   * ending, because its request may still be running.
+   */
+  private void correctWaits(Duration lease) {
+    Instant now = ledger.clockTime();
+    ledger
+        .refunds()
+        .filter(refund -> (refund.isPending() || refund.isLeased(now)) && isDatedAhead(refund, now))
+        .forEach(refund -> refund.attempts().limitWaits(now, longestLease(refund, lease)));
   }
 
   public static boolean isRunning(ProviderRefund refund, Instant now) {
@@ -65,6 +103,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
 
   /** Acquires the order's lease if a refund is ready and no other sender holds the lease. */
   public Optional<Lease> lease(Duration time) {
+    correctWaits(time);
     return next().map(refund -> lease(refund, time));
   }
 
@@ -173,7 +212,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
 
   private boolean isRepeatable(ProviderRefund refund, Duration keyLifetime) {
     // Both times date changes. The clock alone could understate the age, and repeat an expired key.
-    Duration age = Duration.between(refund.attempts().unresolvedSince(), ledger.now());
+    Duration age = refund.attempts().ageOfRequest(ledger.now());
     return refund.isPending() && !refund.attempts().isExhausted() && age.compareTo(keyLifetime) < 0;
   }
 
@@ -204,6 +243,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
     if (rejection != null) {
       return rejection;
     }
+    correctWaits(DEFAULT_LEASE);
     if (chosen.attempts().isExhausted() && !isLeased()) {
       markChecked(refund -> isBlockedBy(chosen, refund));
     }

@@ -3,6 +3,7 @@ package io.orderingengine.internal.order.mapper;
 import io.orderingengine.internal.order.ledger.LedgerEntry;
 import io.orderingengine.internal.order.ledger.ProviderRefund;
 import io.orderingengine.internal.order.ledger.ProviderRefund.State;
+import io.orderingengine.internal.order.ledger.RefundRetryState;
 import io.orderingengine.internal.order.ledger.RefundScheduler;
 import io.orderingengine.internal.order.ledger.Reinstatement;
 import io.orderingengine.internal.order.ledger.Reversal;
@@ -95,7 +96,13 @@ public final class LedgerConverter {
         refund.reason(),
         row.createdAt(),
         status(refund, now),
-        refund.attempts().lastError());
+        lastError(refund.attempts(), now));
+  }
+
+  private static @Nullable String lastError(RefundRetryState attempts, Instant now) {
+    return attempts.lastError() == null && attempts.hasOutlastedLease(now)
+        ? "the attempt has not returned within its lease, which ended at " + attempts.leasedUntil()
+        : attempts.lastError();
   }
 
   private static PendingRefund.Status status(ProviderRefund refund, Instant now) {

@@ -1,9 +1,12 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.exception.DamagedRowException;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.Row;
@@ -12,6 +15,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +50,35 @@ public final class LoadedOrder {
 
   public OrderRows rows() {
     return rows;
+  }
+
+  /**
+   * Calculates a result from this order's rows alone. Such a calculation fails only if the rows do
+   * not fit together, so its failure gets the order's id.
+   */
+  public <R extends @Nullable Object> R derive(Supplier<R> result) {
+    try {
+      return result.get();
+    } catch (InvalidArgumentException ofTheCaller) {
+      throw ofTheCaller;
+    } catch (NoSuchElementException
+        | IllegalArgumentException
+        | IllegalStateException
+        | IndexOutOfBoundsException
+        | NullPointerException failure) {
+      throw DamagedRowException.ofOrder(id(), "its rows do not fit together", failure);
+    }
+  }
+
+  /** Throws unless the items add up to the order's total, as they do until one is deleted. */
+  public void requireAllItems() {
+    long total = NullableAmounts.zeroIfNull(row().feeAmount());
+    for (OrderItemRow item : rows.items()) {
+      total += item.unitPrice() * item.quantity() + NullableAmounts.zeroIfNull(item.charge());
+    }
+    if (total != row().totalAmount()) {
+      throw DamagedRowException.ofOrder(id(), "its items do not add up to its total", null);
+    }
   }
 
   /** Returns whether the table was read for this order. */

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderFactRow;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,29 @@ public final class OrderLoader {
       open = selection.isVerified() ? changed : RowIds.none();
     }
     return List.copyOf(loaded.values());
+  }
+
+  /**
+   * Like {@link #load}, for a report, which must not omit an order.
+   *
+   * @throws DamagedRowException if an order exists, but has no payment or no items
+   */
+  public static List<LoadedOrder> loadAll(
+      RowIds ids, OrderSelection selection, StoreQueries queries) {
+    List<LoadedOrder> orders = load(ids, selection, queries);
+    if (orders.size() < ids.size()) {
+      RowIds found = RowIds.of(orders, LoadedOrder::id);
+      RowIds missing =
+          RowIds.of(LongStream.of(ids.toArray()).filter(id -> found.indexOf(id) < 0).toArray());
+      for (OrderRow row : queries.find(Table.ORDERS, missing)) {
+        if (!TransparentProxy.mayFilter(queries)
+            && queries.orderChunk(row.id() - 1, 1).stream()
+                .noneMatch(whole -> whole.order().id() == row.id())) {
+          throw DamagedRowException.ofOrder(row.id(), "it has no payment or no items", null);
+        }
+      }
+    }
+    return orders;
   }
 
   /**

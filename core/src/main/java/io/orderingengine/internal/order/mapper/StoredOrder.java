@@ -21,7 +21,7 @@ public record StoredOrder(OrderRows rows, OrderFacts facts) {
   /** Returns an order that was loaded with at least the parts of {@link #SELECTION}. */
   public static StoredOrder of(LoadedOrder order) {
     return order.has(Table.OUTSIDE_PAYMENTS)
-        ? PrefetchedOrder.of(order).stored()
+        ? order.derive(() -> PrefetchedOrder.of(order).stored())
         : ofNew(order.rows());
   }
 

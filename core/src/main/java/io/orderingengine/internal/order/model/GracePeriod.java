@@ -22,7 +22,7 @@ public record GracePeriod(Duration length, boolean hasCloser) {
   public static final int MAX_EXTENSIONS = 3;
 
   /** How long a check keeps other processes away. It is longer than any provider call. */
-  static final Duration LEASE = Duration.ofMinutes(5);
+  public static final Duration LEASE = Duration.ofMinutes(5);
 
   private static final Duration LEASE_WITH_CLOCK_SKEW = LEASE.multipliedBy(2);
   private static final Duration MIN_BACKOFF = Duration.ofSeconds(10);
@@ -76,10 +76,13 @@ public record GracePeriod(Duration length, boolean hasCloser) {
 
   /**
    * Returns the payment after a process without a closer has begun or extended its period. The
-   * check stays due, for a process that has one.
+   * check stays due, for a process that has one. A check beyond any backoff was scheduled by a
+   * clock that was ahead, and becomes due.
    */
   OpenPayment withoutCheck(OpenPayment payment, Instant deadline, Instant now) {
-    if (hasCloser) {
+    if (!payment.isDue(now.plus(MAX_BACKOFF).plus(LEASE_WITH_CLOCK_SKEW))) {
+      return payment.checkedAt(now);
+    } else if (hasCloser) {
       return payment;
     }
     OpenPayment extended = extended(payment, deadline, now);
@@ -87,6 +90,13 @@ public record GracePeriod(Duration length, boolean hasCloser) {
       return extended.checkedAt(now);
     }
     return payment.isDue(now) ? begun(payment, deadline, now) : payment;
+  }
+
+  /**
+   * Returns how long an order must be overdue before it can {@linkplain #needsStep need a step}.
+   */
+  public Duration timeWithoutStep() {
+    return hasCloser ? Collections.min(List.of(length, MAX_BACKOFF)) : Duration.ZERO;
   }
 
   /** Returns whether an overdue order expires now, or a period must begin or be extended. */

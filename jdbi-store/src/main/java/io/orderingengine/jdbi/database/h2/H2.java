@@ -29,7 +29,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 
@@ -304,7 +306,13 @@ public final class H2 implements Database {
 
   /** Returns whether H2 has refused a connection because of {@link #limitDdlLockWait}. */
   public static boolean isInExclusiveMode(SQLException e) {
-    return e.getErrorCode() == H2ErrorClassifier.EXCLUSIVE_MODE;
+    return Stream.<Throwable>iterate(
+            e, Objects::nonNull, Throwable::getCause) // a pool may wrap the error
+        .limit(10)
+        .anyMatch(
+            cause ->
+                cause instanceof SQLException error
+                    && error.getErrorCode() == H2ErrorClassifier.EXCLUSIVE_MODE);
   }
 
   /**
