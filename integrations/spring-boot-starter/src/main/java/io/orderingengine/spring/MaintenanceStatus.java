@@ -23,7 +23,13 @@ record MaintenanceStatus(OrderingEngine engine) {
   }
 
   private List<FailingTask> failing() {
-    Maintenance maintenance = engine.maintenance();
-    return maintenance == null ? List.of() : maintenance.failingTasks(); // null for a mocked engine
+    try {
+      Maintenance maintenance = engine.maintenance();
+      return maintenance == null
+          ? List.of()
+          : maintenance.failingTasks(); // null for a mocked engine
+    } catch (RuntimeException refusedByAnOlderProxy) {
+      return List.of();
+    }
   }
 }

@@ -166,6 +166,38 @@ final class OpenWorkMonitoringTest {
     assertThat(gauges(registry)).allMatch(value -> value.isNaN());
   }
 
+  /** Refuses the methods with a default, which include all that a later version adds. */
+  private static <T> T refusingNewerMethods(Class<T> type, Object target) {
+    InvocationHandler guard =
+        (proxy, method, arguments) -> {
+          if (method.isDefault() && type != OrderingEngine.class) {
+            throw new SecurityException("unknown method " + method.getName());
+          }
+          Object result = method.invoke(target, arguments);
+          return type == OrderingEngine.class
+              ? refusingNewerMethods(method.getReturnType(), result)
+              : result;
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, guard));
+  }
+
+  @Test
+  void healthAndGaugesWorkBehindAProxyThatRefusesNewerMethods() {
+    createOpenWork();
+    OrderingEngine guarded = refusingNewerMethods(OrderingEngine.class, engine);
+    var registry = new SimpleMeterRegistry();
+    new OrderingMetricsAutoConfiguration()
+        .orderingEngineMaintenanceMetrics(guarded)
+        .bindTo(registry);
+    new OpenWorkMetrics(new OpenWorkCounts(guarded), System::nanoTime).bindTo(registry);
+
+    assertThat(health(guarded).getStatus()).isEqualTo(Status.UP);
+    assertThat(health(guarded).getDetails()).containsEntry("stuckRefunds", 2);
+    assertThat(registry.get("ordering.engine.maintenance.failures").gauges())
+        .allMatch(gauge -> gauge.value() == 0);
+    assertThat(gauges(registry)).containsExactly(2.0, 3.0, 4.0, 1.0, 0.0);
+  }
+
   @Test
   void taskThatKeepsFailingShowsUntilItSucceeds() {
     var isBroken = new AtomicBoolean(true);

@@ -137,7 +137,7 @@ final class ConsoleFixture {
     this(store, settings, money, wrapper, ActionRules.DEFAULT);
   }
 
-  private ConsoleFixture(
+  ConsoleFixture(
       OrderingStore store,
       UnaryOperator<OrderingEngineBuilder> settings,
       MoneyFormat money,
@@ -182,6 +182,15 @@ final class ConsoleFixture {
         new MoneyFormat(null),
         UnaryOperator.identity(),
         rules);
+  }
+
+  /** Returns the relative path of each page and export. */
+  static List<String> paths(RouterFunction<ServerResponse> routes) {
+    return Pattern.compile("GET && /ordering-engine/([\\w.-]*)")
+        .matcher(routes.toString())
+        .results()
+        .map(route -> route.group(1))
+        .toList();
   }
 
   Order find(Order order) {

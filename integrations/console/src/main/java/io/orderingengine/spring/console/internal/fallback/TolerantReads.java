@@ -9,6 +9,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponProducts;
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
@@ -19,11 +20,13 @@ import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.TaxTotals;
+import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
@@ -34,9 +37,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +50,8 @@ import org.jspecify.annotations.Nullable;
  * console does without it.
  */
 public record TolerantReads(OrderingEngine engine) {
+  private static final String ENGINE = "io.orderingengine.internal";
+  private static final int MAX_CAUSES = 10;
   private static final int OPTIONS_PER_QUERY = 1_000;
   private static final int PRODUCTS_PER_QUERY = 200;
 
@@ -51,14 +59,42 @@ public record TolerantReads(OrderingEngine engine) {
   public static <T extends @Nullable Object> T orElse(Supplier<T> query, Supplier<T> fallback) {
     try {
       return query.get();
-    } catch (UnsupportedOperationException olderApplication) {
+    } catch (RuntimeException failure) {
+      if (!isRefusal(failure)) {
+        throw failure;
+      }
       return fallback.get();
     }
   }
 
+  /**
+   * A proxy may throw anything for a method that it does not know, before the engine sees the call.
+   */
+  private static boolean isRefusal(RuntimeException failure) {
+    if (failure instanceof StoreException || failure instanceof InvalidInputException) {
+      return false;
+    }
+    return failure instanceof UnsupportedOperationException
+        || (hasFrame(failure, type -> type.contains("$Proxy") || type.contains("$$"))
+            && !hasFrame(failure, type -> type.startsWith(ENGINE + ".")));
+  }
+
+  private static boolean hasFrame(Throwable failure, Predicate<String> className) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .flatMap(cause -> Stream.of(cause.getStackTrace()))
+        .map(StackTraceElement::getClassName)
+        .anyMatch(className);
+  }
+
   /** Returns whether the application has wrapped {@link Orders}. */
   public boolean isDecorated() {
-    return !engine.orders().getClass().getPackageName().equals("io.orderingengine.internal");
+    return !engine.orders().getClass().getPackageName().equals(ENGINE);
+  }
+
+  /** Returns whether the application has wrapped {@link Payments}. */
+  public boolean hasDecoratedPayments() {
+    return !engine.payments().getClass().getPackageName().equals(ENGINE);
   }
 
   public Optional<OrderDetails> details(OrderId id) {

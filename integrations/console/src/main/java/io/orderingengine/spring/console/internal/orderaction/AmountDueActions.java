@@ -10,7 +10,6 @@ import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.fallback.WaiverFallback;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
@@ -22,7 +21,6 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the actions that end an order's amount due without a payment from the customer. */
@@ -114,15 +112,16 @@ public record AmountDueActions(OrderForm form) {
   private Outcome<Refund> runWaiver(@Nullable Money amount) {
     Order order = form.order();
     String key = form.context().keyOrNew();
-    Supplier<Outcome<Refund>> waiver =
-        () ->
-            amount == null
-                ? form.keyedOrders().waive(order.id(), key)
-                : form.keyedOrders().waive(order.id(), amount, key);
-    return WaiverFallback.appliesTo(order) && (amount == null || amount.equals(order.toPay()))
-        ? TolerantReads.orElse(
-            waiver, () -> WaiverFallback.waive(order, form.version(), form::atVersion))
-        : waiver.get();
+    try {
+      return amount == null
+          ? form.keyedOrders().waive(order.id(), key)
+          : form.keyedOrders().waive(order.id(), amount, key);
+    } catch (UnsupportedOperationException olderDecorator) {
+      if (WaiverFallback.appliesTo(order) && (amount == null || amount.equals(order.toPay()))) {
+        return WaiverFallback.waive(order, form.version(), form::atVersion);
+      }
+      throw olderDecorator;
+    }
   }
 
   /** An outdated form can only be replayed, and its own waiver must not count against it. */

@@ -2,11 +2,13 @@ package io.orderingengine.spring.console.internal.orderlist;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -142,14 +144,22 @@ final class OrderListFilter {
       return List.of();
     }
     var query = new OrderQuery(states, null, null, coupon, since, before);
-    if (has("product")) {
-      return engine.catalog().find(ProductId.of(context.id("product"))).stream()
-          .flatMap(product -> product.options().stream())
-          .map(option -> query.withOption(option.id()))
-          .toList();
+    if (!has("product") && !has("option")) {
+      return List.of(query);
     }
-    return List.of(
-        has("option") ? query.withOption(ProductOptionId.of(context.id("option"))) : query);
+    List<OrderQuery> ofOptions = options().stream().map(query::withOption).toList();
+    return allowed.equals(OrderStates.CANCELLABLE)
+        ? new CancellableOrders(engine).narrow(ofOptions)
+        : ofOptions;
+  }
+
+  private List<ProductOptionId> options() {
+    return has("product")
+        ? engine.catalog().find(ProductId.of(context.id("product"))).stream()
+            .flatMap(product -> product.options().stream())
+            .map(ProductOption::id)
+            .toList()
+        : List.of(ProductOptionId.of(context.id("option")));
   }
 
   private @Nullable Instant since() {

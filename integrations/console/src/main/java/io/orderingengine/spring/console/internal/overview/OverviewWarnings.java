@@ -22,6 +22,7 @@ import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.refund.PendingRefundActions;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.support.WorkItem;
 import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Duration;
@@ -100,7 +101,7 @@ public record OverviewWarnings(
     }
   }
 
-  /** Shows only the failure's class, because its message can quote a row. */
+  /** Shows only the failure's class and item, because its message can quote a row. */
   private static Html failing(PageContext context, FailingTask failing) {
     Message work =
         switch (failing.task()) {
@@ -109,7 +110,11 @@ public record OverviewWarnings(
           case EVENTS -> Message.TASK_EVENTS;
           case KEY_PURGE, BEST_SELLER_COMPACTION -> Message.TASK_CLEANUP;
         };
-    String cause = failing.task() + ", " + failing.lastFailure().getClass().getSimpleName();
+    String cause =
+        failing.task()
+            + ", "
+            + failing.lastFailure().getClass().getSimpleName()
+            + WorkItem.nameIn(failing.lastFailure()).map(item -> ", " + item).orElse("");
     return Html.note(
         "problem",
         context.translate(

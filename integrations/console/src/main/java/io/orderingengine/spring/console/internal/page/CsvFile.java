@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console.internal.page;
 
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -49,10 +51,12 @@ public record CsvFile(String name, List<String> columns, Stream<List<@Nullable O
    * complete.
    */
   public ServerResponse response(PageContext context) {
+    Iterator<List<@Nullable Object>> all = rows.iterator();
+    var unused = all.hasNext(); // an early failure gets an error page instead of a file
     View view =
         (model, request, response) -> {
           var out = new OutputStreamWriter(response.getOutputStream(), StandardCharsets.UTF_8);
-          write(out, context);
+          write(all, out, context);
         };
     return ServerResponse.ok()
         .header("Content-Type", "text/csv;charset=UTF-8")
@@ -66,15 +70,20 @@ public record CsvFile(String name, List<String> columns, Stream<List<@Nullable O
    * Writes the file. If reading a row fails, appends a line that marks the file as incomplete.
    * Aborting the connection is not enough, because a proxy may hide the abort from the client.
    */
-  private void write(Writer out, PageContext context) throws IOException {
+  private void write(Iterator<List<@Nullable Object>> all, Writer out, PageContext context)
+      throws IOException {
     out.write(BYTE_ORDER_MARK);
     out.write(line(columns, context));
     try {
-      for (var each = rows.iterator(); each.hasNext(); ) {
-        out.write(line(each.next(), context));
+      while (all.hasNext()) {
+        out.write(line(all.next(), context));
       }
     } catch (RuntimeException failure) {
-      out.write(line(List.of(Message.EXPORT_INCOMPLETE), context));
+      Object problem =
+          failure instanceof DamagedRowException
+              ? context.translate(Message.EXPORT_DAMAGED, context.describe(failure))
+              : Message.EXPORT_INCOMPLETE;
+      out.write(line(List.of(problem), context));
       throw failure;
     } finally {
       out.flush();

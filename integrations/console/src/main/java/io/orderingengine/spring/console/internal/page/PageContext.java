@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console.internal.page;
 
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.NotWaivable;
@@ -274,6 +275,9 @@ public record PageContext(
       return message;
     } else if (failure instanceof OutcomeUnknownException) {
       return translate(Message.OUTCOME_UNKNOWN);
+    } else if (failure instanceof DamagedRowException damaged && damaged.orderId().isPresent()) {
+      return translate(
+          Message.ORDER_DAMAGED, Long.toString(damaged.orderId().getAsLong()), message);
     }
     return translate(
         failure instanceof StoreException ? Message.DATABASE_ERROR : Message.ERROR, message);

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.spring.console.internal.action.ActionResult;
@@ -26,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,11 +159,27 @@ public record StoreCreditAction(OrderForm form, Money credit) {
     Money most = hasAmount() ? form.context().positiveAmount(AMOUNT) : null;
     Money taken = taken(most);
     return ActionResult.from(
-        refund(form.payments(), most, form.context().keyOrNew()),
+        refundIfPermitted(most),
         after ->
             form.withPending(
                 ActionResult.of(ActionResultType.CREDIT_WITHDRAWN)
                     .withDetail(form.context().format(taken)),
                 sent(taken, after)));
+  }
+
+  /**
+   * A proxy that guards the refund of all credit forwards the one with an amount unchecked. So it
+   * first gets the older call for a version that no order has, which the engine rejects.
+   */
+  private Outcome<Order> refundIfPermitted(@Nullable Money most) {
+    boolean isReplay = form.version() < form.order().version();
+    if (most != null && form.reads().hasDecoratedPayments() && !isReplay) {
+      Payments probe = form.engine().payments().withReason(form.reason()).ifVersion(Long.MAX_VALUE);
+      Outcome<Order> check = refund(probe, null, UUID.randomUUID().toString());
+      if (!(check.rejection().orElse(null) instanceof OrderChanged)) {
+        return check;
+      }
+    }
+    return refund(form.payments(), most, form.context().keyOrNew());
   }
 }

@@ -3,9 +3,11 @@ package io.orderingengine.spring.console.internal.report;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
@@ -15,13 +17,17 @@ import io.orderingengine.value.PageRequest;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Exports the payment events of a period, for matching a provider's statement. Reads all orders,
- * because an order of any age can be refunded or charged back.
- */
+/** Exports the payment events of a period, for matching a provider's statement. */
 public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageContext context) {
   public static final String FILE = "payments.csv";
 
@@ -36,27 +42,57 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
           Message.AMOUNT);
 
   CsvFile file() {
-    // Behind an older decorator, this throws before the download begins.
-    var unused = engine.reports().paymentEvents(List.of());
+    if (!new TolerantReads(engine).hasPaymentEvents()) {
+      throw new UnsupportedOperationException("these reports have no payment events");
+    }
     List<String> titles = new ArrayList<>();
     titles.add(context.translate(Message.WHEN) + " (" + context.zone() + ")");
     COLUMNS.forEach(column -> titles.add(context.translate(column)));
     return new CsvFile(
         "payments-" + period.first() + "-" + period.last() + ".csv",
         titles,
-        Page.stream(PageRequest.newestFirst(BATCH_SIZE), this::rows));
+        TolerantReads.orElse(this::ofPeriod, this::ofAllOrders));
   }
 
-  private Page<List<@Nullable Object>> rows(PageRequest request) {
-    Page<Order> orders = engine.orders().page(OrderQuery.all(), request);
-    var events = engine.reports().paymentEvents(orders.map(Order::id).items());
+  /** Returns the rows of the newest order first. */
+  private Stream<List<@Nullable Object>> ofPeriod() {
+    List<OrderId> ids =
+        new ArrayList<>(
+            engine
+                .reports()
+                .ordersWithPaymentEvents(period.first(), period.last(), context.zone()));
+    Collections.reverse(ids);
+    return IntStream.iterate(0, from -> from < ids.size(), from -> from + BATCH_SIZE)
+        .mapToObj(from -> ids.subList(from, Math.min(from + BATCH_SIZE, ids.size())))
+        .flatMap(batch -> rows(batch, id -> engine.orders().find(id)).stream());
+  }
+
+  /** Behind an older decorator, reads all orders, because one of any age can be refunded. */
+  private Stream<List<@Nullable Object>> ofAllOrders() {
+    return Page.stream(
+        PageRequest.newestFirst(BATCH_SIZE),
+        request -> {
+          Page<Order> page = engine.orders().page(OrderQuery.all(), request);
+          Map<OrderId, Order> orders =
+              page.items().stream().collect(Collectors.toMap(Order::id, order -> order));
+          return new Page<>(
+              rows(page.map(Order::id).items(), id -> Optional.ofNullable(orders.get(id))),
+              page.next());
+        });
+  }
+
+  private List<List<@Nullable Object>> rows(
+      List<OrderId> ids, Function<OrderId, Optional<Order>> orders) {
+    Map<OrderId, List<RecordedPaymentEvent>> events = engine.reports().paymentEvents(ids);
     List<List<@Nullable Object>> rows = new ArrayList<>();
-    for (Order order : orders.items()) {
-      events.getOrDefault(order.id(), List.of()).stream()
-          .filter(this::isInPeriod)
-          .forEach(event -> rows.add(row(order, event)));
+    for (OrderId id : ids) {
+      List<RecordedPaymentEvent> own =
+          events.getOrDefault(id, List.of()).stream().filter(this::isInPeriod).toList();
+      if (!own.isEmpty()) {
+        orders.apply(id).ifPresent(order -> own.forEach(event -> rows.add(row(order, event))));
+      }
     }
-    return new Page<>(rows, orders.next());
+    return rows;
   }
 
   private boolean isInPeriod(RecordedPaymentEvent event) {

@@ -7,6 +7,7 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCoupon;
@@ -37,11 +38,13 @@ import io.orderingengine.value.PageRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,10 +97,6 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
 
   @Override
   public Html content(PageContext context) {
-    return reads.read(() -> results(context), context);
-  }
-
-  private Html results(PageContext context) {
     String input = context.parameter("q");
     String query = input.replaceFirst(ORDER_NUMBER, "$1");
     if (query.isEmpty()
@@ -107,9 +106,19 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     }
     var views = new Views(engine, new LocalizedHtml(context), clock);
     String only = input.equals(query) ? context.parameter("of") : EntityType.ORDER.code;
-    if (only.equals(NAME)) {
-      return byName(query, context, views);
-    }
+    Optional<Html> found =
+        only.equals(NAME)
+            ? Optional.empty()
+            : reads.read(
+                () -> byIds(query, only, context, views),
+                Optional::of,
+                PageReadLimiter.DEFAULT_TIMEOUT,
+                context);
+    return found.orElseGet(() -> byName(query, only.equals(NAME), context, views));
+  }
+
+  /** Returns nothing if the search should go on to the names. */
+  private Optional<Html> byIds(String query, String only, PageContext context, Views views) {
     List<Html> found =
         Arrays.stream(EntityType.values())
             .filter(type -> only.isEmpty() || only.equals(type.code))
@@ -117,11 +126,11 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
             .distinct()
             .toList();
     if (!only.isEmpty()) {
-      return found.isEmpty() ? noResults(context) : tag("div", found);
+      return Optional.of(found.isEmpty() ? noResults(context) : tag("div", found));
     }
     return found.isEmpty()
-        ? byName(query, context, views)
-        : tag("div", found, searchByNameLink(query, context));
+        ? Optional.empty()
+        : Optional.of(tag("div", found, searchByNameLink(query, context)));
   }
 
   /**
@@ -133,36 +142,81 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     return new LocalizedHtml(context).link(address, Message.NAMES_TOO);
   }
 
-  private Html byName(String query, PageContext context, Views views) {
+  /** The matches of one kind, or the reason why they are missing. */
+  private record Matches<T>(List<T> found, @Nullable Html problem) {}
+
+  private <T> Matches<T> matches(Supplier<List<T>> search, Duration timeout, PageContext context) {
+    return reads.read(
+        () -> new Matches<>(search.get(), null),
+        problem -> new Matches<>(List.of(), problem),
+        timeout,
+        context);
+  }
+
+  /**
+   * Reads each kind separately, so that a slow one costs only its own results.
+   *
+   * @param isPatient whether the operator has asked for names, and so waits for the customers even
+   *     if something else was found
+   */
+  private Html byName(String query, boolean isPatient, PageContext context, Views views) {
     int limit = context.parameter("all").isEmpty() ? DEFAULT_LIMIT : EXTENDED_LIMIT;
-    List<User> users = NameSearch.of(query).customers(engine.users(), limit);
-    List<Product> products =
-        engine.catalog().search(ProductsPage.containing(query).page(1, DEFAULT_LIMIT)).products();
-    List<Coupon> coupons = couponsNamed(query);
-    int all = users.size() + products.size() + coupons.size();
-    if (all < 2) {
-      return Stream.of(
-              users.stream().map(views::of),
-              products.stream().map(views::of),
-              coupons.stream().map(views::of))
-          .flatMap(Function.identity())
-          .findFirst()
-          .orElseGet(() -> noResults(context));
+    Duration scan = PageReadLimiter.SCAN_TIMEOUT;
+    ProductQuery named = ProductsPage.containing(query).page(1, DEFAULT_LIMIT);
+    Matches<Product> products =
+        matches(() -> engine.catalog().search(named).products(), scan, context);
+    Matches<Coupon> coupons = matches(() -> couponsNamed(query), scan, context);
+    int others = products.found.size() + coupons.found.size();
+    boolean waits = isPatient || others == 0;
+    Matches<User> users =
+        matches(
+            () -> NameSearch.of(query).customers(engine.users(), limit),
+            waits ? scan : PageReadLimiter.DEFAULT_TIMEOUT,
+            context);
+    if (others + users.found.size() < 2
+        && Stream.of(users, products, coupons).allMatch(kind -> kind.problem == null)) {
+      return reads.read(
+          () ->
+              Stream.of(
+                      users.found.stream().map(views::of),
+                      products.found.stream().map(views::of),
+                      coupons.found.stream().map(views::of))
+                  .flatMap(Function.identity())
+                  .findFirst()
+                  .orElseGet(() -> noResults(context)),
+          context);
     }
     var html = new LocalizedHtml(context);
     return tag(
         "div",
-        users.isEmpty() ? null : customers(users, limit, query, html),
+        users.found.isEmpty() ? null : customers(users.found, limit, query, html),
         links(html, Message.PRODUCTS, products, Links::to),
-        links(html, Message.COUPONS, coupons, Links::to));
+        links(html, Message.COUPONS, coupons, Links::to),
+        users.problem == null
+            ? null
+            : html.section(Message.CUSTOMERS, waits ? users.problem : unfinished(query, context)));
+  }
+
+  private static Html unfinished(String query, PageContext context) {
+    String address = Addresses.of("find", Map.of("of", NAME, "q", query));
+    return Html.note(
+        "notice",
+        List.of(
+            context.translate(Message.CUSTOMERS_UNFINISHED),
+            " ",
+            new LocalizedHtml(context).link(address, Message.SEARCH_LONGER)));
   }
 
   private static <T> @Nullable Html links(
-      LocalizedHtml html, Message title, List<T> found, Function<T, Html> link) {
-    return found.isEmpty()
+      LocalizedHtml html, Message title, Matches<T> matches, Function<T, Html> link) {
+    if (matches.problem != null) {
+      return html.section(title, matches.problem);
+    }
+    return matches.found.isEmpty()
         ? null
         : html.section(
-            title, tag("span", Map.of("class", "links"), found.stream().map(link).toList()));
+            title,
+            tag("span", Map.of("class", "links"), matches.found.stream().map(link).toList()));
   }
 
   /** Returns the newest coupons whose name contains all the words of the search text. */

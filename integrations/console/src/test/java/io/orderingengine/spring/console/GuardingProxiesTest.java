@@ -1,0 +1,340 @@
+package io.orderingengine.spring.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.TaxRates;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spring.console.internal.page.ActionRules;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.web.util.HtmlUtils;
+
+/**
+ * Tests the whole console behind an application's dynamic proxies, which throw for the methods that
+ * they refuse, and forward all others.
+ */
+final class GuardingProxiesTest {
+  /** The newest jar whose API applications may have written their proxies for. */
+  private static final Path RELEASED = Path.of("../../e2e/compatibility/released/v13/core.jar");
+
+  private static final Set<String> ACTIONS_WITHOUT_MONEY =
+      Set.of(
+          "stop-coupon",
+          "stop-issuing",
+          "sale",
+          "on-sale",
+          "price",
+          "stock",
+          "product-external-id",
+          "option-external-id",
+          "coupon-external-id",
+          "accept",
+          "metadata",
+          "ship",
+          "ship-orders",
+          "already-left",
+          "void-shipment",
+          "tracking",
+          "retry-event",
+          "retry-events",
+          "not-refunded");
+
+  private final InMemoryStore store = InMemoryStore.create();
+  private volatile Predicate<Method> isRefused = method -> false;
+  private final ConsoleFixture shop =
+      new ConsoleFixture(
+          store,
+          builder -> builder.repayments(true),
+          new MoneyFormat(null),
+          engine -> guarded(OrderingEngine.class, engine),
+          new ActionRules(Money.of(100), null, Set.of(), List.of()));
+  private final UserId ada = shop.customer("Ada", 0);
+  private final List<ProductOptionId> shirts = shop.shirt(1_000);
+  private final ProductOptionId mug = shop.mug(1_000);
+  private final Checkout cart = Checkout.by(ada).item(mug, 2).tax(TaxRates.percentIncluded(19));
+  private int payments;
+
+  /** Also guards the views that the methods return. */
+  private <T> T guarded(Class<T> type, Object target) {
+    InvocationHandler guard =
+        (proxy, method, arguments) -> {
+          if (isRefused.test(method)) {
+            throw new SecurityException("refused: " + method.getName());
+          }
+          try {
+            Object result = method.invoke(target, arguments);
+            Class<?> view = method.getReturnType();
+            return view.isInterface()
+                    && !view.isSealed()
+                    && view.getName().startsWith("io.orderingengine.")
+                ? guarded(view, result)
+                : result;
+          } catch (InvocationTargetException failure) {
+            throw failure.getCause();
+          }
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, guard));
+  }
+
+  private static String signature(Method method) {
+    return method.getName()
+        + Stream.of(method.getParameterTypes())
+            .map(Class::getSimpleName)
+            .collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  private static boolean isNewerThan(ClassLoader release, Method method) {
+    try {
+      return Stream.of(release.loadClass(method.getDeclaringClass().getName()).getMethods())
+          .noneMatch(known -> signature(known).equals(signature(method)));
+    } catch (ClassNotFoundException newType) {
+      return true;
+    }
+  }
+
+  private Order paid() {
+    return shop.payByCard(cart, "pi_" + ++payments);
+  }
+
+  private Order placed() {
+    return shop.engine.orders().place(cart).orElseThrow();
+  }
+
+  private Order chargedBack() {
+    OrderId id = shop.engine.orders().ship(paid().id()).orElseThrow().id();
+    shop.engine.balances().topUp(ada, Money.of(50)).orElseThrow();
+    return shop.engine
+        .payments()
+        .record(id, PaymentEvent.reversed("pi_" + payments, "dp", Money.of(2_000)))
+        .orElseThrow();
+  }
+
+  private Order invoice(int parcels) {
+    OrderId id = shop.engine.orders().acceptUnpaid(placed().id()).orElseThrow().id();
+    for (int i = 0; i < parcels; i++) {
+      shop.engine.orders().ship(id, NewShipment.of(mug, 2 / parcels), id + "/" + i).orElseThrow();
+    }
+    return shop.engine.orders().find(id).orElseThrow();
+  }
+
+  private Order withCredit(long spent) {
+    Order order = paid();
+    shop.engine.orders().asStoreCredit().refund(order.id(), Money.of(2_000)).orElseThrow();
+    if (spent > 0) {
+      shop.engine.balances().withdraw(ada, Money.of(spent)).orElseThrow();
+    }
+    return order;
+  }
+
+  private List<String> pendingRefund() {
+    OrderId id = shop.engine.orders().cancel(paid().id()).orElseThrow().id();
+    return List.of(
+        "id=" + id + "&repayment=" + shop.engine.payments().pendingRefunds(id).get(0).id());
+  }
+
+  /**
+   * A form that moves money.
+   *
+   * @param guard the oldest call with that effect, which an application's proxy may refuse
+   * @param input prepares the shop, and returns the form's parameters and the typed fields
+   */
+  private record MoneyForm(
+      String action, String guard, Function<GuardingProxiesTest, List<String>> input) {
+    @Override
+    public String toString() {
+      return action + " behind " + guard;
+    }
+  }
+
+  private static List<String> on(Order order, String... typed) {
+    return Stream.concat(Stream.of("id=" + order.id()), Stream.of(typed)).toList();
+  }
+
+  private static List<String> onItem(Order order, String field, String value, String... more) {
+    String[] typed =
+        Stream.concat(Stream.of(field + order.items().get(0).id(), value), Stream.of(more))
+            .toArray(String[]::new);
+    return on(order, typed);
+  }
+
+  private List<String> exchange() {
+    Order order = shop.payByCard(Checkout.by(ada).item(shirts.get(0), 1), "shirt");
+    return onItem(
+        order,
+        "unshipped-",
+        "1",
+        "replacement-unshipped-" + order.items().get(0).id(),
+        "" + shirts.get(1));
+  }
+
+  private List<String> bulk() {
+    paid();
+    return List.of("option=" + mug);
+  }
+
+  private List<String> credit() {
+    shop.engine.balances().topUp(ada, Money.of(50)).orElseThrow();
+    return List.of("id=" + ada, "amount", "5");
+  }
+
+  static Stream<MoneyForm> moneyForms() {
+    String wholeCredit = "refundStoreCredit(OrderId, String)";
+    return Stream.of(
+        new MoneyForm("cancel", "cancel(", it -> on(it.paid())),
+        new MoneyForm("cancel-orders", "cancel(", GuardingProxiesTest::bulk),
+        new MoneyForm("take-back", "returnUnpaid(", it -> on(it.invoice(1))),
+        new MoneyForm("take-back-all", "returnAllUnpaid(", it -> on(it.invoice(2))),
+        new MoneyForm("refund", "refund(", it -> on(it.paid(), "amount", "5")),
+        new MoneyForm("refund-orders", "refund(", GuardingProxiesTest::bulk),
+        new MoneyForm("refund-items", "refundItems(", it -> onItem(it.paid(), "unshipped-", "1")),
+        new MoneyForm("refund-items", "refund(", it -> onItem(it.paid(), "reduction-", "1")),
+        new MoneyForm("refund-store-credit", wholeCredit, it -> on(it.withCredit(0))),
+        new MoneyForm("refund-store-credit", wholeCredit, it -> on(it.withCredit(500))),
+        new MoneyForm("exchange", "exchange(", GuardingProxiesTest::exchange),
+        new MoneyForm("waive", "waive(", it -> on(it.placed())),
+        new MoneyForm("collect", "collect(", it -> on(it.chargedBack())),
+        new MoneyForm("write-off", "writeOff(", it -> on(it.chargedBack())),
+        new MoneyForm("confirm", "record(", it -> on(it.placed(), "reference", "bank")),
+        new MoneyForm("returned", "recordManualRefund(", it -> it.pendingRefund()),
+        new MoneyForm("try-again", "retryRefund(", it -> it.pendingRefund()),
+        new MoneyForm("credit-refund", "settleAsStoreCredit(", it -> it.pendingRefund()),
+        new MoneyForm("add-credit", "topUp(", GuardingProxiesTest::credit),
+        new MoneyForm("take-credit", "withdraw(", GuardingProxiesTest::credit));
+  }
+
+  private List<Object> rows() {
+    return Table.WITH_ID.stream()
+        .<Object>map(table -> store.queries().chunk(table, 0, 9_999))
+        .toList();
+  }
+
+  /** Submits a form and its reviews, and returns whether any row has changed. */
+  private boolean changesRows(MoneyForm form, List<String> input) throws Exception {
+    List<Object> before = rows();
+    String[] typed =
+        Stream.concat(input.stream().skip(1), Stream.of("note", "asked by phone"))
+            .toArray(String[]::new);
+    String page = shop.loadedPage("act?do=" + form.action + "&" + input.get(0));
+    for (int step = 0;
+        step < 3 && rows().equals(before) && page.indexOf("<form", page.indexOf("<main")) > 0;
+        step++) {
+      page = shop.submitForm(page, typed);
+    }
+    return !rows().equals(before);
+  }
+
+  @ParameterizedTest
+  @MethodSource("moneyForms")
+  void noFormGetsAroundARefusedCall(MoneyForm form) throws Exception {
+    List<String> input = form.input.apply(this);
+
+    isRefused = method -> signature(method).startsWith(form.guard);
+    assertThat(changesRows(form, input)).as("while the call is refused").isFalse();
+
+    isRefused = method -> false;
+    assertThat(changesRows(form, input)).as("while the call is permitted").isTrue();
+  }
+
+  @Test
+  void everyActionIsAMoneyFormOrMovesNoMoney() {
+    var hidingNothingKnown = new ActionRules(Money.ZERO, null, Set.of("?"), List.of());
+    String message =
+        catchThrowable(() -> ConsoleFixture.withRules(store, hidingNothingKnown)).getMessage();
+
+    assertThat(message.replaceAll(".*\\[|]", "").split(", "))
+        .containsOnly(
+            Stream.concat(moneyForms().map(MoneyForm::action), ACTIONS_WITHOUT_MONEY.stream())
+                .toArray(String[]::new));
+  }
+
+  @Test
+  void everyPageFormAndExportWorksWithOnlyReleasedMethods() throws Exception {
+    try (var release =
+        new URLClassLoader(
+            new URL[] {RELEASED.toRealPath().toUri().toURL()},
+            ClassLoader.getPlatformClassLoader())) {
+      isRefused = method -> isNewerThan(release, method);
+      shop.engine.coupons().create(NewCoupon.percent(10, 9).named("Spring")).orElseThrow();
+      for (MoneyForm form :
+          moneyForms().filter(each -> !each.action.equals("refund-store-credit")).toList()) {
+        assertThat(changesRows(form, form.input.apply(this))).as("%s", form).isTrue();
+      }
+      withCredit(0);
+      paid();
+
+      assertThat(crawl()).hasSizeGreaterThan(100);
+      assertThat(shop.page("reports.csv").lines()).hasSize(31);
+      assertThat(shop.page("orders.csv").lines())
+          .hasSize(1 + store.queries().chunk(Table.ORDERS, 0, 99).size());
+    }
+  }
+
+  /** Opens each route and each link, submits each form of an action, and returns the addresses. */
+  private Set<String> crawl() throws Exception {
+    Deque<String> open = new ArrayDeque<>(ConsoleFixture.paths(shop.routes));
+    Set<String> seen = new HashSet<>(open);
+    List<String> forms = new ArrayList<>();
+    while (!open.isEmpty()) {
+      String address = open.remove();
+      MockHttpServletResponse response =
+          shop.send(get(URI.create("/ordering-engine/").resolve(address)));
+      String page = response.getContentAsString();
+      assertThat(page).as(address).doesNotContain("refused: ", "incomplete");
+      assertThat(response.getStatus()).as(address).isIn(200, address.equals("act") ? 400 : 501);
+      boolean isNewerCommand = address.contains("refund-store-credit");
+      if (address.startsWith("act?")
+          && !isNewerCommand
+          && page.indexOf("<form", page.indexOf("<main")) > 0) {
+        forms.add(page);
+      }
+      Pattern.compile("<a [^>]*href=\"([^\"#]+)")
+          .matcher(page)
+          .results()
+          .map(link -> HtmlUtils.htmlUnescape(link.group(1)))
+          .filter(seen::add)
+          .forEach(open::add);
+    }
+    for (String form : forms) {
+      assertThat(shop.submitForm(form))
+          .doesNotContain("refused: ", Message.OUTCOME_UNKNOWN.in(Locale.ENGLISH));
+    }
+    return seen;
+  }
+}
