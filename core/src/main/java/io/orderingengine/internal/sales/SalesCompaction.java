@@ -40,7 +40,7 @@ final class SalesCompaction {
     return removedRows;
   }
 
-  /** Returns whether a commit has failed, so that its rows were merged only in parts, if at all. */
+  /** Returns whether a batch has failed, so that its rows were merged only in parts, if at all. */
   boolean hasFailed() {
     return hasFailed;
   }
@@ -102,13 +102,22 @@ final class SalesCompaction {
 
   private void process(List<SalesRow> rows, Consumer<List<SalesRow>> work) {
     if (run != null) {
-      run.process(rows, SalesCompaction::item, work);
+      run.process(rows, SalesCompaction::item, some -> notingFailure(some, work));
     } else if (!rows.isEmpty()) {
       try {
         work.accept(rows);
       } catch (StoreException ignored) {
         // Maintenance or the next query tries again.
       }
+    }
+  }
+
+  private void notingFailure(List<SalesRow> rows, Consumer<List<SalesRow>> work) {
+    try {
+      work.accept(rows);
+    } catch (RuntimeException failure) {
+      hasFailed = true;
+      throw failure;
     }
   }
 
@@ -122,9 +131,6 @@ final class SalesCompaction {
       removedRows += fewerRows;
     } catch (StoreGuardException ignored) {
       // Another process has merged the rows.
-    } catch (RuntimeException failure) {
-      hasFailed = true;
-      throw failure;
     }
   }
 }
