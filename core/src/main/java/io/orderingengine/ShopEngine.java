@@ -28,6 +28,7 @@ import io.orderingengine.internal.execution.ReliableExecutor;
 import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.internal.execution.group.GroupedExecution;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.Executions;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.gateway.RefundTrackingResolver;
 import io.orderingengine.internal.isolation.Watchdogs;
@@ -106,13 +107,14 @@ final class ShopEngine implements OrderingEngine {
     BestSellerService bestSellers =
         sold == null
             ? null
-            : new BestSellerService(gateway, new SalesLedger(store, () -> ids.allocate(1, store)));
+            : new BestSellerService(
+                gateway.reader(), new SalesLedger(store, () -> ids.allocate(1, store)));
     catalog = new EngineCatalog(gateway, bestSellers);
     coupons = new EngineCoupons(gateway);
     balances = new EngineBalances(gateway);
     Runnable startTracking =
         () -> ShopSettings.enable(RefundTrackingMode.setting(clock.instant()), store);
-    tracking = new RefundTrackingResolver(gateway, settings.repayments, startTracking);
+    tracking = new RefundTrackingResolver(gateway.reader(), settings.repayments, startTracking);
     var calls = new OrderGateway(gateway, tracking, settings.metadataEvents);
     MaintenanceSettings tasks = settings.maintenance.copy();
     var watchdogs = new Watchdogs(clock);
@@ -127,13 +129,13 @@ final class ShopEngine implements OrderingEngine {
             calls, LegacyConfirmations::new, settings.unpaidFor, expiry, settings.sharesRefunds);
     var refunds = new RefundJob(calls, watchdogs.refunds());
     payments = new EnginePayments(calls, refunds);
-    reports = new EngineReports(calls, settings.openPaymentGracePeriod);
+    reports = new EngineReports(calls.finder(), gateway.tables(), settings.openPaymentGracePeriod);
     repayments = new LegacyRepayments(calls);
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
     hasEvents = settings.events;
     keys = new IdempotencyKeyPurger(gateway, store, retry);
 
-    var unsent = new UnsentRefundMonitor(gateway);
+    var unsent = new UnsentRefundMonitor(gateway.reader());
     Runnable checkRefunds =
         () -> {
           if (tasks.refundHandler == null) {
@@ -172,9 +174,10 @@ final class ShopEngine implements OrderingEngine {
             : new GroupedExecution(context, timeout, executor, grouping, listeners);
     RetryPolicy inTransactions = RetryPolicy.forJoinedTransaction(timeout);
     return new CommandGateway(
-        context,
-        own,
-        joined -> new JoinedExecution(joined, inTransactions, executor, lifecycle),
+        new Executions(
+            context,
+            own,
+            joined -> new JoinedExecution(joined, inTransactions, executor, lifecycle)),
         executor,
         lifecycle,
         listeners,

@@ -150,6 +150,16 @@ class ArchitectureTest {
           .resideInAPackage(ROOT + ".spi");
 
   @ArchTest
+  static final ArchRule queriesCannotStartCommands =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              ROOT + ".internal.query", ROOT + ".internal.history", ROOT + ".internal.report")
+          .should()
+          .transitivelyDependOnClassesThat()
+          .haveSimpleName("CommandGateway");
+
+  @ArchTest
   static final ArchRule commandsUseNoClockOrRandomness =
       noClasses()
           .that()

@@ -79,6 +79,8 @@ class ArchitectureViolationsTest {
       commandsUseNoClockOrRandomness internal.command java.util.random.RandomGeneratorFactory.getDefault()
       commandsUseNoClockOrRandomness internal.command java.util.concurrent.ThreadLocalRandom.current()
       commandsUseNoClockOrRandomness internal.command (Runnable) () -> java.util.Collections.shuffle(null)
+      queriesCannotStartCommands internal.query ~.internal.gateway.CommandGateway.class
+      queriesCannotStartCommands internal.report ~.internal.gateway.OrderGateway.class
       onlyEngineDependsOnLegacyAdapters internal.command ~.internal.legacy.Target.class
       onlyEngineDependsOnLegacyAdapters internal ~.internal.legacy.nested.Target.class
       apiClassesAreFinal order null

@@ -108,7 +108,9 @@ abstract class AbstractOrders {
   public final Map<OrderId, Map<String, String>> metadata(Collection<OrderId> orderIds) {
     RowIds ids = idsOf(orderIds);
     LongFunction<MetadataRows> found =
-        gateway.read(queries -> MetadataRows.read(calls.visible(ids, queries), queries));
+        gateway
+            .reader()
+            .read(queries -> MetadataRows.read(calls.finder().visible(ids, queries), queries));
     Map<OrderId, Map<String, String>> all = new LinkedHashMap<>();
     orderIds.forEach(id -> all.put(id, found.apply(id.value()).decode().entries()));
     return Collections.unmodifiableMap(all);
@@ -148,19 +150,23 @@ abstract class AbstractOrders {
 
   public final Optional<Order> find(OrderId orderId) {
     Require.present("orderId", orderId);
-    return calls.find(queries -> Optional.of(orderId.value()));
+    return calls.finder().find(queries -> Optional.of(orderId.value()));
   }
 
   public Page<Order> page(OrderQuery query, PageRequest request) {
-    return calls.pageOfStored(request, new OrderSearch(Require.present("query", query))::orders);
+    return calls
+        .finder()
+        .pageOfStored(request, new OrderSearch(Require.present("query", query))::orders);
   }
 
   public final Map<OrderId, OrderDetails> details(Collection<OrderId> orderIds) {
     RowIds ids = idsOf(orderIds);
-    gateway.requireGrants(TaxRows.TABLES);
-    DetailsView view = calls.caller() == null ? DetailsView.FOR_SHOP : DetailsView.FOR_CUSTOMER;
+    gateway.tables().requireGrants(TaxRows.TABLES);
+    DetailsView view =
+        calls.finder().caller() == null ? DetailsView.FOR_SHOP : DetailsView.FOR_CUSTOMER;
     Map<OrderId, OrderDetails> found = new HashMap<>();
     calls
+        .finder()
         .loadAs(ids, view.selection(), (rows, order) -> rows.derive(() -> view.of(rows, order)))
         .forEach(details -> found.put(details.order().id(), details));
     return inSequence(orderIds, found);
@@ -168,25 +174,32 @@ abstract class AbstractOrders {
 
   public final List<Shipment> shipments(OrderId orderId) {
     return calls
+        .finder()
         .load(orderId, OrderSelection.of(OrderParts.of(OrderPart.SHIPMENTS)))
         .map(LoadedOrder::shipments)
         .orElse(List.of());
   }
 
   public List<OrderHistoryEntry> history(OrderId orderId) {
-    return calls.load(orderId, OrderHistories.WHOLE).map(OrderHistories::of).orElse(List.of());
+    return calls
+        .finder()
+        .load(orderId, OrderHistories.WHOLE)
+        .map(OrderHistories::of)
+        .orElse(List.of());
   }
 
   public final Optional<OrderAccount> account(OrderId orderId) {
     RowIds id = RowIds.of(Require.present("orderId", orderId).value());
     return gateway
-        .read(queries -> OrderHistories.accounts(calls.visible(id, queries), queries))
+        .reader()
+        .read(queries -> OrderHistories.accounts(calls.finder().visible(id, queries), queries))
         .stream()
         .findAny();
   }
 
   public final List<ItemizedRefund> refunds(OrderId orderId) {
     return calls
+        .finder()
         .load(orderId, CreditNotes.FOR_ITEMIZED)
         .map(order -> order.derive(() -> new CreditNotes(order).itemized()))
         .orElse(List.of());
@@ -195,11 +208,14 @@ abstract class AbstractOrders {
   /** Reads the rates first, so that a shop without rates needs only one small query. */
   public final Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
     RowIds ids = idsOf(orderIds);
-    gateway.requireGrants(TaxRows.TABLES);
+    gateway.tables().requireGrants(TaxRows.TABLES);
     Set<Long> taxed =
-        gateway.read(queries -> OrderLoader.table(Table.ORDER_TAXES, ids, queries)).keySet();
+        gateway
+            .reader()
+            .read(queries -> OrderLoader.table(Table.ORDER_TAXES, ids, queries))
+            .keySet();
     Map<OrderId, OrderTax> found = new HashMap<>();
-    for (LoadedOrder order : calls.load(RowIds.of(taxed, id -> id), CreditNotes.FOR_TAX)) {
+    for (LoadedOrder order : calls.finder().load(RowIds.of(taxed, id -> id), CreditNotes.FOR_TAX)) {
       found.put(
           OrderId.of(order.id()),
           order.derive(() -> Objects.requireNonNull(new CreditNotes(order).tax())));
@@ -209,6 +225,7 @@ abstract class AbstractOrders {
 
   public final List<Exchange> exchanges(OrderId orderId) {
     return calls
+        .finder()
         .load(orderId, OrderSelection.onDemand(OrderParts.of(OrderPart.EXCHANGES)))
         .map(LoadedOrder::exchanges)
         .orElse(List.of());

@@ -81,24 +81,27 @@ public final class EngineBalances implements Balances {
   @Override
   public Optional<Balance> find(UserId userId) {
     Require.present("userId", userId);
-    return gateway.find(
-        queries -> queries.find(Table.BALANCES, userId.value()), RowConverter::balance);
+    return gateway
+        .reader()
+        .find(queries -> queries.find(Table.BALANCES, userId.value()), RowConverter::balance);
   }
 
   @Override
   public Page<BalanceEntry> history(UserId userId, PageRequest request) {
     Require.present("userId", userId);
-    return gateway.page(
-        request,
-        (queries, keyset) ->
-            BalanceEntries.of(queries.balanceHistory(userId.value(), keyset), queries),
-        entry -> new Position(entry.createdAt(), entry.id()),
-        entry -> entry);
+    return gateway
+        .reader()
+        .page(
+            request,
+            (queries, keyset) ->
+                BalanceEntries.of(queries.balanceHistory(userId.value(), keyset), queries),
+            entry -> new Position(entry.createdAt(), entry.id()),
+            entry -> entry);
   }
 
   @Override
   public Page<StatementLine> statement(UserId userId, PageRequest request) {
-    return new BalanceStatementReader(gateway)
+    return new BalanceStatementReader(gateway.reader())
         .page(Require.present("userId", userId).value(), request);
   }
 }

@@ -70,9 +70,9 @@ public final class EngineCatalog implements Catalog {
     this.gateway = gateway;
     this.bestSellers = bestSellers;
     this.reason = reason;
-    products = new ProductReader(gateway);
-    productOptions = new ProductOptionReader(gateway);
-    stock = new StockReader(gateway);
+    products = new ProductReader(gateway.reader());
+    productOptions = new ProductOptionReader(gateway.reader());
+    stock = new StockReader(gateway.reader());
   }
 
   @Override
@@ -314,7 +314,7 @@ public final class EngineCatalog implements Catalog {
     Require.within(1, MAX_BEST_SELLERS, "limit", limit);
     Instant begin = Require.time("from", from);
     Instant end = Require.time("until", until);
-    if (begin.isBefore(gateway.now().minus(SalesLedger.MAX_WINDOW))) {
+    if (begin.isBefore(gateway.reader().now().minus(SalesLedger.MAX_WINDOW))) {
       throw new InvalidArgumentException(
           "from", from, "must be at most 62 days ago, but was " + from);
     }

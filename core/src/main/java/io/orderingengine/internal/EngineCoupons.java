@@ -18,6 +18,7 @@ import io.orderingengine.internal.command.coupon.IssueCoupon;
 import io.orderingengine.internal.command.coupon.RenameCoupon;
 import io.orderingengine.internal.command.coupon.StopIssuing;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.job.CouponEndDateUpdater;
 import io.orderingengine.internal.query.HeldCoupons;
 import io.orderingengine.internal.rows.CouponProductRows;
@@ -45,10 +46,12 @@ import org.jspecify.annotations.Nullable;
 
 public final class EngineCoupons implements Coupons {
   private final CommandGateway gateway;
+  private final QueryGateway reader;
   private final CouponEndDateUpdater endDateUpdater;
 
   public EngineCoupons(CommandGateway gateway) {
     this.gateway = gateway;
+    reader = gateway.reader();
     endDateUpdater = new CouponEndDateUpdater(gateway);
   }
 
@@ -68,7 +71,7 @@ public final class EngineCoupons implements Coupons {
         command.kind(),
         call -> {
           if (!coupon.products().ids().isEmpty()) {
-            gateway.requireTable(Table.COUPON_PRODUCTS);
+            gateway.tables().requireTable(Table.COUPON_PRODUCTS);
           }
           return call.run(KeyedCommand.ofOptionalKey(command, key));
         });
@@ -131,10 +134,12 @@ public final class EngineCoupons implements Coupons {
   @Override
   public Optional<CouponProducts> products(CouponId id) {
     Require.present("id", id);
-    return gateway.read(
-        queries ->
-            Optional.ofNullable(queries.find(Table.COUPONS, id.value()))
-                .map(coupon -> CouponProductRows.read(coupon, queries)));
+    return gateway
+        .reader()
+        .read(
+            queries ->
+                Optional.ofNullable(queries.find(Table.COUPONS, id.value()))
+                    .map(coupon -> CouponProductRows.read(coupon, queries)));
   }
 
   @Override
@@ -159,47 +164,61 @@ public final class EngineCoupons implements Coupons {
   @Override
   public Optional<Coupon> find(CouponId id) {
     Require.present("id", id);
-    return gateway.find(queries -> queries.find(Table.COUPONS, id.value()), RowConverter::coupon);
+    return gateway
+        .reader()
+        .find(queries -> queries.find(Table.COUPONS, id.value()), RowConverter::coupon);
   }
 
   @Override
   public Optional<IssuedCoupon> findIssued(IssuedCouponId id) {
     Require.present("id", id);
-    return gateway.find(
-        queries -> HeldCoupons.orExpired(queries.find(Table.ISSUED_COUPONS, id.value()), queries),
-        this::withTerms);
+    return gateway
+        .reader()
+        .find(
+            queries ->
+                HeldCoupons.orExpired(queries.find(Table.ISSUED_COUPONS, id.value()), queries),
+            this::withTerms);
   }
 
   @Override
   public Optional<IssuedCoupon> findIssued(CouponId couponId, UserId userId) {
     UniqueKey<IssuedCouponRow> key = issueCommand(couponId, userId).issuedCouponKey();
-    return gateway.find(queries -> HeldCoupons.orNull(queries.find(key), queries), this::withTerms);
+    return gateway
+        .reader()
+        .find(queries -> HeldCoupons.orNull(queries.find(key), queries), this::withTerms);
   }
 
   @Override
   public List<Coupon> searchByExternalId(String text) {
-    return gateway.searchByExternalId(Table.COUPONS, text).map(RowConverter::coupon).toList();
+    return gateway
+        .reader()
+        .searchByExternalId(Table.COUPONS, text)
+        .map(RowConverter::coupon)
+        .toList();
   }
 
   @Override
   public Optional<Coupon> findByExternalId(String externalId) {
-    return gateway.findByExternalId(Table.COUPONS, externalId, RowConverter::coupon);
+    return reader.findByExternalId(Table.COUPONS, externalId, RowConverter::coupon);
   }
 
   @Override
   public Page<Coupon> page(PageRequest request) {
-    return gateway.page(
-        request, StoreQueries::coupons, CommandGateway::position, RowConverter::coupon);
+    return gateway
+        .reader()
+        .page(request, StoreQueries::coupons, QueryGateway::position, RowConverter::coupon);
   }
 
   @Override
   public Page<IssuedCoupon> issuedTo(UserId userId, PageRequest request) {
     Require.present("userId", userId);
-    return gateway.pageOf(
-        request,
-        HeldCoupons.of((queries, keyset) -> queries.issuedCoupons(userId.value(), keyset)),
-        CommandGateway::position,
-        this::allWithTerms);
+    return gateway
+        .reader()
+        .pageOf(
+            request,
+            HeldCoupons.of((queries, keyset) -> queries.issuedCoupons(userId.value(), keyset)),
+            QueryGateway::position,
+            this::allWithTerms);
   }
 
   /** Expired coupons are stored as ISSUED, and are recognized by their expiry time. */
@@ -208,28 +227,32 @@ public final class EngineCoupons implements Coupons {
       UserId userId, IssuedCouponStatus status, PageRequest request) {
     Require.present("userId", userId);
     Require.present("status", status);
-    Instant now = gateway.now();
+    Instant now = reader.now();
     IssuedCouponStatus stored =
         status == IssuedCouponStatus.USED ? status : IssuedCouponStatus.ISSUED;
     Instant after = status == IssuedCouponStatus.ISSUED ? now : Instant.EPOCH;
     Instant until = status == IssuedCouponStatus.EXPIRED ? now : Require.LAST;
-    return gateway.pageOf(
-        request,
-        HeldCoupons.of(
-            (queries, keyset) ->
-                queries.issuedCoupons(userId.value(), stored, after, until, keyset)),
-        CommandGateway::position,
-        this::allWithTerms);
+    return gateway
+        .reader()
+        .pageOf(
+            request,
+            HeldCoupons.of(
+                (queries, keyset) ->
+                    queries.issuedCoupons(userId.value(), stored, after, until, keyset)),
+            QueryGateway::position,
+            this::allWithTerms);
   }
 
   @Override
   public Page<IssuedCoupon> holders(CouponId couponId, PageRequest request) {
     Require.present("couponId", couponId);
-    return gateway.pageOf(
-        request,
-        HeldCoupons.of((queries, keyset) -> queries.holders(couponId.value(), keyset)),
-        CommandGateway::position,
-        this::allWithTerms);
+    return gateway
+        .reader()
+        .pageOf(
+            request,
+            HeldCoupons.of((queries, keyset) -> queries.holders(couponId.value(), keyset)),
+            QueryGateway::position,
+            this::allWithTerms);
   }
 
   private IssuedCoupon withTerms(IssuedCouponRow row) {
@@ -243,9 +266,9 @@ public final class EngineCoupons implements Coupons {
     }
     RowIds ids = RowIds.of(rows, IssuedCouponRow::couponId);
     Map<Long, CouponRow> coupons =
-        gateway.read(queries -> queries.find(Table.COUPONS, ids)).stream()
+        reader.read(queries -> queries.find(Table.COUPONS, ids)).stream()
             .collect(Collectors.toMap(CouponRow::id, Function.identity()));
-    Instant now = gateway.now();
+    Instant now = reader.now();
     List<IssuedCoupon> issued = new ArrayList<>();
     for (IssuedCouponRow row : rows) {
       CouponRow coupon = coupons.get(row.couponId());
@@ -266,7 +289,7 @@ public final class EngineCoupons implements Coupons {
     String message =
         "coupon %d is missing, but issued coupon %d refers to it"
             .formatted(row.couponId(), row.id());
-    return gateway.isJoined()
+    return reader.isJoined()
         ? gateway.abort(new StoreConflictException(message))
         : new IllegalStateException(message);
   }

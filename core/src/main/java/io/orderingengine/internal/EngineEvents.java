@@ -10,6 +10,7 @@ import io.orderingengine.internal.delivery.OutboxRelay;
 import io.orderingengine.internal.delivery.RetryDelayedEvents;
 import io.orderingengine.internal.delivery.RetrySubjectEvents;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
@@ -69,34 +70,37 @@ public final class EngineEvents implements Events {
 
   @Override
   public WaitingEvents waiting() {
-    List<Instant> oldest = gateway.read(queries -> queries.eventTimes(WaitingEvents.MAX_COUNT));
+    List<Instant> oldest =
+        gateway.reader().read(queries -> queries.eventTimes(WaitingEvents.MAX_COUNT));
     return new WaitingEvents(
         oldest.size(), oldest.stream().min(Comparator.naturalOrder()).orElse(null));
   }
 
   @Override
   public Page<DelayedEvents> delayed(PageRequest request) {
-    return page(gateway, request, StoreQueries::eventDelays);
+    return page(gateway.reader(), request, StoreQueries::eventDelays);
   }
 
   static Page<DelayedEvents> page(
-      CommandGateway gateway, PageRequest request, CommandGateway.PageQuery<EventDelayRow> query) {
-    return gateway.page(
+      QueryGateway reader, PageRequest request, QueryGateway.PageQuery<EventDelayRow> query) {
+    return reader.page(
         request,
         (queries, keyset) -> Delayed.of(query.rows(queries, keyset), queries),
-        delayed -> CommandGateway.position(delayed.row),
+        delayed -> QueryGateway.position(delayed.row),
         Delayed::view);
   }
 
   @Override
   public Optional<DelayedEvents> delayed(OrderId orderId) {
     long subject = Require.present("orderId", orderId).value();
-    return gateway.find(
-        queries -> {
-          EventDelayRow row = queries.find(Table.EVENT_DELAYS.key(subject));
-          return row == null ? null : Delayed.of(List.of(row), queries).get(0);
-        },
-        Delayed::view);
+    return gateway
+        .reader()
+        .find(
+            queries -> {
+              EventDelayRow row = queries.find(Table.EVENT_DELAYS.key(subject));
+              return row == null ? null : Delayed.of(List.of(row), queries).get(0);
+            },
+            Delayed::view);
   }
 
   /**
@@ -151,8 +155,9 @@ public final class EngineEvents implements Events {
   }
 
   private List<EventDelayRow> chunkAfter(long id) {
-    return gateway.read(
-        queries -> queries.chunk(Table.EVENT_DELAYS, id, CHUNK), gateway.deadline());
+    return gateway
+        .reader()
+        .read(queries -> queries.chunk(Table.EVENT_DELAYS, id, CHUNK), gateway.reader().deadline());
   }
 
   /** Closes all relays. */

@@ -146,8 +146,8 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   }
 
   private CompletionStage<Outcome<Order>> submit(PlaceOrder command, @Nullable String key) {
-    AsyncCall call =
-        gateway.beginAsync(command.kind(), null).after(() -> requireTables(command.checkout()));
+    AsyncCall call = gateway.beginAsync(command.kind(), null);
+    call.check(() -> requireTables(command.checkout()));
     return replaces(command)
         ? call.submit(queries -> ReplaceOrder.of(command, key, queries))
         : call.submit(KeyedCommand.ofOptionalKey(command, key));
@@ -178,16 +178,16 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   private void requireTables(Checkout checkout) {
     if (checkout.claimedCouponId() != null) {
-      gateway.requireTable(Table.COUPON_CLAIMS);
+      gateway.tables().requireTable(Table.COUPON_CLAIMS);
     }
     if (!checkout.metadata().isEmpty()) {
-      gateway.requireTable(Table.ORDER_METADATA);
+      gateway.tables().requireTable(Table.ORDER_METADATA);
     }
     if (checkout.replacedOrderId() != null) {
-      gateway.requireTable(Table.ORDER_REPLACEMENTS);
+      gateway.tables().requireTable(Table.ORDER_REPLACEMENTS);
     }
     if (checkout.taxRates() != null) {
-      TaxRows.TABLES.forEach(gateway::requireTable);
+      TaxRows.TABLES.forEach(gateway.tables()::requireTable);
     }
   }
 
@@ -228,7 +228,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   public Outcome<Refund> grantRefund(OrderId orderId, NewRefund refund, String key) {
     requireGrantable(refund);
     return calls
-        .after(() -> requireTables(refund))
+        .withCheck(() -> requireTables(refund))
         .run(orderId, OrderOperation.grantRefund(refund), key);
   }
 
@@ -236,10 +236,11 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   public Outcome<CreditNote> quoteRefund(OrderId orderId, NewRefund refund) {
     requireGrantable(refund);
     requireTables(refund);
-    gateway.requireGrants(TaxRows.TABLES);
+    gateway.tables().requireGrants(TaxRows.TABLES);
     return calls
+        .finder()
         .load(orderId, CreditNotes.FOR_TAX)
-        .map(order -> new CreditNotes(order).quote(refund, gateway.now()))
+        .map(order -> new CreditNotes(order).quote(refund, gateway.reader().now()))
         .orElseGet(() -> Outcome.rejected(new OrderNotFound(orderId)));
   }
 
@@ -252,7 +253,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   private void requireTables(NewRefund refund) {
     if (RefundParts.areIn(refund)) {
-      RefundPartEncoding.TABLES.forEach(gateway::requireTable);
+      RefundPartEncoding.TABLES.forEach(gateway.tables()::requireTable);
     }
   }
 
@@ -330,6 +331,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   @Override
   public List<Order> searchByExternalId(String text) {
     return gateway
+        .reader()
         .searchByExternalId(Table.ORDERS, text)
         .flatMap(row -> find(OrderId.of(row.id())).stream())
         .toList();
@@ -337,7 +339,8 @@ public final class EngineOrders extends AbstractOrders implements Orders {
 
   @Override
   public Optional<Order> findByExternalId(String externalId) {
-    Optional<OrderRow> row = gateway.findByExternalId(Table.ORDERS, externalId, found -> found);
+    Optional<OrderRow> row =
+        gateway.reader().findByExternalId(Table.ORDERS, externalId, found -> found);
     return row.flatMap(found -> find(OrderId.of(found.id())));
   }
 
@@ -347,7 +350,8 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     if (!Require.canMatch("text", text)) {
       return List.of();
     }
-    long[] ids = gateway.read(queries -> queries.ordersByShipmentReference(text, limit)).toArray();
+    long[] ids =
+        gateway.reader().read(queries -> queries.ordersByShipmentReference(text, limit)).toArray();
     return LongStream.of(ids)
         .boxed()
         .sorted(Comparator.reverseOrder())
@@ -361,11 +365,13 @@ public final class EngineOrders extends AbstractOrders implements Orders {
     if (!Require.canMatch("reference", reference)) {
       return Optional.empty();
     }
-    return calls.find(
-        queries ->
-            Optional.ofNullable(queries.find(Table.OUTSIDE_PAYMENTS.key(reference)))
-                .filter(payment -> !payment.isRefused())
-                .map(OutsidePaymentRow::orderId));
+    return calls
+        .finder()
+        .find(
+            queries ->
+                Optional.ofNullable(queries.find(Table.OUTSIDE_PAYMENTS.key(reference)))
+                    .filter(payment -> !payment.isRefused())
+                    .map(OutsidePaymentRow::orderId));
   }
 
   @Override
@@ -385,7 +391,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   public Map<OrderId, OrderAccount> accounts(Collection<OrderId> orderIds) {
     RowIds ids = idsOf(orderIds);
     Map<OrderId, OrderAccount> found =
-        gateway.read(queries -> OrderHistories.accounts(ids, queries)).stream()
+        gateway.reader().read(queries -> OrderHistories.accounts(ids, queries)).stream()
             .collect(Collectors.toMap(OrderAccount::orderId, account -> account));
     return inSequence(orderIds, found);
   }
@@ -393,7 +399,7 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   @Override
   public List<OrderReason> reasons(OrderId orderId) {
     long id = Require.present("orderId", orderId).value();
-    return OrderConverter.reasons(gateway.read(queries -> queries.orderReasons(id)));
+    return OrderConverter.reasons(gateway.reader().read(queries -> queries.orderReasons(id)));
   }
 
   @Override
@@ -468,6 +474,6 @@ public final class EngineOrders extends AbstractOrders implements Orders {
   @Override
   public Page<Order> page(OrderStatus status, PageRequest request) {
     Require.present("status", status);
-    return calls.page(request, (queries, keyset) -> queries.orders(status, keyset));
+    return calls.finder().page(request, (queries, keyset) -> queries.orders(status, keyset));
   }
 }

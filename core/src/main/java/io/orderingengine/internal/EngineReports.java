@@ -2,13 +2,9 @@ package io.orderingengine.internal;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.DelayedEvents;
-import io.orderingengine.internal.gateway.CommandGateway;
-import io.orderingengine.internal.gateway.OrderGateway;
-import io.orderingengine.internal.history.OrderCharges;
-import io.orderingengine.internal.history.OrderTaxes;
-import io.orderingengine.internal.history.ReportDays;
-import io.orderingengine.internal.history.TotalsQuery;
-import io.orderingengine.internal.history.Waivers;
+import io.orderingengine.internal.gateway.OrderFinder;
+import io.orderingengine.internal.gateway.QueryGateway;
+import io.orderingengine.internal.gateway.TableChecks;
 import io.orderingengine.internal.order.ledger.RefundRetryState;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
@@ -17,6 +13,12 @@ import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.query.OrderSearch;
+import io.orderingengine.internal.report.BalanceReportReader;
+import io.orderingengine.internal.report.OrderCharges;
+import io.orderingengine.internal.report.OrderTaxes;
+import io.orderingengine.internal.report.ReportDays;
+import io.orderingengine.internal.report.TotalsQuery;
+import io.orderingengine.internal.report.Waivers;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
@@ -54,7 +56,8 @@ import java.util.stream.LongStream;
  *
  * @param grace how long open payments keep an overdue order from expiring
  */
-public record EngineReports(OrderGateway calls, Duration grace) implements Reports {
+public record EngineReports(OrderFinder orders, TableChecks tables, Duration grace)
+    implements Reports {
   private static final Duration MAX_REFUND_AGE = Duration.ofHours(1);
 
   /**
@@ -67,26 +70,26 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone) {
-    return new TotalsQuery(ReportDays.of(first, last, zone)).run(gateway()::read);
+    return new TotalsQuery(reader(), ReportDays.of(first, last, zone)).run();
   }
 
   @Override
   public PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone) {
     ReportDays days = ReportDays.of(first, last, zone);
-    gateway().requireGrants(TaxRows.TABLES);
-    return new TotalsQuery(days).taxes(gateway()::read);
+    tables.requireGrants(TaxRows.TABLES);
+    return new TotalsQuery(reader(), days).taxes();
   }
 
   @Override
   public boolean hasTaxRates() {
-    gateway().requireGrants(TaxRows.TABLES);
-    return gateway().read(TotalsQuery::hasRates);
+    tables.requireGrants(TaxRows.TABLES);
+    return reader().read(TotalsQuery::hasRates);
   }
 
   @Override
   public Map<LocalDate, Money> waived(LocalDate first, LocalDate last, ZoneId zone) {
     ReportDays days = ReportDays.of(first, last, zone);
-    return gateway().read(queries -> Waivers.ofDays(days, queries));
+    return reader().read(queries -> Waivers.ofDays(days, queries));
   }
 
   @Override
@@ -96,7 +99,7 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public Map<LocalDate, Charges> charges(LocalDate first, LocalDate last, ZoneId zone) {
-    return new TotalsQuery(ReportDays.of(first, last, zone)).charges(gateway()::read);
+    return new TotalsQuery(reader(), ReportDays.of(first, last, zone)).charges();
   }
 
   @Override
@@ -106,13 +109,13 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public Map<OrderId, Money> netTax(Collection<OrderId> orderIds) {
-    gateway().requireGrants(TaxRows.TABLES);
+    tables.requireGrants(TaxRows.TABLES);
     return byOrder(orderIds, OrderTaxes::ofOrders, Money.ZERO);
   }
 
   @Override
   public PeriodBalances balances(LocalDate first, LocalDate last, ZoneId zone) {
-    return new BalanceReportReader(gateway(), ReportDays.of(first, last, zone)).read();
+    return new BalanceReportReader(reader(), tables, ReportDays.of(first, last, zone)).read();
   }
 
   @Override
@@ -124,7 +127,7 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
   public List<OrderId> ordersWithPaymentEvents(LocalDate first, LocalDate last, ZoneId zone) {
     ReportDays days = ReportDays.of(first, last, zone);
     RowIds ids =
-        gateway().read(queries -> queries.ordersWithPaymentEvents(days.start(), days.end()));
+        reader().read(queries -> queries.ordersWithPaymentEvents(days.start(), days.end()));
     return LongStream.of(ids.toArray()).mapToObj(OrderId::of).toList();
   }
 
@@ -139,7 +142,7 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
       Collection<OrderId> orderIds, BiFunction<RowIds, StoreQueries, Map<Long, V>> query, V none) {
     RowIds ids = AbstractOrders.idsOf(orderIds);
     Map<Long, V> found =
-        ids.isEmpty() ? Map.of() : gateway().read(queries -> query.apply(ids, queries));
+        ids.isEmpty() ? Map.of() : reader().read(queries -> query.apply(ids, queries));
     Map<OrderId, V> ordered = new LinkedHashMap<>();
     orderIds.forEach(id -> ordered.put(id, found.getOrDefault(id.value(), none)));
     return Collections.unmodifiableMap(ordered);
@@ -150,8 +153,8 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
     return waived(List.of(Require.present("orderId", orderId))).getOrDefault(orderId, Money.ZERO);
   }
 
-  private CommandGateway gateway() {
-    return calls.gateway();
+  private QueryGateway reader() {
+    return orders.reader();
   }
 
   @Override
@@ -167,37 +170,37 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public Page<PendingRefund> stuckRefunds(PageRequest request) {
-    Instant now = gateway().now();
+    Instant now = reader().now();
     Instant old = storable(now.minus(MAX_REFUND_AGE));
-    return gateway()
+    return reader()
         .page(
             request,
             (queries, keyset) ->
                 queries.stuckRepayments(old, RefundRetryState.MAX_ATTEMPTS, keyset),
-            CommandGateway::position,
+            QueryGateway::position,
             row -> LedgerConverter.pendingRefund(row, now));
   }
 
   @Override
   public Page<Order> reversedOrders(PageRequest request) {
-    return calls.pageOfStored(request, OrderSearch::reversed);
+    return orders.pageOfStored(request, OrderSearch::reversed);
   }
 
   @Override
   public Page<Order> refundedUnshippedOrders(PageRequest request) {
-    return calls.pageOfStored(request, OrderSearch::refundedUnshipped);
+    return orders.pageOfStored(request, OrderSearch::refundedUnshipped);
   }
 
   @Override
   public Page<Order> unpaidInvoices(PageRequest request) {
-    return calls.pageOfStored(request, OrderSearch::unpaidInvoices);
+    return orders.pageOfStored(request, OrderSearch::unpaidInvoices);
   }
 
   @Override
   public Page<Order> overdueOrders(PageRequest request) {
-    Instant time = storable(gateway().now().minus(MAX_EXPIRY_DELAY));
+    Instant time = storable(reader().now().minus(MAX_EXPIRY_DELAY));
     Instant withOpenPayments = storable(time.minus(grace));
-    return calls.pageOfStored(
+    return orders.pageOfStored(
         request, (queries, keyset) -> OrderSearch.overdue(time, withOpenPayments, queries, keyset));
   }
 
@@ -207,8 +210,8 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public Page<Shortage> shortages(PageRequest request) {
-    return gateway()
-        .page(request, StoreQueries::shortages, CommandGateway::position, EngineReports::shortage);
+    return reader()
+        .page(request, StoreQueries::shortages, QueryGateway::position, EngineReports::shortage);
   }
 
   private static Shortage shortage(ProductOptionRow option) {
@@ -221,6 +224,6 @@ public record EngineReports(OrderGateway calls, Duration grace) implements Repor
 
   @Override
   public Page<DelayedEvents> deadLetters(PageRequest request) {
-    return EngineEvents.page(gateway(), request, StoreQueries::deadLetters);
+    return EngineEvents.page(reader(), request, StoreQueries::deadLetters);
   }
 }

@@ -52,7 +52,7 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
       return Optional.empty();
     }
     UniqueKey<CommandKeyRow> used = Table.COMMAND_KEYS.key(calls.scope(), PlaceOrder.KIND, key);
-    return calls.findByKey(used);
+    return calls.finder().findByKey(used);
   }
 
   @Override
@@ -86,7 +86,9 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
     RowIds ids = idsOf(orderIds);
     Map<OrderId, OrderId> found = new HashMap<>();
     for (LoadedOrder order :
-        calls.load(ids, OrderSelection.onDemand(OrderParts.of(OrderPart.SUCCESSOR)).unverified())) {
+        calls
+            .finder()
+            .load(ids, OrderSelection.onDemand(OrderParts.of(OrderPart.SUCCESSOR)).unverified())) {
       found.computeIfAbsent(OrderId.of(order.id()), id -> order.successor());
     }
     return Map.copyOf(found);
@@ -95,6 +97,8 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
   @Deprecated
   @Override
   public Page<Order> page(PageRequest request) {
-    return calls.page(request, (queries, keyset) -> queries.orders(userId.value(), keyset));
+    return calls
+        .finder()
+        .page(request, (queries, keyset) -> queries.orders(userId.value(), keyset));
   }
 }

@@ -59,17 +59,19 @@ public final class EngineUsers implements Users {
   @Override
   public Optional<User> find(UserId id) {
     Require.present("id", id);
-    return gateway.find(queries -> queries.find(Table.USERS, id.value()), RowConverter::user);
+    return gateway
+        .reader()
+        .find(queries -> queries.find(Table.USERS, id.value()), RowConverter::user);
   }
 
   @Override
   public List<User> searchByExternalId(String text) {
-    return gateway.searchByExternalId(Table.USERS, text).map(RowConverter::user).toList();
+    return gateway.reader().searchByExternalId(Table.USERS, text).map(RowConverter::user).toList();
   }
 
   @Override
   public Optional<User> findByExternalId(String externalId) {
-    return gateway.findByExternalId(Table.USERS, externalId, RowConverter::user);
+    return gateway.reader().findByExternalId(Table.USERS, externalId, RowConverter::user);
   }
 
   @Override
@@ -78,7 +80,7 @@ public final class EngineUsers implements Users {
     if (!Require.canMatch("text", text) || SearchText.foldName(text).isEmpty()) {
       return List.of();
     }
-    return gateway.read(queries -> queries.users(text, limit)).stream()
+    return gateway.reader().read(queries -> queries.users(text, limit)).stream()
         .map(RowConverter::user)
         .toList();
   }

@@ -22,13 +22,14 @@ public record AsyncCall(
     ExecutionStrategy execution,
     Executor executor,
     EngineLifecycle lifecycle) {
-  /** Runs a check on the calling thread, and throws its failure. */
-  public AsyncCall after(Runnable check) {
-    return call.step(
-        () -> {
-          check.run();
-          return this;
-        });
+  /** Runs a check at once, on the calling thread, and throws its failure. */
+  public void check(Runnable check) {
+    var unused =
+        call.step(
+            () -> {
+              check.run();
+              return this;
+            });
   }
 
   public <T> CompletionStage<Outcome<T>> submit(Command<T> command) {

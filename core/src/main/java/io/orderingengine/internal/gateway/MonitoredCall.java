@@ -18,32 +18,34 @@ import org.jspecify.annotations.Nullable;
  * listeners together, and once. Used by one thread at a time.
  */
 public final class MonitoredCall {
-  private final CommandGateway gateway;
+  private final Executions executions;
+  private final QueryGateway reader;
 
   /** Null if nothing listens. */
   private final @Nullable CommandMonitor monitor;
 
-  MonitoredCall(CommandGateway gateway, @Nullable CommandMonitor monitor) {
-    this.gateway = gateway;
+  MonitoredCall(Executions executions, QueryGateway reader, @Nullable CommandMonitor monitor) {
+    this.executions = executions;
+    this.reader = reader;
     this.monitor = monitor;
   }
 
   public <T> Outcome<T> run(Command<T> command) {
-    return run(new CommandCall<>(command), gateway.deadline());
+    return run(new CommandCall<>(command), reader.deadline());
   }
 
   public <T> Outcome<T> run(CommandLookup<T> lookup) {
-    Deadline deadline = gateway.deadline();
+    Deadline deadline = reader.deadline();
     return run(lookUp(lookup, deadline), deadline);
   }
 
   public <T> Outcome<T> run(CommandCall<T> command, Deadline deadline) {
     watch(command);
-    return gateway.execution().run(command, deadline);
+    return executions.current().run(command, deadline);
   }
 
   <T> CommandCall<T> lookUp(CommandLookup<T> lookup, Deadline deadline) {
-    return new CommandCall<>(gateway.read(lookup::command, deadline), lookup);
+    return new CommandCall<>(reader.read(lookup::command, deadline), lookup);
   }
 
   /** Runs all steps of a blocking call, and reports their result. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * setting, by a refund handler, or by a setting stored for the whole shop. Thread-safe.
  */
 public final class RefundTrackingResolver {
-  private final CommandGateway gateway;
+  private final QueryGateway reader;
   private final Runnable enableForShop;
   private volatile RefundTrackingMode mode;
 
@@ -23,8 +23,8 @@ public final class RefundTrackingResolver {
    * @param setting the builder's {@code repayments} setting, or null if it was not set
    */
   public RefundTrackingResolver(
-      CommandGateway gateway, @Nullable Boolean setting, Runnable enableForShop) {
-    this.gateway = gateway;
+      QueryGateway reader, @Nullable Boolean setting, Runnable enableForShop) {
+    this.reader = reader;
     this.enableForShop = enableForShop;
     mode =
         setting == null
@@ -60,14 +60,14 @@ public final class RefundTrackingResolver {
     // committed together, so reading in the opposite order could miss the setting and then find the
     // payment.
     boolean hasPayments =
-        !gateway.readSetting(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
+        !reader.readSetting(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
     return isStored() || !hasPayments;
   }
 
   private boolean isStored() {
     isStored =
         isStored
-            || gateway.readSetting(
+            || reader.readSetting(
                 queries -> queries.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null);
     return isStored;
   }

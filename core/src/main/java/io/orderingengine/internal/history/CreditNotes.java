@@ -122,7 +122,7 @@ public final class CreditNotes {
   }
 
   /** Returns the tax, in which each note's lines end with its reductions. */
-  @Nullable OrderTax taxWithReductions() {
+  public @Nullable OrderTax taxWithReductions() {
     return taxOf(all());
   }
 

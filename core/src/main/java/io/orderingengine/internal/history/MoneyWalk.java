@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * decides when the order counts, and what it has earned; the credit notes tell which items that was
  * for.
  */
-record MoneyWalk(ReplayedOrder replayed, CreditNotes notes) {
+public record MoneyWalk(ReplayedOrder replayed, CreditNotes notes) {
   /**
    * One entry of the history.
    *
@@ -31,10 +31,10 @@ record MoneyWalk(ReplayedOrder replayed, CreditNotes notes) {
    * @param notes the credit notes that this step grants
    * @param totals the order's totals after this step
    */
-  record Step(
+  public record Step(
       Instant time, boolean pays, boolean wasPaid, List<NoteAmounts> notes, Totals totals) {}
 
-  static List<MoneyWalk> read(RowIds ids, OrderParts more, StoreQueries queries) {
+  public static List<MoneyWalk> read(RowIds ids, OrderParts more, StoreQueries queries) {
     return OrderHistories.replay(ids, more.and(OrderPart.REFUND_ITEMS), queries).stream()
         .map(MoneyWalk::of)
         .toList();
@@ -47,15 +47,15 @@ record MoneyWalk(ReplayedOrder replayed, CreditNotes notes) {
   }
 
   /** Calculates a result from this order; see {@link LoadedOrder#derive}. */
-  <R> R derive(Supplier<R> result) {
+  public <R> R derive(Supplier<R> result) {
     return replayed.rows().loaded().derive(result);
   }
 
-  StoredOrder order() {
+  public StoredOrder order() {
     return notes.order();
   }
 
-  List<Step> steps() {
+  public List<Step> steps() {
     List<OrderHistoryType> types =
         replayed.history().stream().map(OrderHistoryEntry::type).toList();
     int paid = types.indexOf(OrderHistoryType.PAID);

@@ -10,11 +10,14 @@ import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.report.Totals;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,6 +62,17 @@ public final class OrderHistories {
     return replay(ids, OrderParts.NONE, queries).stream()
         .map(order -> new OrderRevenue(order.rows(), order.history()).account())
         .toList();
+  }
+
+  /**
+   * Reports each change of the orders' totals with its time, except the sales that {@link
+   * StoreQueries#paidSums} counts.
+   */
+  public static void afterSales(
+      RowIds ids, StoreQueries queries, BiConsumer<Instant, Totals> changes) {
+    for (ReplayedOrder order : replay(ids, OrderParts.NONE, queries)) {
+      new OrderRevenue(order.rows(), order.history()).afterSale(changes);
+    }
   }
 
   /** Returns what has paid an order that exists. */

@@ -1,5 +1,5 @@
 /**
- * Derives an order's history and the shop's totals from stored rows. Start with {@code
+ * Derives an order's history and its credit notes from stored rows. Start with {@code
  * HistoryReplay}.
  */
 @NullMarked

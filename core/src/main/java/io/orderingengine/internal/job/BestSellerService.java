@@ -3,7 +3,7 @@ package io.orderingengine.internal.job;
 import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductQuery;
-import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.isolation.Supervisor;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.internal.sales.SalesLedger;
@@ -38,12 +38,12 @@ public final class BestSellerService {
   private static final int MAX_CACHE_SIZE = 100;
   private static final Duration CACHE_TTL = Duration.ofMinutes(1);
 
-  private final CommandGateway gateway;
+  private final QueryGateway reader;
   private final SalesLedger ledger;
   private final Map<Query, CachedResult> cache = new ConcurrentHashMap<>();
 
-  public BestSellerService(CommandGateway gateway, SalesLedger ledger) {
-    this.gateway = gateway;
+  public BestSellerService(QueryGateway reader, SalesLedger ledger) {
+    this.reader = reader;
     this.ledger = ledger;
   }
 
@@ -91,11 +91,11 @@ public final class BestSellerService {
    */
   public List<BestSeller> find(Duration window, @Nullable Instant until, int limit) {
     var query = new Query(window, until, limit);
-    Instant now = gateway.now();
+    Instant now = reader.now();
     CachedResult last = cache.get(query);
     return last != null && last.isUsable(now)
         ? last.products
-        : gateway.read(queries -> compute(query, now, queries));
+        : reader.read(queries -> compute(query, now, queries));
   }
 
   /**
@@ -104,15 +104,15 @@ public final class BestSellerService {
    * @param removed receives the net number of rows removed
    */
   public boolean compact(IntConsumer removed, Supervisor supervisor) {
-    return gateway.read(queries -> ledger.compact(gateway.now(), queries, removed, supervisor));
+    return reader.read(queries -> ledger.compact(reader.now(), queries, removed, supervisor));
   }
 
   private List<BestSeller> compute(Query query, Instant now, StoreQueries queries) {
     Sales sales =
         ledger.between(
-            query.from(now), query.end(now), query.limit, queries, gateway.isJoined() ? null : now);
+            query.from(now), query.end(now), query.limit, queries, reader.isJoined() ? null : now);
     List<BestSeller> products = withProducts(sales, queries);
-    if (sales.rows() > CACHE_THRESHOLD_ROWS && !gateway.isJoined()) {
+    if (sales.rows() > CACHE_THRESHOLD_ROWS && !reader.isJoined()) {
       addToCache(query, new CachedResult(now, products, new AtomicBoolean()));
     }
     return products;

@@ -59,9 +59,11 @@ public final class CouponEndDateUpdater {
   private Outcome<Coupon> withIssued(CouponId id, Outcome<Coupon> changed) {
     if (changed.isAccepted()) {
       changeIssued(
-          gateway.readLatest(
-              queries -> Objects.requireNonNull(queries.find(Table.COUPONS, id.value())),
-              gateway.deadline()));
+          gateway
+              .reader()
+              .readLatest(
+                  queries -> Objects.requireNonNull(queries.find(Table.COUPONS, id.value())),
+                  gateway.reader().deadline()));
     }
     return changed;
   }
@@ -72,8 +74,11 @@ public final class CouponEndDateUpdater {
     while (!isDone) {
       IssuedCouponRow after = last;
       List<IssuedCouponRow> issued =
-          gateway.readLatest(
-              queries -> queries.issuedCouponsOf(coupon.id(), after, CHUNK), gateway.deadline());
+          gateway
+              .reader()
+              .readLatest(
+                  queries -> queries.issuedCouponsOf(coupon.id(), after, CHUNK),
+                  gateway.reader().deadline());
       boolean areLast = issued.size() < CHUNK;
       boolean isCurrent =
           gateway
@@ -90,9 +95,11 @@ public final class CouponEndDateUpdater {
         issued.stream().filter(row -> UpdateIssuedCouponExpiry.needsClaim(row, coupon)).toList();
     RowIds ids = RowIds.of(affected, IssuedCouponRow::id);
     List<CouponClaimRow> claims =
-        gateway.readLatest(
-            queries -> OptionalTables.findByKeys(Table.COUPON_CLAIMS, ids, queries),
-            gateway.deadline());
+        gateway
+            .reader()
+            .readLatest(
+                queries -> OptionalTables.findByKeys(Table.COUPON_CLAIMS, ids, queries),
+                gateway.reader().deadline());
     return claims.stream()
         .collect(Collectors.toMap(CouponClaimRow::issuedCouponId, CouponClaimRow::createdAt));
   }

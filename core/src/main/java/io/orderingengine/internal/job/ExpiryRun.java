@@ -7,6 +7,7 @@ import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.isolation.IsolatedRun;
 import io.orderingengine.internal.isolation.ReadableRows;
 import io.orderingengine.internal.order.mapper.ClosedMarkEncoding;
@@ -50,6 +51,7 @@ final class ExpiryRun {
 
   private final OrderGateway calls;
   private final CommandGateway gateway;
+  private final QueryGateway reader;
   private final GracePeriod period;
   private final IsolatedRun run;
   private final int max;
@@ -64,7 +66,8 @@ final class ExpiryRun {
     this.period = period;
     this.run = run;
     gateway = calls.gateway();
-    this.max = gateway.isJoined() ? Math.min(max, BATCH_SIZE) : max;
+    reader = gateway.reader();
+    this.max = reader.isJoined() ? Math.min(max, BATCH_SIZE) : max;
   }
 
   /** Returns the number of cancelled orders. */
@@ -90,10 +93,10 @@ final class ExpiryRun {
       int skipped = run.setAsideCount();
       int limit = skipped + Math.max(skipped, Math.min(max - expired, BATCH_SIZE));
       List<OrderRows> overdue =
-          read(queries -> queries.expiredOrders(gateway.now(), Instant.EPOCH, limit));
+          read(queries -> queries.expiredOrders(reader.now(), Instant.EPOCH, limit));
       int before = expired;
       process(overdue);
-      if (overdue.size() < limit || (gateway.isJoined() && expired > 0)) {
+      if (overdue.size() < limit || (reader.isJoined() && expired > 0)) {
         return;
       }
       fruitless += expired == before && run.setAsideCount() == skipped ? 1 : 0;
@@ -106,7 +109,7 @@ final class ExpiryRun {
    * @param includesOthers whether to cancel the orders without open payments too
    */
   private void pageThroughOverdue(boolean includesOthers) {
-    Instant now = gateway.now();
+    Instant now = reader.now();
     Instant latest = Collections.max(List.of(Instant.EPOCH, now.minus(period.timeWithoutStep())));
     Instant time = includesOthers ? now : latest;
     Position after = null;
@@ -129,7 +132,7 @@ final class ExpiryRun {
         return;
       }
       process(read(queries -> needingStep(page, includesOthers, queries)));
-      after = CommandGateway.position(page.get(page.size() - 1).order());
+      after = QueryGateway.position(page.get(page.size() - 1).order());
     }
   }
 
@@ -137,12 +140,12 @@ final class ExpiryRun {
     long id = damaged.orderId().orElseThrow(() -> damaged);
     run.fail(WorkItem.order(id), damaged);
     return read(
-        queries -> CommandGateway.position(Objects.requireNonNull(queries.find(Table.ORDERS, id))));
+        queries -> QueryGateway.position(Objects.requireNonNull(queries.find(Table.ORDERS, id))));
   }
 
   private List<OrderRows> needingStep(
       List<OrderRows> page, boolean includesOthers, StoreQueries queries) {
-    Instant now = gateway.now();
+    Instant now = reader.now();
     RowIds waiting =
         RowIds.of(
             page.stream().filter(ExpiryRun::hasOpenPayments).toList(), rows -> rows.order().id());
@@ -172,7 +175,7 @@ final class ExpiryRun {
     for (int done = 0; done < orders.size() && !isDone(); ) {
       List<OrderRows> batch = firstCommitBatch(orders.subList(done, orders.size()));
       done += batch.size();
-      if (gateway.isJoined()) {
+      if (reader.isJoined()) {
         commit(batch);
       } else {
         run.process(batch, ExpiryRun::item, this::commit);
@@ -204,12 +207,12 @@ final class ExpiryRun {
     var call = new CommandCall<>(command, queries -> command(readAgain(batch, queries), queries));
     try {
       ExpireOrders.Result result =
-          gateway.run(command.kind(), steps -> steps.run(call, gateway.deadline())).orElseThrow();
+          gateway.run(command.kind(), steps -> steps.run(call, reader.deadline())).orElseThrow();
       expired += result.expired();
       result.broken().forEach(id -> run.fail(WorkItem.order(id), broken(id)));
     } catch (StoreTimeoutException timeout) {
-      if (!gateway.isJoined()) {
-        locked = RowKeys.union(List.of(locked, gateway.lockedRows(command.keys())));
+      if (!reader.isJoined()) {
+        locked = RowKeys.union(List.of(locked, reader.lockedRows(command.keys())));
       }
       throw timeout;
     }
@@ -244,6 +247,6 @@ final class ExpiryRun {
   }
 
   private <R> R read(Function<StoreQueries, R> query) {
-    return gateway.read(query, gateway.deadline());
+    return reader.read(query, reader.deadline());
   }
 }

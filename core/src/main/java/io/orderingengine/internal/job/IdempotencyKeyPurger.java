@@ -53,7 +53,7 @@ public final class IdempotencyKeyPurger {
         () -> {
           var deleted = new AtomicInteger();
           IsolatedRun run = suspects.begin(supervisor.until(() -> deleted.get() >= max));
-          purgeBefore(gateway.now().minus(age), max, deleted, run);
+          purgeBefore(gateway.reader().now().minus(age), max, deleted, run);
           run.finish();
           atEnd.accept(run);
           return deleted.get();

@@ -115,7 +115,7 @@ final class OpenPaymentCloser {
     CommandGateway gateway = calls.gateway();
     int limit = BATCH + suspects.size();
     List<OpenPaymentRow> due =
-        gateway.read(queries -> queries.dueOpenPayments(gateway.now(), limit));
+        gateway.reader().read(queries -> queries.dueOpenPayments(gateway.reader().now(), limit));
     for (OpenPaymentRow row : due) {
       if (!run.isSetAside(WorkItem.order(row.orderId()))) {
         run.process(WorkItem.order(row.orderId()), () -> startCheck(row));

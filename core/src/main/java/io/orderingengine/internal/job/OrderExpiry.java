@@ -51,7 +51,7 @@ public final class OrderExpiry {
    */
   public int closeAndExpire(int max) {
     Optional<PaymentCloser> closer =
-        calls.gateway().isJoined() ? Optional.empty() : engineCloser.get();
+        calls.reader().isJoined() ? Optional.empty() : engineCloser.get();
     closer.ifPresent(it -> closePayments(it, Supervisor.NONE));
     IsolatedRun run = unexpired.begin(Supervisor.NONE);
     int expired =

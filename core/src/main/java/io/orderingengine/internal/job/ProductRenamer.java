@@ -34,10 +34,10 @@ public final class ProductRenamer {
 
   private Outcome<Product> rename(
       MonitoredCall call, ProductId id, @Nullable String name, @Nullable String brand) {
-    Deadline deadline = gateway.deadline();
+    Deadline deadline = gateway.reader().deadline();
     Function<StoreQueries, Optional<ProductRows>> product =
         queries -> Optional.ofNullable(queries.product(id.value()));
-    ProductRows known = gateway.read(product, deadline).orElse(null);
+    ProductRows known = gateway.reader().read(product, deadline).orElse(null);
     if (known == null) {
       return Outcome.rejected(new ProductNotFound(id));
     }
@@ -46,7 +46,7 @@ public final class ProductRenamer {
     if (renamed.orElseThrow().options().size() == known.options().size()) {
       return renamed;
     }
-    ProductRows complete = gateway.readLatest(product, deadline).orElseThrow();
+    ProductRows complete = gateway.reader().readLatest(product, deadline).orElseThrow();
     return call.run(new CommandCall<>(new RenameProduct(complete, name, brand)), deadline);
   }
 }

@@ -46,7 +46,7 @@ public final class RefundJob {
         .outsideTransaction(
             "sending refunds",
             () -> {
-              calls.trackingResolver().start();
+              calls.finder().trackingResolver().start();
               return sender.send(max, suspects);
             });
   }

@@ -4,6 +4,7 @@ import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.isolation.IsolatedRun;
 import io.orderingengine.internal.isolation.Supervisor;
 import io.orderingengine.internal.isolation.Suspects;
@@ -90,8 +91,13 @@ final class RefundSender {
         Page.stream(
                 PageRequest.oldestFirst(PAGE),
                 request ->
-                    gateway.page(
-                        request, StoreQueries::dueRepayments, CommandGateway::position, row -> row))
+                    gateway
+                        .reader()
+                        .page(
+                            request,
+                            StoreQueries::dueRepayments,
+                            QueryGateway::position,
+                            row -> row))
             .iterator();
     IsolatedRun run =
         suspects.begin(
@@ -108,7 +114,7 @@ final class RefundSender {
   }
 
   private boolean needsStep(RepaymentRow row, IsolatedRun run) {
-    Instant now = calls.gateway().now();
+    Instant now = calls.reader().now();
     try {
       return RefundScheduler.needsStep(LedgerEntryEncoding.refund(row), now, leaseTime);
     } catch (IllegalArgumentException unknownReason) {

@@ -8,6 +8,7 @@ import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.CommandLookup;
 import io.orderingengine.internal.command.NotFoundCommand;
+import io.orderingengine.internal.command.catalog.CoverShortage;
 import io.orderingengine.internal.command.catalog.RecordStockCount;
 import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.execution.Deadline;
@@ -34,14 +35,13 @@ public record StockCountRunner(CommandGateway gateway, @Nullable String reason) 
    *
    * <p>A concurrent cancellation can restock units just before the stock count stores a shortage.
    * No optimistic check detects that race, so the option ends up with both available units and a
-   * shortage. This method then records a second, backdated stock count, whose only effect is to
-   * offset the available units against the shortage. Later cancellations cannot cause this state,
-   * because their optimistic check includes the stored shortage.
+   * shortage. This method then runs {@link CoverShortage}. Later cancellations cannot cause this
+   * state, because their optimistic check includes the stored shortage.
    */
   public Outcome<StockLevel> count(ProductOptionId id, long units, @Nullable Instant countedAt) {
     Require.present("id", id);
     Require.within(0, NewProductOption.MAX_STOCK, "units", units);
-    Instant now = gateway.now();
+    Instant now = gateway.reader().now();
     if (countedAt != null && countedAt.isAfter(now.plus(CLOCK_SKEW))) {
       throw new InvalidArgumentException(
           "countedAt", countedAt, "must not be in the future, but was " + countedAt + " at " + now);
@@ -61,7 +61,7 @@ public record StockCountRunner(CommandGateway gateway, @Nullable String reason) 
         run(call, id, units, countedAt, isRecent ? Objects.requireNonNull(countedAt) : now);
     return first instanceof Outcome.Accepted<StockLevel> counted
             && Math.min(counted.value().available(), counted.value().shortage()) > 0
-        ? run(call, id, units, Instant.EPOCH, now)
+        ? call.run(new CoverShortage(id, reason))
         : first;
   }
 
@@ -78,8 +78,8 @@ public record StockCountRunner(CommandGateway gateway, @Nullable String reason) 
               ? new NotFoundCommand<>(RecordStockCount.KIND, new ProductOptionNotFound(id), null)
               : new RecordStockCount(known, since, units, countedAt, reason);
         };
-    Deadline deadline = gateway.deadline();
-    Command<StockLevel> first = gateway.readLatest(lookup::command, deadline);
+    Deadline deadline = gateway.reader().deadline();
+    Command<StockLevel> first = gateway.reader().readLatest(lookup::command, deadline);
     return first instanceof NotFoundCommand<StockLevel> missing
         ? Outcome.rejected(missing.reason())
         : call.run(new CommandCall<>(first, lookup), deadline);

@@ -1,6 +1,6 @@
 package io.orderingengine.internal.job;
 
-import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
@@ -25,16 +25,16 @@ public final class UnsentRefundMonitor {
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
   private static final Duration WARNING_INTERVAL = Duration.ofHours(1);
 
-  private final CommandGateway gateway;
+  private final QueryGateway reader;
   private Instant nextCheck = Instant.MIN;
 
-  public UnsentRefundMonitor(CommandGateway gateway) {
-    this.gateway = gateway;
+  public UnsentRefundMonitor(QueryGateway reader) {
+    this.reader = reader;
   }
 
   /** Checks the oldest pending refunds, at most once per minute. */
   public void check() {
-    Instant now = gateway.now();
+    Instant now = reader.now();
     if (!claimCheck(now)) {
       return;
     }
@@ -56,8 +56,8 @@ public final class UnsentRefundMonitor {
 
   private List<RepaymentRow> oldestPending() {
     try {
-      return gateway
-          .page(OLDEST, StoreQueries::dueRepayments, CommandGateway::position, row -> row)
+      return reader
+          .page(OLDEST, StoreQueries::dueRepayments, QueryGateway::position, row -> row)
           .items();
     } catch (UnsupportedOperationException olderStore) {
       return List.of();

@@ -6,6 +6,7 @@ import io.orderingengine.exception.StoreException;
 import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.command.user.ClearMetadata;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderMetadataRow;
 import io.orderingengine.spi.OrderRows;
@@ -36,8 +37,8 @@ public record UserErasure(CommandGateway gateway) {
   }
 
   private Outcome<User> withSweeps(UserId id, Supplier<Outcome<User>> erase) {
-    boolean hasTable = gateway.hasTable(Table.ORDER_METADATA);
-    if (hasTable && !gateway.isJoined()) {
+    boolean hasTable = gateway.tables().hasTable(Table.ORDER_METADATA);
+    if (hasTable && !gateway.reader().isJoined()) {
       sweep(id);
     }
     Outcome<User> outcome = erase.get();
@@ -55,7 +56,7 @@ public record UserErasure(CommandGateway gateway) {
     if (failure instanceof HostTransactionLostException) {
       return failure;
     }
-    return gateway.isJoined()
+    return gateway.reader().isJoined()
         ? gateway.abort(failure)
         : new OutcomeUnknownException(
             "user " + id + " was erased, but some metadata may be left: call erase again", failure);
@@ -66,12 +67,15 @@ public record UserErasure(CommandGateway gateway) {
     while (true) {
       var keyset = new Keyset(false, after, ORDERS_PER_READ);
       List<OrderRows> orders =
-          gateway.readLatest(queries -> queries.orders(id.value(), keyset), gateway.deadline());
+          gateway
+              .reader()
+              .readLatest(
+                  queries -> queries.orders(id.value(), keyset), gateway.reader().deadline());
       clear(RowIds.of(orders, order -> order.order().id()));
       if (orders.size() < ORDERS_PER_READ) {
         return;
       }
-      after = CommandGateway.position(orders.get(orders.size() - 1).order());
+      after = QueryGateway.position(orders.get(orders.size() - 1).order());
     }
   }
 
@@ -81,8 +85,10 @@ public record UserErasure(CommandGateway gateway) {
     }
     List<OrderMetadataRow> rows =
         gateway
+            .reader()
             .readLatest(
-                queries -> queries.ofOrders(Table.ORDER_METADATA, orderIds), gateway.deadline())
+                queries -> queries.ofOrders(Table.ORDER_METADATA, orderIds),
+                gateway.reader().deadline())
             .stream()
             .filter(row -> row.metadataKey() != null)
             .toList();

@@ -2,8 +2,8 @@ package io.orderingengine.internal.legacy;
 
 import io.orderingengine.internal.command.order.OrderUpdate;
 import io.orderingengine.internal.command.order.PaymentOperations;
-import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.OrderGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.order.ledger.PaymentEventRecorder;
 import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.internal.order.ledger.ProviderRefund;
@@ -42,9 +42,8 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
   @Override
   public Page<Repayment> due(PageRequest request) {
     return calls
-        .gateway()
-        .page(
-            request, StoreQueries::dueRepayments, CommandGateway::position, LegacyRepayments::view);
+        .reader()
+        .page(request, StoreQueries::dueRepayments, QueryGateway::position, LegacyRepayments::view);
   }
 
   @Override
@@ -181,7 +180,7 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
   }
 
   private List<Repayment> all(Function<StoreQueries, List<RepaymentRow>> query) {
-    return calls.gateway().read(query).stream().map(LegacyRepayments::view).toList();
+    return calls.reader().read(query).stream().map(LegacyRepayments::view).toList();
   }
 
   private static Repayment view(RepaymentRow row) {

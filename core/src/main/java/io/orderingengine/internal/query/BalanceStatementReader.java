@@ -2,7 +2,7 @@ package io.orderingengine.internal.query;
 
 import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.StatementLine;
-import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.StatementRows;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Pages are cut in the order of the times. {@link StatementOrder} then decides which entry each
  * place shows, so a page that begins or ends with a negative balance also reads its neighbors.
  */
-public record BalanceStatementReader(CommandGateway gateway) {
+public record BalanceStatementReader(QueryGateway reader) {
   /** An upper bound on the time that a command or the application's transaction takes to commit. */
   private static final Duration COMMIT_DELAY = Duration.ofMinutes(5);
 
@@ -44,9 +44,9 @@ public record BalanceStatementReader(CommandGateway gateway) {
   private record Place(Position position, long nextStart, StatementLine line) {}
 
   public Page<StatementLine> page(long userId, PageRequest request) {
-    Instant settled = gateway.now().minus(COMMIT_DELAY);
+    Instant settled = reader.now().minus(COMMIT_DELAY);
     Page<Place> page =
-        gateway.page(
+        reader.page(
             request,
             (queries, keyset) ->
                 places(read(userId, request, keyset, queries), keyset.newestFirst(), queries),
@@ -86,7 +86,7 @@ public record BalanceStatementReader(CommandGateway gateway) {
       BalanceHistoryRow row = byTime.get(i);
       long after = balance + row.amount();
       places.add(
-          new Place(CommandGateway.position(row), newestFirst ? balance : after, lines.get(i)));
+          new Place(QueryGateway.position(row), newestFirst ? balance : after, lines.get(i)));
       balance = after;
     }
     return newestFirst ? reversed(places) : places;
@@ -114,7 +114,7 @@ public record BalanceStatementReader(CommandGateway gateway) {
 
   private static List<BalanceHistoryRow> neighbors(
       BalanceHistoryRow entry, boolean older, StoreQueries queries) {
-    var keyset = new Keyset(older, CommandGateway.position(entry), StatementOrder.MAX_OVERDRAFT);
+    var keyset = new Keyset(older, QueryGateway.position(entry), StatementOrder.MAX_OVERDRAFT);
     return queries.balanceHistory(entry.balanceId(), keyset);
   }
 

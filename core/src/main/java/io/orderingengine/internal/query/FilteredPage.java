@@ -1,6 +1,6 @@
 package io.orderingengine.internal.query;
 
-import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.Row;
 import io.orderingengine.value.PageRequest;
@@ -30,7 +30,7 @@ final class FilteredPage {
       if (found.size() == wanted.limit() || candidates.size() < next.limit()) {
         return found;
       }
-      Position last = CommandGateway.position(row.apply(candidates.get(candidates.size() - 1)));
+      Position last = QueryGateway.position(row.apply(candidates.get(candidates.size() - 1)));
       next = new Keyset(next.newestFirst(), last, Math.min(4 * next.limit(), PageRequest.MAX_SIZE));
     }
   }

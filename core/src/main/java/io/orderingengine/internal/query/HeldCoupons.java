@@ -1,7 +1,7 @@
 package io.orderingengine.internal.query;
 
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.rows.CouponIssuer;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -39,8 +39,8 @@ public final class HeldCoupons {
         : row.with(IssuedCouponStatus.ISSUED, null).expiringAt(releasedAt);
   }
 
-  public static CommandGateway.PageQuery<IssuedCouponRow> of(
-      CommandGateway.PageQuery<IssuedCouponRow> stored) {
+  public static QueryGateway.PageQuery<IssuedCouponRow> of(
+      QueryGateway.PageQuery<IssuedCouponRow> stored) {
     return (queries, keyset) ->
         FilteredPage.fill(
             keyset, next -> stored.rows(queries, next), row -> row, rows -> among(rows, queries));

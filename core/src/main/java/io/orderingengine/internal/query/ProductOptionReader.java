@@ -2,7 +2,7 @@ package io.orderingengine.internal.query;
 
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
@@ -25,14 +25,14 @@ import java.util.stream.Collectors;
  * Thread-safe.
  */
 public final class ProductOptionReader {
-  private final CommandGateway gateway;
+  private final QueryGateway reader;
 
-  public ProductOptionReader(CommandGateway gateway) {
-    this.gateway = gateway;
+  public ProductOptionReader(QueryGateway reader) {
+    this.reader = reader;
   }
 
   public Optional<ProductOption> find(ProductOptionId id) {
-    return gateway.find(
+    return reader.find(
         queries -> queries.find(Table.PRODUCT_OPTIONS, id.value()), RowConverter::productOption);
   }
 
@@ -40,7 +40,7 @@ public final class ProductOptionReader {
     RowIds wanted = RowIds.of(ids, id -> Require.present("ids", id).value());
     Map<ProductOptionId, ProductOption> found = new LinkedHashMap<>();
     Map<Long, ProductOptionRow> rows =
-        gateway.read(queries -> queries.find(Table.PRODUCT_OPTIONS, wanted)).stream()
+        reader.read(queries -> queries.find(Table.PRODUCT_OPTIONS, wanted)).stream()
             .collect(Collectors.toMap(ProductOptionRow::id, Function.identity()));
     for (ProductOptionId id : ids) {
       ProductOptionRow row = rows.get(id.value());
@@ -52,14 +52,14 @@ public final class ProductOptionReader {
   }
 
   public List<ProductOption> searchByExternalId(String text) {
-    return gateway
+    return reader
         .searchByExternalId(Table.PRODUCT_OPTIONS, text)
         .map(RowConverter::productOption)
         .toList();
   }
 
   public Optional<ProductOption> findByExternalId(String externalId) {
-    return gateway.findByExternalId(Table.PRODUCT_OPTIONS, externalId, RowConverter::productOption);
+    return reader.findByExternalId(Table.PRODUCT_OPTIONS, externalId, RowConverter::productOption);
   }
 
   public Map<String, ProductOption> findAllByExternalId(Collection<String> externalIds) {
@@ -74,7 +74,7 @@ public final class ProductOptionReader {
     }
     RowKeys.Builder wanted = RowKeys.builder();
     keys.values().forEach(wanted::row);
-    Rows rows = gateway.readRows(wanted.build());
+    Rows rows = reader.readRows(wanted.build());
     Map<String, ProductOption> found = new LinkedHashMap<>();
     keys.forEach(
         (id, key) ->

@@ -6,7 +6,7 @@ import io.orderingengine.catalog.ProductMatch;
 import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
-import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductSearchRows;
@@ -20,25 +20,25 @@ import java.util.Optional;
 
 /** Finds and searches products, each with its options. Thread-safe. */
 public final class ProductReader {
-  private final CommandGateway gateway;
+  private final QueryGateway reader;
 
-  public ProductReader(CommandGateway gateway) {
-    this.gateway = gateway;
+  public ProductReader(QueryGateway reader) {
+    this.reader = reader;
   }
 
   public Optional<Product> find(ProductId id) {
-    return gateway.find(queries -> queries.product(id.value()), RowConverter::product);
+    return reader.find(queries -> queries.product(id.value()), RowConverter::product);
   }
 
   public List<Product> searchByExternalId(String text) {
-    return gateway
+    return reader
         .searchByExternalId(Table.PRODUCTS, text)
         .flatMap(row -> find(ProductId.of(row.id())).stream())
         .toList();
   }
 
   public Optional<Product> findByExternalId(String externalId) {
-    Optional<ProductRow> row = gateway.findByExternalId(Table.PRODUCTS, externalId, found -> found);
+    Optional<ProductRow> row = reader.findByExternalId(Table.PRODUCTS, externalId, found -> found);
     // The external id can change between the two queries.
     return row.flatMap(found -> find(ProductId.of(found.id())))
         .filter(product -> Objects.equals(product.externalId(), row.orElseThrow().externalId()));
@@ -46,7 +46,7 @@ public final class ProductReader {
 
   /** Returns the matches, or nothing if the store has no product search. */
   public Optional<ProductPage> search(ProductQuery query) {
-    return gateway.find(
+    return reader.find(
         queries ->
             query.sort() == ProductSort.HIGHEST_PRICE
                 ? queries.searchProductsByHighestPrice(query)
@@ -63,10 +63,10 @@ public final class ProductReader {
   }
 
   public Page<Product> page(PageRequest request) {
-    return gateway.page(
+    return reader.page(
         request,
         StoreQueries::products,
-        rows -> CommandGateway.position(rows.product()),
+        rows -> QueryGateway.position(rows.product()),
         RowConverter::product);
   }
 }

@@ -3,7 +3,7 @@ package io.orderingengine.internal.query;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
-import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.internal.rows.StockEditor;
 import io.orderingengine.spi.OrderItemRow;
@@ -18,25 +18,25 @@ import java.util.stream.Stream;
  * Reads an option's stock, and merges its adjustments and its sales into one history. Thread-safe.
  */
 public final class StockReader {
-  private final CommandGateway gateway;
+  private final QueryGateway reader;
 
-  public StockReader(CommandGateway gateway) {
-    this.gateway = gateway;
+  public StockReader(QueryGateway reader) {
+    this.reader = reader;
   }
 
   public Optional<StockLevel> level(ProductOptionId id) {
-    return gateway.find(queries -> queries.stock(id.value()), StockEditor::level);
+    return reader.find(queries -> queries.stock(id.value()), StockEditor::level);
   }
 
   public Page<StockEntry> history(ProductOptionId id, PageRequest request) {
-    return gateway.pageOf(
+    return reader.pageOf(
         request,
         (queries, keyset) ->
             keyset.page(
                 Stream.concat(
                     queries.stockAdjustments(id.value(), keyset).stream(),
                     queries.orderItems(id.value(), keyset).stream())),
-        CommandGateway::position,
+        QueryGateway::position,
         rows ->
             rows.stream()
                 .filter(row -> !StockEditor.isOnlyWriteOff(row))

@@ -81,7 +81,7 @@ public record RecordStockCount(
           snapshot.shipped() > 0 && !now.isAfter(since) ? now.plus(1, ChronoUnit.MICROS) : now,
           stock);
     } else if (!isNewer(countedAt, row)) {
-      correct(0, stock);
+      correct(0, reason, stock);
     } else if (countedAt.isBefore(since)) {
       return Decision.reject(new CountTooOld(ProductOptionId.of(row.id()), countedAt));
     } else {
@@ -116,7 +116,7 @@ public record RecordStockCount(
   }
 
   private void apply(long difference, Instant at, StockEditor stock) {
-    correct(difference, stock);
+    correct(difference, reason, stock);
     if (difference != 0 || !at.equals(snapshotRow().countedAt())) {
       stock.markCounted(at);
     }
@@ -126,7 +126,7 @@ public record RecordStockCount(
    * Adds {@code difference} to the units on hand. If the option has a stock shortage, available
    * units are used to cover the shortage, even if {@code difference} is zero.
    */
-  private void correct(long difference, StockEditor stock) {
+  static void correct(long difference, @Nullable String reason, StockEditor stock) {
     ProductOptionRow row = stock.row();
     if (difference == 0 && Math.min(row.stock(), StockEditor.shortage(row)) == 0) {
       stock.context().guard(Table.PRODUCT_OPTIONS, row);

@@ -1,5 +1,6 @@
-package io.orderingengine.internal.history;
+package io.orderingengine.internal.report;
 
+import io.orderingengine.internal.history.MoneyWalk;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.internal.order.model.OrderFacts;

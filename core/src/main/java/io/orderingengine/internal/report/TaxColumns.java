@@ -1,4 +1,4 @@
-package io.orderingengine.internal.history;
+package io.orderingengine.internal.report;
 
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.order.model.AmountsByRate;

@@ -1,5 +1,8 @@
-package io.orderingengine.internal.history;
+package io.orderingengine.internal.report;
 
+import io.orderingengine.internal.gateway.QueryGateway;
+import io.orderingengine.internal.history.MoneyWalk;
+import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Charges;
@@ -24,30 +27,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * Calculates the shop's totals, charges or taxes for a period. The store sums the sales, which
- * never change. {@link OrderRevenue} derives everything else from the order histories, so that
+ * never change. {@link OrderHistories} derives everything else from the order histories, so that
  * totals and histories always agree. Single-use; not thread-safe.
  */
 public final class TotalsQuery {
 
-  /** A runner for store queries that retries each query after a conflict. */
-  public interface Reader {
-    <R> R read(Function<StoreQueries, R> query);
-  }
-
+  private final QueryGateway reader;
   private final ReportDays period;
 
-  public TotalsQuery(ReportDays period) {
+  public TotalsQuery(QueryGateway reader, ReportDays period) {
+    this.reader = reader;
     this.period = period;
   }
 
-  public PeriodTotals run(Reader reader) {
+  public PeriodTotals run() {
     Map<Integer, Totals> days = new HashMap<>();
     reader
         .read(queries -> queries.paidSums(period.bounds()))
@@ -67,7 +66,7 @@ public final class TotalsQuery {
   }
 
   /** Returns the charges of every day, in sequence. */
-  public Map<LocalDate, Charges> charges(Reader reader) {
+  public Map<LocalDate, Charges> charges() {
     Map<Integer, Charges> days = new HashMap<>();
     for (ChargeSums sums : reader.read(queries -> queries.chargeSums(period.bounds()))) {
       days.put(
@@ -86,7 +85,7 @@ public final class TotalsQuery {
     return Collections.unmodifiableMap(all);
   }
 
-  public PeriodTaxes taxes(Reader reader) {
+  public PeriodTaxes taxes() {
     Map<Integer, TaxColumns> days = new HashMap<>();
     List<TaxSums> sums = reader.read(this::taxSums);
     sums.forEach(each -> days.merge(each.interval(), TaxColumns.of(each), TaxColumns::plus));
@@ -153,10 +152,8 @@ public final class TotalsQuery {
 
   private Map<Integer, Totals> afterSales(RowIds ids, StoreQueries queries) {
     Map<Integer, Totals> days = new HashMap<>();
-    for (ReplayedOrder order : OrderHistories.replay(ids, OrderParts.NONE, queries)) {
-      new OrderRevenue(order.rows(), order.history())
-          .afterSale((time, change) -> days.merge(period.indexOf(time), change, Totals::plus));
-    }
+    OrderHistories.afterSales(
+        ids, queries, (time, change) -> days.merge(period.indexOf(time), change, Totals::plus));
     return days;
   }
 

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.history;
+package io.orderingengine.internal.report;
 
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RowIds;

@@ -1,10 +1,9 @@
-package io.orderingengine.internal;
+package io.orderingengine.internal.report;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.exception.StoreException;
-import io.orderingengine.internal.gateway.CommandGateway;
-import io.orderingengine.internal.history.BalanceScan;
-import io.orderingengine.internal.history.ReportDays;
+import io.orderingengine.internal.gateway.QueryGateway;
+import io.orderingengine.internal.gateway.TableChecks;
 import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.spi.BalanceSums;
@@ -22,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the report of balances from the store's sums, or else from a scan. Thread-safe. */
-record BalanceReportReader(CommandGateway gateway, ReportDays period) {
-  PeriodBalances read() {
+public record BalanceReportReader(QueryGateway reader, TableChecks tables, ReportDays period) {
+  public PeriodBalances read() {
     Map<Integer, List<BalanceSums>> byDay =
         sums().stream().collect(Collectors.groupingBy(BalanceSums::interval));
     Money opening = sum(byDay.getOrDefault(-1, List.of()).stream());
@@ -42,15 +41,15 @@ record BalanceReportReader(CommandGateway gateway, ReportDays period) {
 
   /** Refuses a user without the grant, because store credit would otherwise count as top-ups. */
   private List<BalanceSums> sums() {
-    gateway.requireGrants(List.of(Table.STORE_CREDITS));
+    tables.requireGrants(List.of(Table.STORE_CREDITS));
     try {
-      return gateway
+      return reader
           .read(queries -> Optional.ofNullable(queries.balanceSums(period.bounds())))
           .orElseGet(this::scan);
     } catch (StoreException failure) {
       // The JDBI store declares this table present even if it is denied.
       if (SqlStates.isAccessDenied(failure)
-          || gateway.read(queries -> queries.isDenied(Table.STORE_CREDITS))) {
+          || reader.read(queries -> queries.isDenied(Table.STORE_CREDITS))) {
         throw new UnsupportedOperationException(
             "this call reads the tables balance, balance_history and store_credit:"
                 + " GRANT SELECT on them to your database user",
@@ -62,8 +61,8 @@ record BalanceReportReader(CommandGateway gateway, ReportDays period) {
 
   /** Looks for the table first, because a failed query can abort the snapshot's transaction. */
   private List<BalanceSums> scan() {
-    var scan = new BalanceScan(period, gateway.hasTable(Table.STORE_CREDITS));
-    return gateway.readAtOneMoment(scan::sums);
+    var scan = new BalanceScan(period, tables.hasTable(Table.STORE_CREDITS));
+    return reader.readAtOneMoment(scan::sums);
   }
 
   private static BalanceTotals totals(Money opening, List<BalanceSums> changes) {

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.history;
+package io.orderingengine.internal.report;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.spi.BalanceHistoryRow;
