@@ -91,6 +91,7 @@ final class CardOrderWorker {
       }
       int variant = i % 4;
       WorkerProcess.retryOnStoreFailure(() -> refundOrCancel(order, variant, key));
+      System.out.println(key + " .");
     }
   }
 

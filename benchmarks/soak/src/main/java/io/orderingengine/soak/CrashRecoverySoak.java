@@ -10,22 +10,22 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 
 /**
  * Alternately kills a database server and a worker process while orders are being placed. One
  * worker runs for each server that accepts writes.
  */
 final class CrashRecoverySoak {
-  /** The minimum number of orders between two kills. */
+  /** The minimum number of orders that each worker places between two kills. */
   private static final int ORDERS = 20;
 
+  private static final int KILL_ATTEMPTS = 3;
   private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(2);
 
   private final Random random = new Random(1);
   private final ScriptedDatabaseServer server;
   private final WorkerStarter starter;
-  private final LongSupplier orderCount;
+
   private final List<WorkerProcess> workers = new ArrayList<>();
   private int started;
 
@@ -38,21 +38,15 @@ final class CrashRecoverySoak {
     WorkerProcess start(String url, String name) throws IOException;
   }
 
-  private CrashRecoverySoak(
-      ScriptedDatabaseServer server, WorkerStarter starter, LongSupplier orderCount) {
+  private CrashRecoverySoak(ScriptedDatabaseServer server, WorkerStarter starter) {
     this.server = server;
     this.starter = starter;
-    this.orderCount = orderCount;
   }
 
   static SoakResult run(ScriptedDatabaseServer server, int kills) throws Exception {
     try (HikariDataSource pool = SoakFixture.pool(server.url())) {
       SoakFixture shop = SoakFixture.open(pool);
-      run(
-          server,
-          kills,
-          (url, name) -> CheckoutWorker.start(shop, url, name),
-          shop::acknowledgedCount);
+      run(server, kills, (url, name) -> CheckoutWorker.start(shop, url, name));
       SoakResult found = shop.compare(JdbiStore.of(pool).build());
       String figures = "%,d kills of the server and %,d of the shop: ".formatted(kills, kills);
       return new SoakResult(found.passed(), figures + found.summary());
@@ -60,15 +54,12 @@ final class CrashRecoverySoak {
   }
 
   /**
-   * Alternately kills the server and a worker, {@code kills} times each.
-   *
-   * @param orderCount supplies the number of orders so far, which shows whether the workers make
-   *     progress
+   * Alternately kills the server and a worker, {@code kills} times each. A kill of the server
+   * counts only if it breaks a connection that a worker is using.
    */
-  static void run(
-      ScriptedDatabaseServer server, int kills, WorkerStarter starter, LongSupplier orderCount)
+  static void run(ScriptedDatabaseServer server, int kills, WorkerStarter starter)
       throws Exception {
-    var run = new CrashRecoverySoak(server, starter, orderCount);
+    var run = new CrashRecoverySoak(server, starter);
     try {
       run.run(kills);
     } finally {
@@ -84,9 +75,7 @@ final class CrashRecoverySoak {
     }
     for (int i = 0; i < kills; i++) {
       awaitOrders();
-      server.kill();
-      server.restart();
-      awaitOrders();
+      killServer();
       int killed = i % workers.size();
       workers.get(killed).kill();
       workers.set(killed, starter.start(server.urls().get(killed), "s" + ++started));
@@ -97,17 +86,41 @@ final class CrashRecoverySoak {
     }
   }
 
+  private void killServer() throws IOException {
+    for (int attempt = 0; attempt < KILL_ATTEMPTS; attempt++) {
+      long before = brokenConnections();
+      server.kill();
+      server.restart();
+      awaitOrders();
+      if (brokenConnections() > before) {
+        return;
+      }
+    }
+    throw new IllegalStateException(
+        KILL_ATTEMPTS + " kills of the server have broken no connection");
+  }
+
+  private long brokenConnections() {
+    return workers.stream().mapToLong(WorkerProcess::brokenConnections).sum();
+  }
+
   /**
-   * Waits for new orders, and then for a random delay, so that kills hit every phase of a command.
+   * Waits for new orders of each worker, and then for a random delay, so that kills hit every phase
+   * of a command.
    */
   private void awaitOrders() {
-    long enough = orderCount.getAsLong() + ORDERS;
     Instant end = Instant.now().plus(PROGRESS_TIMEOUT);
-    while (orderCount.getAsLong() < enough) {
-      if (Instant.now().isAfter(end)) {
-        throw new IllegalStateException("nothing was sold for " + PROGRESS_TIMEOUT);
+    for (WorkerProcess worker : workers) {
+      long enough = worker.results() + ORDERS;
+      while (worker.results() < enough) {
+        if (!worker.isAlive()) {
+          throw new IllegalStateException("a shop has ended without a kill");
+        }
+        if (Instant.now().isAfter(end)) {
+          throw new IllegalStateException("a shop has sold nothing for " + PROGRESS_TIMEOUT);
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
       }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
     }
     LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(100_000)));
   }

@@ -96,10 +96,6 @@ final class FaultyCardProvider implements RefundHandler {
     charges++;
   }
 
-  synchronized long charges() {
-    return charges;
-  }
-
   @Override
   public String refund(RefundRequest request) throws IOException {
     return refund(request.paymentId(), request.amount().amount(), request.key());

@@ -1,5 +1,6 @@
 package io.orderingengine.soak;
 
+import java.io.IOException;
 import java.util.Map;
 
 /**
@@ -40,6 +41,9 @@ public final class Main {
     SoakResult found;
     try (ScriptedDatabaseServer server = ScriptedDatabaseServer.start(arguments[1])) {
       found = goal.run(server, Integer.parseInt(arguments[2]));
+    } catch (IOException | RuntimeException failure) {
+      failure.printStackTrace();
+      found = new SoakResult(false, failure.toString());
     }
     System.out.println(found.summary());
     System.exit(found.passed() ? 0 : 1);

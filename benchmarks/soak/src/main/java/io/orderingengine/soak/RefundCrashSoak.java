@@ -53,10 +53,7 @@ final class RefundCrashSoak {
       SoakFixture shop = SoakFixture.open(pool);
       var client = new CardProviderClient(api.port(), kind);
       CrashRecoverySoak.run(
-          server,
-          kills,
-          (url, name) -> CardOrderWorker.start(shop, client, url, name),
-          provider::charges);
+          server, kills, (url, name) -> CardOrderWorker.start(shop, client, url, name));
       return settle(pool, provider, settlement);
     }
   }

@@ -3,6 +3,7 @@ package io.orderingengine.soak;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -43,11 +44,14 @@ final class ScriptedDatabaseServer implements AutoCloseable {
   }
 
   private String run(String action) throws IOException {
+    long start = System.nanoTime();
     Process process = new ProcessBuilder(script, action).redirectError(Redirect.INHERIT).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {
       throw new IOException(script + " " + action + " has failed");
     }
+    System.err.printf(
+        "%s took %d s%n", action, Duration.ofNanos(System.nanoTime() - start).toSeconds());
     return output.strip();
   }
 

@@ -2,6 +2,7 @@ package io.orderingengine.soak;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.SQLExceptionOverride;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.catalog.NewProduct;
@@ -14,6 +15,7 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * The soak fixture: one user with a large balance, one product, and an in-memory log of the results
@@ -66,7 +69,20 @@ final class SoakFixture {
    * restart.
    */
   static HikariDataSource pool(String url) {
+    return pool(url, failure -> {});
+  }
+
+  /** Returns a pool that reports each failure of a borrowed connection. */
+  static HikariDataSource pool(String url, Consumer<SQLException> failures) {
     var config = new HikariConfig();
+    config.setExceptionOverride(
+        new SQLExceptionOverride() {
+          @java.lang.Override
+          public SQLExceptionOverride.Override adjudicate(SQLException failure) {
+            failures.accept(failure);
+            return SQLExceptionOverride.Override.CONTINUE_EVICT;
+          }
+        });
     config.setJdbcUrl(url);
     config.setMaximumPoolSize(CONNECTIONS);
     config.setMinimumIdle(1);

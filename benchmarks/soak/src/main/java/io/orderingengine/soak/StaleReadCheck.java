@@ -9,12 +9,17 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Checks a cluster for stale reads. Each customer tops up a balance on one node and immediately
- * orders on the next node, which may not have applied the top-up yet.
+ * orders on the next node, which may not have applied the top-up yet. As a control, plain SQL must
+ * miss a new user at least once.
  */
 final class StaleReadCheck implements AutoCloseable {
   private final List<HikariDataSource> pools = new ArrayList<>();
@@ -22,6 +27,7 @@ final class StaleReadCheck implements AutoCloseable {
   private final SoakFixture shop;
   private int notFound;
   private int refused;
+  private int staleInPlainSql;
 
   private StaleReadCheck(ScriptedDatabaseServer server) {
     server.urls().forEach(url -> pools.add(SoakFixture.pool(url)));
@@ -31,15 +37,16 @@ final class StaleReadCheck implements AutoCloseable {
     }
   }
 
-  static SoakResult run(ScriptedDatabaseServer server, int customers) {
+  static SoakResult run(ScriptedDatabaseServer server, int customers) throws SQLException {
     try (var reads = new StaleReadCheck(server)) {
       for (int i = 0; i < customers; i++) {
         reads.visit(reads.engine(i), reads.engine(i + 1));
+        reads.control(reads.engine(i), reads.pools.get((i + 1) % reads.pools.size()));
       }
       return new SoakResult(
-          reads.notFound + reads.refused == 0,
-          "%,d customers, %d refused, %d new users and orders not found"
-              .formatted(customers, reads.refused, reads.notFound));
+          reads.notFound + reads.refused == 0 && reads.staleInPlainSql > 0,
+          "%,d customers, %d refused, %d new users and orders not found; plain SQL missed %,d"
+              .formatted(customers, reads.refused, reads.notFound, reads.staleInPlainSql));
     }
   }
 
@@ -54,6 +61,17 @@ final class StaleReadCheck implements AutoCloseable {
     Outcome<Order> order = next.orders().checkout(Checkout.by(user).item(shop.mug(), 1));
     refused += order.isAccepted() ? 0 : 1;
     notFound += order.isAccepted() && one.orders().find(order.orElseThrow().id()).isEmpty() ? 1 : 0;
+  }
+
+  private void control(OrderingEngine one, HikariDataSource next) throws SQLException {
+    try (Connection connection = next.getConnection();
+        PreparedStatement query =
+            connection.prepareStatement("SELECT 1 FROM ordering_user WHERE id = ?")) {
+      query.setLong(1, one.users().register(NewUser.named("Bea")).orElseThrow().id().value());
+      try (ResultSet user = query.executeQuery()) {
+        staleInPlainSql += user.next() ? 0 : 1;
+      }
+    }
   }
 
   @Override

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -26,15 +28,19 @@ import java.util.function.Supplier;
  */
 final class WorkerProcess {
   private static final int CALLERS = 8;
+  private static final String BROKEN = "connection broken .";
   private static final long PAUSE = Duration.ofMillis(50).toNanos();
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMinutes(2);
 
   private final Process process;
   private final Thread reader;
+  private final AtomicLong results = new AtomicLong();
+  private final AtomicLong brokenConnections = new AtomicLong();
 
-  private WorkerProcess(Process process, Thread reader) {
+  private WorkerProcess(Process process, Consumer<List<String>> lineHandler) {
     this.process = process;
-    this.reader = reader;
+    reader = new Thread(() -> read(lineHandler));
+    reader.setDaemon(true);
   }
 
   /**
@@ -51,22 +57,38 @@ final class WorkerProcess {
     command.addAll(arguments);
     Process process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    var reader = new Thread(() -> read(process, lineHandler));
-    reader.setDaemon(true);
-    reader.start();
-    return new WorkerProcess(process, reader);
+    var worker = new WorkerProcess(process, lineHandler);
+    worker.reader.start();
+    return worker;
   }
 
-  private static void read(Process process, Consumer<List<String>> lineHandler) {
+  private void read(Consumer<List<String>> lineHandler) {
     try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.endsWith(" .")) {
+        if (line.equals(BROKEN)) {
+          brokenConnections.incrementAndGet();
+        } else if (line.endsWith(" .")) {
           lineHandler.accept(List.of(line.split(" ", -1)));
+          results.incrementAndGet();
         }
       }
     } catch (IOException killed) {
       // The process was killed. The lines read so far are already processed.
     }
+  }
+
+  /** Returns the number of results that the process has printed. */
+  long results() {
+    return results.get();
+  }
+
+  /** Returns how often a connection has broken while the engine was using it. */
+  long brokenConnections() {
+    return brokenConnections.get();
+  }
+
+  boolean isAlive() {
+    return process.isAlive();
   }
 
   /** Kills the process, and waits until its output has been processed. */
@@ -96,7 +118,7 @@ final class WorkerProcess {
   /** Runs {@code work} on several threads of the current JVM until standard input is closed. */
   static void work(String url, Work work) throws InterruptedException {
     Thread.setDefaultUncaughtExceptionHandler(WorkerProcess::fail);
-    try (HikariDataSource pool = SoakFixture.pool(url);
+    try (HikariDataSource pool = SoakFixture.pool(url, WorkerProcess::noteBreak);
         OrderingEngine engine =
             OrderingEngine.builder()
                 .store(retryOnStoreFailure(JdbiStore.of(pool)::build))
@@ -113,6 +135,13 @@ final class WorkerProcess {
       for (Thread caller : callers) {
         caller.join();
       }
+    }
+  }
+
+  private static void noteBreak(SQLException failure) {
+    String state = String.valueOf(failure.getSQLState());
+    if (state.startsWith("08") || state.startsWith("57P")) {
+      System.out.println(BROKEN);
     }
   }
 

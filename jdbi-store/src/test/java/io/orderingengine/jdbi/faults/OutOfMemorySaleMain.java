@@ -41,6 +41,7 @@ final class OutOfMemorySaleMain {
   private final byte[] answers = new byte[2_000_000];
 
   private final AtomicInteger checkouts = new AtomicInteger();
+  private final AtomicInteger failedCalls = new AtomicInteger();
   private final FaultySockets sockets = new FaultySockets();
   private final Random random = new Random(1);
   private final String url;
@@ -48,6 +49,7 @@ final class OutOfMemorySaleMain {
   private final List<OrderingEngine> engines;
   private final ProductOptionId mug;
   private final Checkout cart;
+  private int raisedErrors;
   private volatile boolean isOver;
   private volatile Object[] ballast;
 
@@ -68,6 +70,9 @@ final class OutOfMemorySaleMain {
     boolean callersEnded = sale.run(arguments[2].equals("heap"), Integer.parseInt(arguments[3]));
     if (!sale.rowsMatchAnswers() || !callersEnded) {
       throw new AssertionError(callersEnded ? "an answer was wrong" : "a caller hangs");
+    }
+    if (sale.raisedErrors + sale.failedCalls.get() == 0) {
+      throw new AssertionError("no fault has reached an engine");
     }
     sale.requireWorkingEngines();
   }
@@ -96,16 +101,21 @@ final class OutOfMemorySaleMain {
         sockets.arm(1 + random.nextInt(20), SocketFault.ERROR);
       }
       LockSupport.parkNanos(SECOND / 2);
+      raisedErrors += !fillsHeap && sockets.disarm() == 0 ? 1 : 0;
     }
     isOver = true;
     long end = System.currentTimeMillis() + Duration.ofSeconds(90).toMillis();
     for (Thread caller : callers) {
       caller.join(Math.max(1, end - System.currentTimeMillis()));
-      if (caller.isAlive()) {
-        System.out.println("hanging: " + Arrays.toString(caller.getStackTrace()));
-      }
     }
-    return callers.stream().noneMatch(Thread::isAlive);
+    boolean haveEnded = callers.stream().noneMatch(Thread::isAlive);
+    if (!haveEnded) {
+      Thread.getAllStackTraces()
+          .forEach(
+              (thread, stack) ->
+                  System.out.println(thread.getName() + ": " + Arrays.toString(stack)));
+    }
+    return haveEnded;
   }
 
   /** Fills the heap, and competes for all memory that becomes free during the next 50 ms. */
@@ -141,8 +151,9 @@ final class OutOfMemorySaleMain {
         }
       } catch (StoreException nothingWritten) {
         answers[number] = REFUSED;
+        failedCalls.incrementAndGet();
       } catch (RuntimeException | Error unknown) {
-        // The engine has promised nothing.
+        failedCalls.incrementAndGet(); // the engine has promised nothing
       }
     }
   }
@@ -155,8 +166,8 @@ final class OutOfMemorySaleMain {
     long lost = answered(ACKNOWLEDGED).filter(number -> !stored.contains("" + number)).count();
     long unwanted = answered(REFUSED).filter(number -> stored.contains("" + number)).count();
     System.out.printf(
-        "result: %s of %s acknowledged orders lost, %s of %s refused orders stored%n",
-        lost, acknowledged, unwanted, answered(REFUSED).count());
+        "result: %s calls failed, %s of %s acknowledged orders lost, %s of %s refused orders stored%n",
+        failedCalls, lost, acknowledged, unwanted, answered(REFUSED).count());
     return acknowledged > 0 && lost + unwanted == 0;
   }
 
