@@ -71,7 +71,6 @@ final class FaultyCardProvider implements RefundHandler {
   private final Map<String, KeyedRefund> keys = new HashMap<>();
   private final List<PaymentEvent> refunds = new ArrayList<>();
   private final Map<OrderId, Long> dashboardRefunds = new HashMap<>();
-  private long charges;
   private long requests;
   private long lostResponses;
 
@@ -93,7 +92,6 @@ final class FaultyCardProvider implements RefundHandler {
     Payment payment = payment(paymentId);
     payment.received += amount;
     recordEvent(PaymentEvent.received(paymentId, Money.of(payment.received)), amount);
-    charges++;
   }
 
   @Override

@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,7 +76,7 @@ final class DeliveryResults {
     Instant now = clock.instant();
 
     List<Result> results = new ArrayList<>();
-    Map<Result, Changes> delays = new IdentityHashMap<>();
+    Map<Result, Changes> delays = new HashMap<>();
     for (EventBatch batch : batches) {
       var result = new Result(batch, batch.delay(), batch.stop());
       results.add(result);
