@@ -11,6 +11,8 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * the store holds the connection, and starts as not {@linkplain #isVerified verified}.
  */
 public final class ConnectionGuard {
+  private static final int CLOSE_ATTEMPTS = 200;
+  private static final long CLOSE_PAUSE_NANOS = Duration.ofMillis(25).toNanos();
+
   private final Connection connection;
   private final SqlErrorClassifier errors;
   private final boolean isGuarding;
@@ -106,6 +111,26 @@ public final class ConnectionGuard {
       }
     } catch (SQLException | RuntimeException closed) {
       // The connection is closed, as intended.
+    }
+  }
+
+  /**
+   * Closes a broken connection on the thread that has used it, and waits a few seconds for memory
+   * if necessary. MariaDB's driver keeps the connection's lock if its {@code abort} runs out of
+   * memory, and any other thread would wait for that lock forever.
+   */
+  static void closeIfBroken(Connection guarded, Database database) {
+    for (int i = 0; i < CLOSE_ATTEMPTS && database.needsConnectionGuard(); i++) {
+      try {
+        if (of(guarded, database).isResponsePending) {
+          guarded.close();
+        }
+        return;
+      } catch (SQLException | RuntimeException broken) {
+        return;
+      } catch (OutOfMemoryError full) {
+        LockSupport.parkNanos(CLOSE_PAUSE_NANOS);
+      }
     }
   }
 

@@ -192,6 +192,7 @@ final class ConnectionReserve {
   }
 
   void release(Connection connection) throws SQLException {
+    ConnectionGuard.closeIfBroken(connection, database);
     boolean isReserved;
     synchronized (lock) {
       isReserved = allocator.release(connection);

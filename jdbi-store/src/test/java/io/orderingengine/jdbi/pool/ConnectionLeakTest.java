@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.pool;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -25,6 +26,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -143,6 +146,40 @@ class ConnectionLeakTest {
                 + " WHERE datname = current_database() AND pid <> pg_backend_pid()");
         shop.assertSells();
       }
+    }
+  }
+
+  /**
+   * MariaDB's driver keeps a connection's lock if its abort runs out of memory, and any other
+   * thread would wait for it forever.
+   */
+  @Test
+  void threadThatBrokeAConnectionClosesItDespiteAFullHeap() throws Exception {
+    var failuresLeft = new AtomicInteger();
+    var broke = new AtomicReference<Thread>();
+    var closed = new AtomicReference<Thread>();
+    JdbcProxy.Interceptor failing =
+        (method, proceed) -> {
+          boolean breaks =
+              method.equals("prepareStatement")
+                  && failuresLeft.get() > 0
+                  && broke.compareAndSet(null, Thread.currentThread());
+          boolean closes = method.equals("close") && broke.get() != null;
+          if (breaks || (closes && failuresLeft.getAndDecrement() > 0)) {
+            throw new OutOfMemoryError("planted");
+          }
+          closed.compareAndSet(null, closes ? Thread.currentThread() : null);
+          return proceed.call();
+        };
+    try (HikariDataSource pool = TestDatabase.pool(proxied.server.dataSource());
+        MugShopFixture shop =
+            proxied.shop.restartedWith(
+                JdbiStore.of(JdbcProxy.connections(pool, failing))
+                    .tablePrefix(proxied.prefix)
+                    .build())) {
+      failuresLeft.set(3);
+      shop.assertSells();
+      assertThat(closed.get()).isNotNull().isSameAs(broke.get());
     }
   }
 
