@@ -2,12 +2,19 @@ package io.orderingengine.support;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The name of something that a background loop works on, such as "order 17". A failure that carries
  * the name can show it without its message, which may quote a row.
  */
-public record WorkItem(String kind, Object id) {
+public final class WorkItem {
+  private final String name;
+
+  public WorkItem(String kind, Object id) {
+    name = kind + " " + id;
+  }
+
   public static WorkItem order(long id) {
     return new WorkItem("order", id);
   }
@@ -28,7 +35,17 @@ public record WorkItem(String kind, Object id) {
 
   @Override
   public String toString() {
-    return kind + " " + id;
+    return name;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof WorkItem item && name.equals(item.name);
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode();
   }
 
   private static final class Name extends Exception {
