@@ -47,7 +47,7 @@ jobs:
   full:
     name: ${{ github.event_name == 'schedule' && 'soak' || 'full' }}
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 60 }}
+    timeout-minutes: 90
     # The scripts install Debian's packages as root. PostgreSQL's test server needs unshare(1) to run as root, which
     # Docker's default profiles deny.
     container:
@@ -96,3 +96,4 @@ jobs:
             **/target/surefire-reports
             **/target/tests-*.log
             **/target/it/*/build.log
+            benchmarks/soak/target/logs
