@@ -28,8 +28,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests updates of rows that have changed since they were read. The {@link Kind} of each column
@@ -88,17 +86,22 @@ public abstract class GuardsContract extends StoreContract {
         .isEqualTo(rows);
   }
 
-  @ParameterizedTest
-  @MethodSource("mutableTables")
-  <R extends Row> void eachColumnIsGuardedAccordingToItsKind(Table<R> table) {
+  @Test
+  void eachColumnIsGuardedAccordingToItsKind() {
     addRows();
-    List<Row> others = rowsOutside(table);
-    MutableColumn.of(table).forEach(this::assertGuarded);
-    assertThat(rowsOutside(table)).as("rows of the other tables").isEqualTo(others);
+    List<Row> before = rows();
+    for (Table<? extends Row> table : mutableTables().toList()) {
+      MutableColumn.of(table).forEach(this::assertGuarded);
+      List<Row> after = rows();
+      assertThat(outside(table, after))
+          .as("rows outside %s", table)
+          .isEqualTo(outside(table, before));
+      before = after;
+    }
   }
 
-  private List<Row> rowsOutside(Table<?> table) {
-    return rows().stream().filter(row -> !table.rowType().isInstance(row)).toList();
+  private static List<Row> outside(Table<?> table, List<Row> rows) {
+    return rows.stream().filter(row -> !table.rowType().isInstance(row)).toList();
   }
 
   /**

@@ -156,11 +156,22 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
     assertThat(dry.quote(cart(ada, mug, 1)).problems()).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
+  @Test
   @Tag("storage")
   @Tag("everything")
-  void quotePredictsTheCheckout(int seed) {
+  void quotePredictsTheCheckout() {
+    assertQuotesPredictCheckouts(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  @Tag("everything")
+  void quotePredictsTheCheckoutOfOtherCarts(int seed) {
+    assertQuotesPredictCheckouts(seed);
+  }
+
+  private void assertQuotesPredictCheckouts(int seed) {
+
     var random = new Random(seed);
     List<UserId> users = List.of(ada, user(900), user(40_000));
     List<ProductOptionId> options = List.of(mug, option(333, 25), option(1_999, 6), option(0, 50));

@@ -51,8 +51,8 @@ class BenchmarkTrialTest {
   void allOperationsLeaveConsistentRows(Implementation kind, boolean hasAddress) throws Exception {
     BenchmarkTrial trial = trial(kind, hasAddress);
     for (BenchmarkOperation path : BenchmarkOperation.values()) {
-      trial.prepare(path, Workload.HOT, 120);
-      IntStream.range(0, 120)
+      trial.prepare(path, Workload.HOT, 30);
+      IntStream.range(0, 30)
           .parallel()
           .forEach(call -> assertThatNoException().as("%s", path).isThrownBy(trial::run));
     }

@@ -18,8 +18,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /**
  * Runs random sequences of calls on the model and on the engine, which must return the same results
@@ -44,6 +46,14 @@ public abstract class ModelContract {
     return 2_000;
   }
 
+  private boolean coversEveryResult = true;
+
+  /** A suite that runs only a selection leaves the rare results to {@code -Dtests.full}. */
+  @BeforeEach
+  final void chooseCoverage(TestInfo test) {
+    coversEveryResult = !test.getTags().contains("selection") || Boolean.getBoolean("tests.full");
+  }
+
   @Test
   void engineMatchesModel() {
     Set<String> answers = new TreeSet<>();
@@ -58,6 +68,9 @@ public abstract class ModelContract {
     long from = Long.getLong("model.from", 1);
     long end = from + sequences();
     LongStream.range(from, end).forEach(seed -> assertEqual(seed, comparison));
+    if (!coversEveryResult) {
+      return;
+    }
     for (long seed : rarestFirst(end, answers)) {
       if (coversNewResult(seed, answers)) {
         assertEqual(seed, comparison);

@@ -56,6 +56,9 @@ final class SharedBrowser {
         "--window-size=1280,900",
         "--disable-background-networking",
         "--disable-component-update",
+        // The toolbar's own pages and a spare process take a third of the browser's time.
+        "--disable-features=InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,WebUIOmniboxAimPopup,"
+            + "SpareRendererForSitePerProcess",
         "--no-proxy-server",
         "--host-resolver-rules=MAP *.shop.test 127.0.0.1");
     if (System.getProperty("user.name").equals("root")) {

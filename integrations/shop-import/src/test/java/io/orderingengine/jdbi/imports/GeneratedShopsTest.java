@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("everything")
 class GeneratedShopsTest {
-  private static final int ORDERS = 2_000;
+  private static final int ORDERS = Boolean.getBoolean("tests.full") ? 2_000 : 500;
   private static final long FEE = 3_000;
 
   /** The way in which the generated shop records its order amounts. */

@@ -74,6 +74,9 @@ final class ShopBrowserFixture implements AutoCloseable {
         "--window-size=1280,900",
         "--disable-background-networking",
         "--disable-component-update",
+        // The toolbar's own pages and a spare process take a third of the browser's time.
+        "--disable-features=InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,WebUIOmniboxAimPopup,"
+            + "SpareRendererForSitePerProcess",
         "--no-proxy-server");
     if (System.getProperty("user.name").equals("root")) {
       options.addArguments("--no-sandbox");
