@@ -9,6 +9,7 @@ import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -164,7 +165,9 @@ class GeneratedShopsTest {
 
     ImportReport report = shop.copyTo(store);
 
-    assertThat(report.toString()).as("assumptions").contains("So 2,000 of 2,000 add up.");
+    assertThat(report.toString())
+        .as("assumptions")
+        .contains(String.format(Locale.ENGLISH, "So %,d of %,d add up.", ORDERS, ORDERS));
     Set<Long> fromBalance =
         store.queries().chunk(Table.PAYMENTS, 0, ORDERS).stream()
             .filter(payment -> payment.reference() == null)
