@@ -33,6 +33,10 @@ import java.util.stream.IntStream;
  */
 final class OutOfMemorySaleMain {
   private static final int CALLERS = 8;
+
+  /** On a busy machine, a few faults can all pass while every caller waits for the database. */
+  private static final int SPARE_FAULTS = 40;
+
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
   private static final byte ACKNOWLEDGED = 1;
   private static final byte REFUSED = 2;
@@ -71,7 +75,7 @@ final class OutOfMemorySaleMain {
     if (!sale.rowsMatchAnswers() || !callersEnded) {
       throw new AssertionError(callersEnded ? "an answer was wrong" : "a caller hangs");
     }
-    if (sale.raisedErrors + sale.failedCalls.get() == 0) {
+    if (!sale.wasReachedByFault()) {
       throw new AssertionError("no fault has reached an engine");
     }
     sale.requireWorkingEngines();
@@ -94,7 +98,7 @@ final class OutOfMemorySaleMain {
       callers.get(i).start();
     }
     LockSupport.parkNanos(5 * SECOND); // a class that fails to initialize stays unusable
-    for (int i = 0; i < faults; i++) {
+    for (int i = 0; i < faults + (wasReachedByFault() ? 0 : SPARE_FAULTS); i++) {
       if (fillsHeap) {
         fillHeap();
       } else {
@@ -116,6 +120,10 @@ final class OutOfMemorySaleMain {
                   System.out.println(thread.getName() + ": " + Arrays.toString(stack)));
     }
     return haveEnded;
+  }
+
+  private boolean wasReachedByFault() {
+    return raisedErrors + failedCalls.get() > 0;
   }
 
   /** Fills the heap, and competes for all memory that becomes free during the next 50 ms. */
