@@ -71,6 +71,25 @@ class GracePeriodTest {
   }
 
   @Test
+  void checkThatAWrongClockHasScheduledBecomesDue() {
+    Instant now = monday("12:30:00");
+    var early = new OpenPayment(CARD, NOW, monday("21:30:00"), null, 0);
+    var backedOff = early.checkedAt(monday("13:30:00"));
+
+    assertThat(grace.withoutCheck(early, DEADLINE, now).checkAt()).isEqualTo(now);
+    assertThat(grace.withoutCheck(backedOff, DEADLINE, now)).isEqualTo(backedOff);
+  }
+
+  @Test
+  void processWithCloserTakesNoStepDuringTheLongestBackoff() {
+    Duration minute = Duration.ofMinutes(1);
+
+    assertThat(grace.timeWithoutStep()).isEqualTo(Duration.ofHours(1));
+    assertThat(new GracePeriod(minute, true).timeWithoutStep()).isEqualTo(minute);
+    assertThat(NO_CLOSER.timeWithoutStep()).isZero();
+  }
+
+  @Test
   void orderIsKeptForOneDayFromFirstFailedCheck() {
     assertThat(expiryIfChecksFailFrom(monday("12:00:00"))).isEqualTo(tuesday("12:00:00"));
   }
