@@ -109,11 +109,9 @@
             <configuration>
               <compileSourceRoots>
                 <root>@project.basedir@/../../integrations/stripe/src/test/java</root>
-                <root>@project.basedir@/../../examples/payment-providers/src/main/java</root>
               </compileSourceRoots>
               <includes>
                 <include>**/MockStripe*.java</include>
-                <include>**/StripeTopUps.java</include>
               </includes>
             </configuration>
           </execution>
@@ -128,9 +126,6 @@
         <version>@surefire-plugin.version@</version>
         <configuration>
           <failIfNoTests>true</failIfNoTests>
-          <systemPropertyVariables>
-            <balances.md>@project.basedir@/../../docs/integrations/balances.md</balances.md>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -9,6 +9,12 @@ import java.io.Serializable;
  * @param value the numeric id
  */
 public record ProductId(long value) implements Serializable {
+  /**
+   * The product of {@link ProductOptionId#TOP_UP}. The catalog finds it only by this id, and leaves
+   * it out of pages and searches.
+   */
+  public static final ProductId TOP_UP = new ProductId(8_642_000_000_000_014L);
+
   /** Creates an id. The value must be positive. */
   public ProductId {
     Require.positive("productId", value);

@@ -9,6 +9,12 @@ import java.io.Serializable;
  * @param value the numeric id
  */
 public record ProductOptionId(long value) implements Serializable {
+  /**
+   * The option that is the only item of every top-up by card. The shop's first top-up creates it.
+   * It is never for sale, and no other option can have this id.
+   */
+  public static final ProductOptionId TOP_UP = new ProductOptionId(ProductId.TOP_UP.value());
+
   /** Creates an id. The value must be positive. */
   public ProductOptionId {
     Require.positive("optionId", value);

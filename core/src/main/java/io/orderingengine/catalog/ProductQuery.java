@@ -218,7 +218,8 @@ public final class ProductQuery {
 
   private boolean hasBrandAndId(Product product) {
     Comparator<ProductId> byValue = Comparator.comparingLong(ProductId::value);
-    return (fields.brand == null || fields.brand.equals(product.brand()))
+    return !product.id().equals(ProductId.TOP_UP)
+        && (fields.brand == null || fields.brand.equals(product.brand()))
         && (fields.ids == null || Collections.binarySearch(fields.ids, product.id(), byValue) >= 0);
   }
 

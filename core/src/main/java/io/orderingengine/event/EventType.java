@@ -7,9 +7,9 @@ package io.orderingengine.event;
 public enum EventType {
   /** A user was registered; the amount is the opening balance. */
   USER_REGISTERED,
-  /** A balance was topped up; the amount is the money added. */
+  /** A balance was topped up, also by card; the amount is the money added. */
   BALANCE_TOPPED_UP,
-  /** Money was withdrawn from a balance; the amount is the money withdrawn. */
+  /** Money was withdrawn or paid out from a balance; the amount is that money. */
   BALANCE_WITHDRAWN,
   /** A product was added. */
   PRODUCT_ADDED,

@@ -6,6 +6,7 @@ import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.job.UserErasure;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UserRow;
 import io.orderingengine.support.Require;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
@@ -14,6 +15,7 @@ import io.orderingengine.user.Users;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.SearchText;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +74,19 @@ public final class EngineUsers implements Users {
   @Override
   public Optional<User> findByExternalId(String externalId) {
     return gateway.reader().findByExternalId(Table.USERS, externalId, RowConverter::user);
+  }
+
+  @Override
+  public List<User> searchByEmail(String text, int limit) {
+    Require.within(1, PageRequest.MAX_SIZE, "limit", limit);
+    if (!Require.canMatch("text", text)) {
+      return List.of();
+    }
+    return gateway.reader().read(queries -> queries.usersByEmail(text, limit)).stream()
+        .sorted(Comparator.comparingLong(UserRow::id).reversed())
+        .limit(limit)
+        .map(RowConverter::user)
+        .toList();
   }
 
   @Override

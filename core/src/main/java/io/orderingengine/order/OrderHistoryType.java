@@ -106,5 +106,17 @@ public enum OrderHistoryType {
    * io.orderingengine.payment.Payments#refundStoreCredit refunded to the card}. The reference is
    * the id of the balance's entry.
    */
-  STORE_CREDIT_WITHDRAWN
+  STORE_CREDIT_WITHDRAWN,
+  /** A payment of a {@linkplain Order#topsUpBalance top-up} was credited to the balance. */
+  TOPPED_UP,
+  /**
+   * An amount was taken from the balance, to be refunded to a top-up's payment. The reference is
+   * the id of the balance's entry.
+   */
+  PAID_OUT,
+  /**
+   * A payout has failed or was given up, and its amount is back on the balance. The reference is
+   * the id of the balance's entry.
+   */
+  PAYOUT_RETURNED
 }

@@ -8,7 +8,8 @@ public enum OrderStatus {
   PAID,
   /**
    * The order was cancelled. Cancellation releases the stock and the coupon, and refunds the
-   * payment.
+   * payment. A paid top-up has this status too, because it has ended without a sale. Show people
+   * the order's {@linkplain OrderState#TOPPED_UP state} instead.
    */
   CANCELLED
 }

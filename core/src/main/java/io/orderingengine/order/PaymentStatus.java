@@ -9,7 +9,7 @@ public enum PaymentStatus {
   PENDING,
   /** The order was paid, and no refund was granted. */
   PAID,
-  /** The order was cancelled before it was paid. */
+  /** The order was cancelled before it was paid, or it is {@link OrderState#TOPPED_UP}. */
   CANCELLED,
   /** Units or an amount were refunded, but less than the payment amount. */
   PARTLY_REFUNDED,

@@ -48,7 +48,7 @@ public final class BalanceTotals {
     return opening;
   }
 
-  /** Returns the top-ups, including new users' opening balances and received transfers. */
+  /** Returns the top-ups, including those by card, opening balances and received transfers. */
   public Money topUps() {
     return topUps;
   }
@@ -74,7 +74,7 @@ public final class BalanceTotals {
     return spent;
   }
 
-  /** Returns the withdrawals, including sent transfers. */
+  /** Returns the withdrawals, sent transfers and payouts, less the payouts that have returned. */
   public Money withdrawals() {
     return withdrawals;
   }

@@ -201,6 +201,17 @@ public interface StoreQueries {
     return new UserSearch(text, limit).in(this);
   }
 
+  /**
+   * Returns the users whose email address equals {@code text} after {@link SearchText#foldId}, in
+   * any order. All but the {@code limit} highest ids may be omitted. An implementation may read
+   * several snapshots. The default implementation scans all users.
+   */
+  default List<UserRow> usersByEmail(String text, int limit) {
+    return new TableScans(this)
+        .withText(Table.USERS, UserRow::email, SearchText::foldId, text)
+        .toList();
+  }
+
   /** Returns a page of a user's balance history. */
   List<BalanceHistoryRow> balanceHistory(long userId, Keyset keyset);
 

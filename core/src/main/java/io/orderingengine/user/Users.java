@@ -3,6 +3,7 @@ package io.orderingengine.user;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.SearchText;
 import java.util.List;
 import java.util.Optional;
@@ -72,10 +73,26 @@ public interface Users {
   }
 
   /**
+   * Returns the users whose email address equals {@code text}, ignoring {@linkplain
+   * SearchText#foldId case and surrounding spaces}, with the highest ids first. Unlike {@link
+   * #search(String, int)}, it uses an index. The default implementation filters that search.
+   *
+   * @param text 1 to 255 characters, not blank
+   * @param limit the maximum number of users, 1 to 1,000
+   */
+  default List<User> searchByEmail(String text, int limit) {
+    String wanted = SearchText.foldId(text);
+    return search(wanted, PageRequest.MAX_SIZE).stream()
+        .filter(user -> user.email() != null && SearchText.foldId(user.email()).equals(wanted))
+        .limit(limit)
+        .toList();
+  }
+
+  /**
    * Returns the users whose name or email address contains {@code text}, ignoring {@linkplain
    * SearchText#foldName case, accents and the style of apostrophes}. The newest users come first.
    * The search scans all users and takes a few seconds per million users, so use it in back-office
-   * tools, not in customer requests.
+   * tools, not in customer requests. For a whole address, use {@link #searchByEmail}.
    *
    * @param text 1 to 255 characters, not blank
    * @param limit the maximum number of users, 1 to 1,000

@@ -695,6 +695,22 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class TopUps extends TopUpsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class Payouts extends PayoutsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class CreditToCard extends CreditToCardContract {
     @Override
     protected StoreFixture newFixture() {

@@ -18,8 +18,11 @@ import io.orderingengine.report.Totals;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -251,5 +254,31 @@ public abstract class CreditToCardContract extends AbstractInvoiceContract {
     assertThat(pending().get(0).reason()).isEqualTo(RepaymentReason.REFUND);
     engine.payments().settleAsStoreCredit(pending().get(0).id(), "settle").orElseThrow();
     assertThat(totals().net()).isEqualTo(new Amounts(Money.of(-1_000), Money.of(1_000)));
+  }
+
+  @Tag("storage")
+  @Test
+  void statementHasOneLineForEachRefundOfCredit() {
+    engine.orders().asStoreCredit().refund(order, Money.of(200)).orElseThrow();
+    toCard(100, "part of one credit").orElseThrow();
+    toCard(550, "two credits").orElseThrow();
+    engine.payments().settleAsStoreCredit(pending().get(0).id(), "settle").orElseThrow();
+    List<String> expected =
+        List.of(
+            "5000: 5000", "-5000: 0", "500: 500", "200: 700", "-100: 600", "-550: 50", "100: 150");
+
+    for (int size = 1; size <= 3; size++) {
+      assertThat(lines(PageRequest.oldestFirst(size))).isEqualTo(expected);
+      List<String> newestFirst = new ArrayList<>(lines(PageRequest.newestFirst(size)));
+      Collections.reverse(newestFirst);
+      assertThat(newestFirst).isEqualTo(expected);
+    }
+    assertThat(engine.balances().statement(ada, PageRequest.newestFirst(4)).items()).hasSize(4);
+  }
+
+  private List<String> lines(PageRequest first) {
+    return Page.stream(first, page -> engine.balances().statement(ada, page))
+        .map(line -> line.entry().amount() + ": " + line.balanceAfter())
+        .toList();
   }
 }

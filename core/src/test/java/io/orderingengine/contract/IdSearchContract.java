@@ -15,6 +15,7 @@ import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -141,5 +142,20 @@ public abstract class IdSearchContract extends StoreContract {
       assertThat(engine.payments().findByOpenedPayment(text)).isEmpty();
       assertThat(tracked(text, 5)).isEmpty();
     }
+  }
+
+  @Tag("storage")
+  @Test
+  void emailAddressIsFoundWholeInAnyCase() {
+    List<User> users =
+        Stream.of("Ann@shop.example", "ann@shop.example", "ann@shop.example", "joann@shop.example")
+            .map(email -> engine.users().register(NewUser.named("Ann").email(email)).orElseThrow())
+            .toList();
+    user(0);
+
+    assertThat(engine.users().searchByEmail(" ANN@shop.example", 9))
+        .containsExactly(users.get(2), users.get(1), users.get(0));
+    assertThat(engine.users().searchByEmail("ann@shop.example", 1)).containsExactly(users.get(2));
+    assertThat(engine.users().searchByEmail("ann@shop", 9)).isEmpty();
   }
 }

@@ -142,6 +142,20 @@ public abstract class OrderQueryContract extends StoreContract {
     OrderId withOpenPayment = place(OrderState.AWAITING_SHIPMENT);
     engine.payments().open(withOpenPayment, "open").orElseThrow();
     engine.orders().pay(withOpenPayment).orElseThrow();
+    OrderId paid = topUp(OrderState.TOPPED_UP);
+    engine.payments().record(paid, PaymentEvent.received("top-up", Money.of(900))).orElseThrow();
+    engine.orders().cancel(topUp(OrderState.CANCELLED)).orElseThrow();
+  }
+
+  private OrderId topUp(OrderState finalState) {
+    OrderId id =
+        engine
+            .balances()
+            .placeTopUp(users.get(0), Money.of(900), finalState.name())
+            .orElseThrow()
+            .id();
+    states.put(id, finalState);
+    return id;
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.internal.order.mapper.ClosedMarkEncoding;
 import io.orderingengine.internal.order.mapper.OrderOutline;
 import io.orderingengine.internal.order.mapper.PaymentStatusEncoding;
+import io.orderingengine.internal.order.mapper.TopUpEncoding;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
@@ -49,6 +50,7 @@ final class AuditRules {
   private final SumComparison limits;
   private final SumComparison ownDiscounts;
   private final SumComparison openPayments;
+  private final SumComparison soldTopUps;
 
   AuditRules(SumComparisons comparisons) {
     balances = comparisons.of("number of balances of user");
@@ -71,6 +73,7 @@ final class AuditRules {
     limits = comparisons.of("units left in customer limit");
     ownDiscounts = comparisons.of("discount without the coupon of order");
     openPayments = comparisons.of("number of open payments of order");
+    soldTopUps = comparisons.of("top-up that an older process recorded as a sale, in order");
   }
 
   void balance(BalanceRow row) {
@@ -89,10 +92,12 @@ final class AuditRules {
 
   /**
    * Adds a stock adjustment to the expected stock. Units that were returned from an order are
-   * skipped here, because they are counted with that order.
+   * skipped here, because they are counted with that order. A top-up takes no stock, so its order
+   * counts nothing.
    */
   void adjustment(StockAdjustmentRow row) {
-    stock.expected(row.productDetailId(), row.orderId() == null ? row.units() : 0);
+    boolean isCounted = row.orderId() == null || row.productDetailId() == TopUpEncoding.OPTION_ID;
+    stock.expected(row.productDetailId(), isCounted ? row.units() : 0);
   }
 
   void coupon(CouponRow row) {
@@ -146,7 +151,9 @@ final class AuditRules {
       total.expected(id, item.unitPrice() * item.quantity() + charge);
       discount.expected(id, item.discountShare());
       long taken = isLive ? item.quantity() : item.refunded();
-      stock.expected(item.productDetailId(), item.restocked() - taken);
+      if (item.productDetailId() != TopUpEncoding.OPTION_ID) {
+        stock.expected(item.productDetailId(), item.restocked() - taken);
+      }
       if (item.customerLimitId() != null && isLive) {
         limits.expected(item.customerLimitId(), item.refunded() - item.quantity());
       }
@@ -162,6 +169,9 @@ final class AuditRules {
     payment(rows, PaymentStatusEncoding.expected(rows, exchanges));
     openPayments.actual(id, ClosedMarkEncoding.openPayments(order));
     ownDiscounts(rows);
+    if (order.status() == OrderStatus.PAID && TopUpEncoding.hasTopUpItem(rows)) {
+      soldTopUps.actual(id, order.paymentAmount());
+    }
   }
 
   void openPayment(OpenPaymentRow row) {

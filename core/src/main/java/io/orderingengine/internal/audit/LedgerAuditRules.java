@@ -13,14 +13,17 @@ import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredLedger;
 import io.orderingengine.internal.order.mapper.StoredOrder;
+import io.orderingengine.internal.order.mapper.TopUpEncoding;
 import io.orderingengine.internal.order.mapper.WriteOffRows;
 import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The audit rules for payment ledgers. Recomputes every order's ledger, with two queries per chunk
@@ -51,6 +54,13 @@ final class LedgerAuditRules {
 
   void payment(OutsidePaymentRow row) {
     outside.actual(row.orderId(), row.received());
+  }
+
+  /** A top-up's provider money is on the balance, instead of being held by the order. */
+  void balanceEntry(BalanceHistoryRow row) {
+    if (TopUpEncoding.isOfCard(row)) {
+      outside.expected(Objects.requireNonNull(row.orderId()), row.amount());
+    }
   }
 
   void entry(RepaymentRow row) {
@@ -138,10 +148,13 @@ final class LedgerAuditRules {
     // Engines on schema version 6 subtracted a payment's refunds and reversals even before the
     // payment was received. The audit therefore also accepts totals that were computed that way.
     long early = beforeReceipt(ledger);
-    boolean countsEarly = outline.held() == sumOfRows(source);
+    boolean isTopUp = TopUpEncoding.isTopUp(order);
+    boolean countsEarly = !isTopUp && outline.held() == sumOfRows(source);
     outside.actual(id, countsEarly ? 0 : early);
     long held = ledger.held() - (countsEarly ? early : 0);
-    owed.expected(id, refused + Math.max(0, held - outline.entitled()));
+    // A top-up's pending payouts are already compared with its balance entries.
+    owed.expected(
+        id, refused + (isTopUp ? ledger.pending() : Math.max(0, held - outline.entitled())));
   }
 
   /**

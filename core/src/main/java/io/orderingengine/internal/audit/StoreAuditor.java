@@ -12,6 +12,7 @@ import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.RefundPartEncoding;
+import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRow;
@@ -117,7 +118,7 @@ public final class StoreAuditor {
   private void runPass() {
     eachRow(Table.USERS, row -> rules.balances.expected(row.id(), 1));
     eachRow(Table.BALANCES, rules::balance);
-    eachRow(Table.BALANCE_HISTORIES, rules::history);
+    eachRow(Table.BALANCE_HISTORIES, this::history);
     eachRow(Table.COUPONS, this::coupon);
     eachRow(Table.COUPON_PRODUCTS, couponProducts::product);
     eachRow(Table.ISSUED_COUPONS, rules::issuedCoupon);
@@ -146,6 +147,11 @@ public final class StoreAuditor {
     each(Table.STOCK_ADJUSTMENTS, ORDER_CHUNK_SIZE, chunk -> adjustments(chunk, shortages));
     each(Table.ORDERS, ORDER_CHUNK_SIZE, chunk -> orders(chunk, shortages));
     eachRow(Table.PRODUCT_OPTIONS, row -> option(row, shortages));
+  }
+
+  private void history(BalanceHistoryRow row) {
+    rules.history(row);
+    ledgers.balanceEntry(row);
   }
 
   private void coupon(CouponRow row) {

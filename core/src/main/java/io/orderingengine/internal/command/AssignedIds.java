@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command;
 
+import io.orderingengine.catalog.ProductId;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowKeys;
@@ -39,7 +40,7 @@ public record AssignedIds(Table<? extends Row> table, long id, @Nullable String 
    * returns null.
    */
   public @Nullable Rejection checkUnused(Rows rows) {
-    if (id != 0 && rows.find(table, id) != null) {
+    if (id != 0 && (isReserved() || rows.find(table, id) != null)) {
       return new ExternalIdTaken(Long.toString(id), type(), id);
     }
     if (externalId == null) {
@@ -47,6 +48,11 @@ public record AssignedIds(Table<? extends Row> table, long id, @Nullable String 
     }
     Row holder = rows.find(table.key(externalId));
     return holder == null ? null : new ExternalIdTaken(externalId, type(), holder.id());
+  }
+
+  private boolean isReserved() {
+    return id == ProductId.TOP_UP.value()
+        && (table == Table.PRODUCTS || table == Table.PRODUCT_OPTIONS);
   }
 
   /** Returns the assigned id, or a generated id if none was assigned. */

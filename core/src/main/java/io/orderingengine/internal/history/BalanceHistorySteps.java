@@ -10,7 +10,10 @@ import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
 import static io.orderingengine.order.OrderHistoryType.REINSTATED;
 import static io.orderingengine.order.OrderHistoryType.RETURNED_TO_BALANCE;
 
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.internal.order.mapper.TopUpEncoding;
 import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OrderRow;
 import java.time.Instant;
@@ -33,7 +36,7 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
     Stream<HistoryStep> entries = entries().map(BalanceHistorySteps::step);
     List<HistoryStep> steps = new ArrayList<>();
     for (HistoryStep step :
-        Stream.of(missingDebits(), others, entries)
+        Stream.of(missingDebits(), others, entries, payouts())
             .flatMap(each -> each)
             .sorted(HistoryStep.RECORDED_FIRST)
             .toList()) {
@@ -48,12 +51,34 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
     return steps;
   }
 
+  /** Returns the payouts of a top-up, and those that have returned. */
+  private Stream<HistoryStep> payouts() {
+    return source.balanceEntries().stream()
+        .filter(row -> facts.isTopUp() && row.transactionType() == BalanceEntryType.WITHDRAWAL)
+        .map(
+            row -> {
+              OrderHistoryType type =
+                  row.amount() < 0 ? OrderHistoryType.PAID_OUT : OrderHistoryType.PAYOUT_RETURNED;
+              var step = new HistoryStep(type, row.createdAt(), row.id());
+              step.creditChange = row.amount();
+              step.reference = Long.toString(row.id());
+              return step.amount(Math.abs(row.amount()));
+            });
+  }
+
+  /** Returns the entries with which the balance has paid the order, or got that money back. */
+  private List<BalanceHistoryRow> payments() {
+    return source.balanceEntries().stream()
+        .filter(row -> !facts.isTopUp() || !TopUpEncoding.isOfCard(row))
+        .toList();
+  }
+
   /**
    * Returns the order's non-zero balance entries. Returns none if the order was never paid from the
    * balance, because the import treats credits for such orders as provider refunds.
    */
   private Stream<BalanceHistoryRow> entries() {
-    List<BalanceHistoryRow> rows = source.balanceEntries();
+    List<BalanceHistoryRow> rows = payments();
     boolean wasDebited =
         facts.money().balancePart() > 0 || rows.stream().anyMatch(row -> row.amount() < 0);
     return rows.stream().filter(row -> wasDebited && row.amount() != 0);
@@ -103,6 +128,7 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
 
   private boolean mayHaveSettled(HistoryStep step) {
     return step.is(CHARGED_BACK)
+        || step.creditChange != 0
         || step.bypassesProvider()
         || (step.balanceChange > 0 && isAfterPayment(step.time));
   }
@@ -114,10 +140,10 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
 
   private Stream<HistoryStep> missingDebits() {
     OrderRow order = source.rows().order();
-    boolean addsUp = -sum(source.balanceEntries().stream()) == facts.money().takenFromBalance();
+    boolean addsUp = -sum(payments().stream()) == facts.money().takenFromBalance();
     long debited =
         -sum(
-            source.balanceEntries().stream()
+            payments().stream()
                 .filter(row -> row.amount() < 0 && (addsUp || !isAfterPayment(row.createdAt()))));
     long missing = Math.max(0, facts.money().balancePart() - debited);
     long atPlacement = Math.min(missing, Objects.requireNonNullElse(order.balanceAmount(), 0L));

@@ -37,6 +37,10 @@ final class CollectedCredit {
       case CHARGED_BACK -> chargedBack += amount;
       case REINSTATED -> chargedBack -= amount;
       case STORE_CREDIT -> credited += amount;
+      case TOPPED_UP -> {
+        isCancelled = true;
+        credited += amount;
+      }
       case STORE_CREDIT_WITHDRAWN -> credited -= amount;
       default -> {}
     }

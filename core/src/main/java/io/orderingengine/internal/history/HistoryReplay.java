@@ -51,6 +51,9 @@ final class HistoryReplay {
   private long fromBalance;
   private long fromProviders;
 
+  /** What a top-up has credited to the balance, less its payouts. */
+  private long credit;
+
   /** Returns the history of an order, oldest first. */
   static ReplayedOrder of(LoadedOrder order) {
     return order.derive(
@@ -145,8 +148,9 @@ final class HistoryReplay {
     return isPayable() && !time.isBefore(paidAt) && (entitled() == 0 || excess() >= 0);
   }
 
+  /** A top-up has no price. Its payments stand for its credit, which the order does not hold. */
   private long entitled() {
-    return Math.max(0, price - fromBalance);
+    return facts.isTopUp() ? credit - fromBalance : Math.max(0, price - fromBalance);
   }
 
   /**
@@ -160,13 +164,14 @@ final class HistoryReplay {
   private void apply(HistoryStep step) {
     price += step.priceChange;
     fromBalance += step.balanceChange;
+    credit += step.creditChange;
     if (step.paymentId != null) {
       payment(step).apply(step);
     }
     boolean pays = step.is(PAID) || (step.is(PAYMENT_RECEIVED) && isCoveredAt(step.time));
     payments.values().forEach(payment -> payment.send(Math.max(0, excess())));
     paidAt = pays ? null : paidAt;
-    add(pays ? PAID : step.type, step, entitled() + Math.min(0, excess()));
+    add(pays ? PAID : step.type, step, entitled() + Math.min(0, excess()) - credit);
   }
 
   private void add(OrderHistoryType type, HistoryStep step, long held) {

@@ -46,6 +46,9 @@ final class HistoryStep {
   /** The change in the amount paid from the balance; negative for a credit. */
   long balanceChange;
 
+  /** The change in what a top-up has credited to the balance; negative for a payout. */
+  long creditChange;
+
   /**
    * The amount that this step refunds through the provider. Excludes any part that was recorded
    * earlier without a refund id. Negative for a failed refund.
@@ -117,6 +120,6 @@ final class HistoryStep {
    * refund or a chargeback must.
    */
   boolean followsReceipt() {
-    return paymentId != null && !is(PAYMENT_RECEIVED);
+    return paymentId != null && !is(PAYMENT_RECEIVED) && !is(OrderHistoryType.TOPPED_UP);
   }
 }

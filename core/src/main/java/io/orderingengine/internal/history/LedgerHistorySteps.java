@@ -38,9 +38,11 @@ final class LedgerHistorySteps {
   final Map<String, ReplayedPayment> payments = new LinkedHashMap<>();
 
   private final HistoryRows source;
+  private final boolean isTopUp;
 
   LedgerHistorySteps(HistoryRows source, OrderFacts facts) {
     this.source = source;
+    isTopUp = facts.isTopUp();
     StoredLedger ledger = source.prefetched().ledger();
     ledger.payments().stream()
         .filter(row -> row.received() > 0)
@@ -85,7 +87,9 @@ final class LedgerHistorySteps {
 
   private void addReceipt(String paymentId, Instant time, long id, long amount) {
     if (amount > 0) {
-      var step = new HistoryStep(PAYMENT_RECEIVED, time, id);
+      boolean topsUp = isTopUp && !Objects.requireNonNull(payments.get(paymentId)).isRefused();
+      var step = new HistoryStep(topsUp ? OrderHistoryType.TOPPED_UP : PAYMENT_RECEIVED, time, id);
+      step.creditChange = topsUp ? amount : 0;
       step.paymentId = paymentId;
       steps.add(step.amount(amount));
     }

@@ -226,7 +226,8 @@ record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
   }
 
   private Stream<HistoryStep> cancellation() {
-    if (facts.status() != OrderStatus.CANCELLED) {
+    boolean wasEndedByPayment = facts.isToppedUp() && idOf(OrderChangeRow.Kind.CANCELLED) == 0;
+    if (facts.status() != OrderStatus.CANCELLED || wasEndedByPayment) {
       return Stream.empty();
     }
     Instant time =

@@ -27,7 +27,7 @@ final class ReplayedPayment {
 
   void apply(HistoryStep step) {
     switch (step.type) {
-      case PAYMENT_RECEIVED -> received += step.amount;
+      case PAYMENT_RECEIVED, TOPPED_UP -> received += step.amount;
       case CHARGED_BACK -> reversed += step.amount;
       case REINSTATED -> reversed -= step.amount;
       default -> sent += step.sent;

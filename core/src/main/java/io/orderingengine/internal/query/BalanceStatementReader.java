@@ -1,10 +1,14 @@
 package io.orderingengine.internal.query;
 
 import io.orderingengine.balance.BalanceEntry;
+import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.internal.gateway.QueryGateway;
+import io.orderingengine.internal.order.mapper.CreditRefunds;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OptionalTables;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StatementRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -17,6 +21,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +49,63 @@ public record BalanceStatementReader(QueryGateway reader) {
    */
   private record Place(Position position, long nextStart, StatementLine line) {}
 
+  /** Returns a full page, even if some entries have no line of their own. */
   public Page<StatementLine> page(long userId, PageRequest request) {
+    Page<StatementLine> page = entries(userId, request);
+    List<StatementLine> lines = new ArrayList<>(movements(page.items()));
+    while (lines.size() < request.size() && page.next().isPresent()) {
+      page = entries(userId, withSize(page.next().get(), request.size() - lines.size()));
+      lines.addAll(movements(page.items()));
+    }
+    return new Page<>(lines, page.next().map(next -> withSize(next, request.size())));
+  }
+
+  private static PageRequest withSize(PageRequest request, int size) {
+    return new PageRequest(size, request.newestFirst(), request.after(), request.runningTotal());
+  }
+
+  /** Merges the entries of each refund of store credit; see {@link CreditRefunds}. */
+  private List<StatementLine> movements(List<StatementLine> lines) {
+    RowIds orders =
+        RowIds.of(
+            lines.stream()
+                .map(StatementLine::entry)
+                .filter(BalanceStatementReader::mayBeOfCredit)
+                .toList(),
+            entry -> Objects.requireNonNull(entry.orderId()).value());
+    if (orders.isEmpty()) {
+      return lines;
+    }
+    Map<Long, Long> amounts =
+        CreditRefunds.amountsToShow(
+            reader.read(queries -> OptionalTables.ofOrders(Table.STORE_CREDITS, orders, queries)));
+    return lines.stream().flatMap(line -> shown(line, amounts.get(line.entry().id()))).toList();
+  }
+
+  private static boolean mayBeOfCredit(BalanceEntry entry) {
+    return entry.orderId() != null
+        && (entry.type() == BalanceEntryType.STORE_CREDIT
+            || entry.type() == BalanceEntryType.WITHDRAWAL);
+  }
+
+  private static Stream<StatementLine> shown(StatementLine line, @Nullable Long amount) {
+    if (amount == null) {
+      return Stream.of(line);
+    }
+    BalanceEntry entry = line.entry();
+    var sum =
+        new BalanceEntry(
+            entry.id(),
+            entry.type(),
+            Money.of(amount),
+            entry.issuedCouponId(),
+            entry.createdAt(),
+            entry.orderId(),
+            entry.reason());
+    return amount == 0 ? Stream.empty() : Stream.of(new StatementLine(sum, line.balanceAfter()));
+  }
+
+  private Page<StatementLine> entries(long userId, PageRequest request) {
     Instant settled = reader.now().minus(COMMIT_DELAY);
     Page<Place> page =
         reader.page(

@@ -8,7 +8,9 @@ import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.ProductRow;
+import io.orderingengine.spi.ProductRows;
 import io.orderingengine.spi.ProductSearchRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -65,8 +67,16 @@ public final class ProductReader {
   public Page<Product> page(PageRequest request) {
     return reader.page(
         request,
-        StoreQueries::products,
+        ProductReader::listed,
         rows -> QueryGateway.position(rows.product()),
         RowConverter::product);
+  }
+
+  private static List<ProductRows> listed(StoreQueries queries, Keyset keyset) {
+    return FilteredPage.fill(
+        keyset,
+        queries::products,
+        ProductRows::product,
+        found -> found.stream().filter(rows -> rows.product().id() != ProductId.TOP_UP.value()));
   }
 }

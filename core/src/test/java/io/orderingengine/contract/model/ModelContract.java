@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.contract.support.InterceptingRows;
+import io.orderingengine.contract.wallet.Wallet;
+import io.orderingengine.contract.wallet.WalletAction;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -237,6 +241,31 @@ public abstract class ModelContract {
     long from = singleSeed == null ? Long.getLong("model.from", 1) : singleSeed;
     long end = from + (singleSeed == null ? Math.max(MIN_SEQUENCES, sequences() / 100) : 1);
     LongStream.range(from, end).forEach(seed -> assertEqual(seed, difference));
+  }
+
+  @Test
+  void topUpsAndPayoutsMatchTheirModel() {
+    long from = Long.getLong("model.seed", Long.getLong("model.from", 1));
+    for (long seed = from; seed < from + Math.max(1, sequences() / 20); seed++) {
+      var random = new Random(seed);
+      List<WalletAction> done = new ArrayList<>();
+      try (StoreFixture fixture = newFixture();
+          var wallet = new Wallet(fixture.open(), engine -> engine, random::nextInt)) {
+        while (done.size() < 40) {
+          done.add(
+              WalletAction.values()[
+                  done.size() < 4
+                      ? done.size() % 2
+                      : random.nextInt(WalletAction.values().length)]);
+          wallet.perform(done.get(done.size() - 1));
+          wallet.check();
+        }
+        wallet.end();
+      } catch (AssertionError | RuntimeException failure) {
+        throw new AssertionError(
+            "-Dmodel.seed=%s differs after %s: %s".formatted(seed, done, failure), failure);
+      }
+    }
   }
 
   @Test

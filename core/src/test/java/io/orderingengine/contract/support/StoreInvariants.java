@@ -7,9 +7,11 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RepaymentRow;
@@ -74,7 +76,7 @@ public final class StoreInvariants {
    * <p>There are three exceptions. The oldest events may have been delivered and deleted. An engine
    * with events disabled writes none. An order with provider refunds, write-offs or open payments
    * may have gaps, because the engine can change its pending refunds or its deadline without
-   * writing an event. Each change of the metadata leaves exactly one gap.
+   * writing an event. So may a top-up. Each change of the metadata leaves exactly one gap.
    */
   private static void assertEvents(StoreQueries queries) {
     List<EventRow> events = rows(queries, Table.EVENTS);
@@ -86,6 +88,9 @@ public final class StoreInvariants {
     Set<Long> owing =
         Stream.of(
                 rows(queries, Table.REPAYMENTS).stream().map(RepaymentRow::orderId),
+                rows(queries, Table.ORDER_ITEMS).stream()
+                    .filter(item -> item.productDetailId() == ProductOptionId.TOP_UP.value())
+                    .map(OrderItemRow::orderId),
                 rows(queries, Table.WRITE_OFFS).stream().map(WriteOffRow::orderId),
                 rows(queries, Table.OPEN_PAYMENTS).stream().map(OpenPaymentRow::orderId))
             .flatMap(ids -> ids)

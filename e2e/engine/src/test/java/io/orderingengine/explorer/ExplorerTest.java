@@ -2,8 +2,14 @@ package io.orderingengine.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.contract.wallet.Wallet;
+import io.orderingengine.contract.wallet.WalletAction;
 import io.orderingengine.memory.InMemoryStore;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,5 +26,33 @@ class ExplorerTest {
                 ? explorer.explore(Integer.getInteger("explorer.depth", 2), Duration.ofDays(1))
                 : explorer.explore(Integer.MAX_VALUE, Duration.ofMinutes(MINUTES)))
         .isEmpty();
+  }
+
+  @Test
+  void everyWalletMatchesItsModelAndHasAWayOut() {
+    Set<String> seen = new HashSet<>();
+    List<WalletPath> frontier = WalletPath.STARTS;
+    for (int depth = 0; depth < Integer.getInteger("explorer.depth", 2); depth++) {
+      frontier =
+          frontier.stream()
+              .flatMap(path -> Stream.of(WalletAction.values()).map(path::then))
+              .filter(path -> isNewAndSound(path, seen))
+              .toList();
+    }
+    System.out.printf("%s states of wallets%n", seen.size());
+    assertThat(frontier).isNotEmpty();
+  }
+
+  private static boolean isNewAndSound(WalletPath path, Set<String> seen) {
+    try (Wallet wallet = path.run(InMemoryStore.create(), engine -> engine)) {
+      wallet.check();
+      boolean isNew = seen.add(wallet.state());
+      if (isNew) {
+        wallet.end();
+      }
+      return isNew;
+    } catch (AssertionError | RuntimeException failure) {
+      throw new AssertionError(path + ": " + failure, failure);
+    }
   }
 }

@@ -4,6 +4,8 @@ import static io.orderingengine.explorer.ShopAction.DISPUTE_ALL;
 import static io.orderingengine.explorer.ShopAction.PAY_BY_CARD;
 import static io.orderingengine.explorer.ShopAction.REFUND_SOME;
 
+import io.orderingengine.contract.wallet.Wallet;
+import io.orderingengine.contract.wallet.WalletAction;
 import io.orderingengine.explorer.Explorer.Path;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
@@ -20,14 +22,16 @@ import java.util.stream.Stream;
 
 /** A state from which two calls start, and the calls that the explorer makes in that state. */
 final class PairStart {
-  static final List<Path> PATHS =
+  /** The paths of orders and of wallets. */
+  static final List<Record> PATHS =
       Stream.of(
+              WalletPath.STARTS,
               Explorer.STARTS,
               Explorer.SHALLOW_STARTS,
               List.of(
                   Path.of(Cart.CARD_ONLY, PAY_BY_CARD, DISPUTE_ALL),
                   Path.of(Cart.CARD_ONLY, PAY_BY_CARD, REFUND_SOME)))
-          .flatMap(List::stream)
+          .<Record>flatMap(List::stream)
           .toList();
 
   /** The explorer's queries, and calls that no action makes. */
@@ -48,12 +52,13 @@ final class PairStart {
                   .pendingRefunds(shop.id)
                   .forEach(refund -> attempt(shop.payments.recordManualRefund(refund.id()))));
 
-  final Path path;
+  final String name;
+  final boolean isWallet;
   final StoredRows rows;
   final Instant time;
 
   /** The provider's last refund in {@link #rows}, or null. */
-  private final PaymentEvent lastRefund;
+  private PaymentEvent lastRefund;
 
   private final Map<String, Call> calls = new TreeMap<>();
 
@@ -64,8 +69,13 @@ final class PairStart {
     }
   }
 
-  PairStart(Path path) {
-    this.path = path;
+  static PairStart of(Record path) {
+    return path instanceof WalletPath wallet ? new PairStart(wallet) : new PairStart((Path) path);
+  }
+
+  private PairStart(Path path) {
+    name = path.cart() + " " + path.steps();
+    isWallet = false;
     OrderingStore store = InMemoryStore.create();
     var shop = new SmallShop(path.cart(), store);
     try (shop.engine) {
@@ -75,9 +85,28 @@ final class PairStart {
       lastRefund = shop.provider.lastRefund;
       Stream.of(ShopAction.values())
           .filter(action -> action.isPossible(shop))
-          .forEach(action -> recordCalls(copy -> copy.perform(Step.of(action))));
+          .forEach(action -> recordCalls(path, copy -> copy.perform(Step.of(action))));
     }
-    FURTHER_CALLS.forEach(this::recordCalls);
+    FURTHER_CALLS.forEach(calls -> recordCalls(path, calls));
+  }
+
+  private PairStart(WalletPath path) {
+    name = path.toString();
+    isWallet = true;
+    OrderingStore store = InMemoryStore.create();
+    try (Wallet wallet = path.run(store, engine -> engine)) {
+      rows = StoredRows.of(store);
+      time = wallet.now().plusSeconds(1);
+    }
+    for (WalletAction action : WalletAction.values()) {
+      List<Call> made = new ArrayList<>();
+      try (Wallet wallet =
+          path.run(InMemoryStore.create(), engine -> Call.recording(engine, made::add))) {
+        made.clear();
+        wallet.perform(action);
+        made.forEach(call -> calls.put(Race.withoutRandomValues(call), call));
+      }
+    }
   }
 
   /**
@@ -104,7 +133,7 @@ final class PairStart {
   }
 
   /** Runs an action in a new shop, whose rows have the same ids as {@link #rows}. */
-  private void recordCalls(Consumer<SmallShop> action) {
+  private void recordCalls(Path path, Consumer<SmallShop> action) {
     List<Call> made = new ArrayList<>();
     var shop =
         new SmallShop(

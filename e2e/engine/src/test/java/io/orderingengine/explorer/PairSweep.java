@@ -1,6 +1,5 @@
 package io.orderingengine.explorer;
 
-import io.orderingengine.explorer.Explorer.Path;
 import io.orderingengine.explorer.PairStart.Pair;
 import io.orderingengine.explorer.Race.Result;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ import java.util.regex.Pattern;
 final class PairSweep {
   private static final long SEED = Long.getLong("pairs.seed", 1);
   private static final Pattern ONLY = Pattern.compile(System.getProperty("pairs.only", ""));
-  private static final Map<Path, PairStart> STARTS = new ConcurrentHashMap<>();
+  private static final Map<Record, PairStart> STARTS = new ConcurrentHashMap<>();
 
   private final Stage stage;
   private final Random random;
@@ -32,7 +31,7 @@ final class PairSweep {
   private record Case(PairStart start, Pair pair) {
     @Override
     public String toString() {
-      return start.path.cart() + " " + start.path.steps() + ": " + pair;
+      return start.name + ": " + pair;
     }
   }
 
@@ -44,8 +43,8 @@ final class PairSweep {
   /** Runs a sample of the pairs of some starting states, and returns the pairs that went wrong. */
   List<String> run(int maxStarts, int maxPairs) {
     List<Case> all = new ArrayList<>();
-    for (Path path : sample(PairStart.PATHS, maxStarts)) {
-      PairStart start = STARTS.computeIfAbsent(path, PairStart::new);
+    for (Record path : sample(PairStart.PATHS, maxStarts)) {
+      PairStart start = STARTS.computeIfAbsent(path, PairStart::of);
       start.pairs().forEach(pair -> all.add(new Case(start, pair)));
     }
     all.removeIf(each -> !ONLY.matcher(each.toString()).find());

@@ -2,6 +2,7 @@ package io.orderingengine.explorer;
 
 import io.orderingengine.MaintenanceReport;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.balance.Balance;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.explorer.PairStart.Pair;
 import io.orderingengine.payment.CloseResult;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Runs the calls of a pair on two new engines, as two servers would. The clock stands still. */
@@ -102,7 +104,19 @@ record Race(Stage stage, PairStart start) {
   }
 
   private Result result(String first, String second) {
-    return new Result(first, second, stage.rows().changesSince(start.rows));
+    UnaryOperator<String> compared = start.isWallet ? Race::inSeconds : text -> text;
+    return new Result(
+        compared.apply(first),
+        compared.apply(second),
+        stage.rows().changesSince(start.rows).stream().map(compared).sorted().toList());
+  }
+
+  /**
+   * Hides the microseconds by which a top-up's change follows the last one. Changes of a balance
+   * commute, so a concurrent one has no fixed place among them.
+   */
+  private static String inSeconds(String text) {
+    return text.replaceAll("\\.0000\\d\\dZ", "Z");
   }
 
   private String answer(Call call, OrderingStore store, long firstId, int otherCommits) {
@@ -117,10 +131,12 @@ record Race(Stage stage, PairStart start) {
     }
   }
 
-  /** Omits the level that a stock count returns, which is read after the count's commit. */
+  /** Omits a returned stock level or balance, which is read after the command's commit. */
   private static String describe(Outcome<?> outcome) {
     if (outcome.isAccepted() && outcome.orElseThrow() instanceof StockLevel) {
       return "counted";
+    } else if (outcome.isAccepted() && outcome.orElseThrow() instanceof Balance) {
+      return outcome.wasReplayed() ? "replayed" : "moved";
     }
     return (outcome.wasReplayed() ? "replayed " : "") + outcome;
   }

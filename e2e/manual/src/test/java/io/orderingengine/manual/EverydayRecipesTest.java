@@ -10,16 +10,21 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.Totals;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.PageRequest;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -27,7 +32,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the recipes for a maximum balance, untracked stock and lost parcels. */
+/** Runs the recipes for a debtor, a maximum balance, untracked stock and lost parcels. */
 final class EverydayRecipesTest {
   private final JdbiShop application = new JdbiShop();
   private final Jdbi jdbi = application.jdbi;
@@ -57,6 +62,46 @@ final class EverydayRecipesTest {
   }
 
   // end::maximumBalance[]
+
+  // tag::recoverTopUp[]
+  /** Cancels a debtor's unshipped purchases, and collects as much as her balance then holds. */
+  void recover(UserId userId, OrderId topUpId, String key) {
+    OrderQuery unshipped = OrderQuery.all().ofUser(userId).inState(OrderState.AWAITING_SHIPMENT);
+    jdbi.useTransaction(
+        handle -> {
+          engine.orders().page(unshipped, PageRequest.newestFirst(100)).items().stream()
+              .filter(order -> order.canCancel() && order.heldFromBalance().isPositive())
+              .forEach(order -> engine.orders().cancel(order.id()).orElseThrow());
+          Money balance = engine.balances().find(userId).orElseThrow().amount();
+          Money due = engine.orders().find(topUpId).orElseThrow().toPay();
+          Money amount = Collections.min(List.of(balance, due));
+          if (amount.isPositive()) {
+            engine.payments().collect(topUpId, amount, key).orElseThrow();
+          }
+        });
+  }
+
+  // end::recoverTopUp[]
+
+  @Test
+  void debtOfATopUpIsRecoveredFromUnshippedPurchases() {
+    User bob = shop.user("Bob", 0);
+    OrderId topUp = engine.balances().placeTopUp(bob.id(), Money.of(40), "t").orElseThrow().id();
+    shop.payByCard(topUp);
+    Checkout one = Checkout.by(bob.id()).item(mug.id(), 1);
+    engine.orders().ship(engine.orders().checkout(one).orElseThrow().id()).orElseThrow();
+    engine.orders().checkout(one).orElseThrow();
+    engine.orders().checkout(one).orElseThrow();
+    var chargeback = PaymentEvent.reversed("card-" + topUp, "dp", Money.of(40));
+    engine.payments().record(topUp, chargeback).orElseThrow();
+
+    recover(bob.id(), topUp, "k");
+    recover(bob.id(), topUp, "k");
+
+    assertThat(List.of(shop.balance(bob), shop.stock(mug))).containsExactly(0L, 4L);
+    assertThat(engine.payments().writeOff(topUp).orElseThrow().toPay()).isEqualTo(Money.of(10));
+    assertThat(engine.reports().openWork().reversedOrders()).isZero();
+  }
 
   @Test
   void concurrentTopUpsStopAtTheMaximum() {

@@ -117,10 +117,11 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
   }
 
   private Map<String, Object> price(Order order) {
+    String name = order.topsUpBalance() ? order.items().get(0).name() + " #" : "#";
     return Map.of(
         "currency", currency.code(),
         "unit_amount", currency.toStripe(order.toPay()),
-        "product_data", Map.of("name", "#" + order.id()));
+        "product_data", Map.of("name", name + order.id()));
   }
 
   /**

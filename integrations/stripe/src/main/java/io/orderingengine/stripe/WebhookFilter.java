@@ -27,6 +27,11 @@ import java.util.function.Supplier;
  */
 record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndpoint)
     implements Filter {
+  private static final String FORWARDED = WebhookFilter.class.getName();
+
+  /** The attribute that Spring MVC sets once a request has passed all filters. */
+  private static final String IN_MVC = "org.springframework.web.servlet.DispatcherServlet.CONTEXT";
+
   private static final ThrottledLogger BLOCKED =
       new ThrottledLogger(System.getLogger("io.orderingengine.stripe"));
 
@@ -42,28 +47,55 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
     int status = stripe.get().handleWebhook(new ByteArrayInputStream(body), signature);
     ((HttpServletResponse) response).setStatus(status);
     if (status == 200 && hasOwnEndpoint.getAsBoolean()) {
+      var forwarded = new BufferedRequest(http, body);
+      request.setAttribute(FORWARDED, forwarded);
       chain.doFilter(
-          new BufferedRequest(http, body),
-          new AcknowledgingResponse((HttpServletResponse) response));
+          forwarded, new AcknowledgingResponse((HttpServletResponse) response, forwarded));
+    }
+  }
+
+  /**
+   * Records that the application's endpoint has thrown. The status is then 500, unless an exception
+   * handler sets another. Does nothing for other requests.
+   */
+  static void endpointFailed(HttpServletRequest request, HttpServletResponse response) {
+    if (request.getAttribute(FORWARDED) instanceof BufferedRequest forwarded) {
+      forwarded.hasFailed = true;
+      response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
     }
   }
 
   /** A request wrapper that serves the already consumed body from a buffer. */
   private static final class BufferedRequest extends HttpServletRequestWrapper {
     private final ByteArrayInputStream body;
+    private volatile boolean isRead;
+    private volatile boolean hasFailed;
 
     BufferedRequest(HttpServletRequest request, byte[] body) {
       super(request);
       this.body = new ByteArrayInputStream(body);
     }
 
+    /** Returns false while only filters and interceptors have seen the request. */
+    boolean hasReachedEndpoint() {
+      return hasFailed || isRead;
+    }
+
+    private void noteRead() {
+      if (getAttribute(IN_MVC) != null) {
+        isRead = true;
+      }
+    }
+
     @Override
     public BufferedReader getReader() {
+      noteRead();
       return new BufferedReader(new InputStreamReader(body, UTF_8));
     }
 
     @Override
     public ServletInputStream getInputStream() {
+      noteRead();
       return new ServletInputStream() {
         @Override
         public int read() {
@@ -95,11 +127,14 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
 
   /**
    * A response wrapper that keeps the HTTP status at 200 even if the application's security filters
-   * reject the forwarded request.
+   * reject the forwarded request. The endpoint's own status always reaches Stripe.
    */
   private static final class AcknowledgingResponse extends HttpServletResponseWrapper {
-    AcknowledgingResponse(HttpServletResponse response) {
+    private final BufferedRequest request;
+
+    AcknowledgingResponse(HttpServletResponse response, BufferedRequest request) {
       super(response);
+      this.request = request;
     }
 
     @Override
@@ -128,8 +163,9 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
       setStatus(SC_FOUND);
     }
 
-    private static boolean passes(int status) {
-      if (status != SC_UNAUTHORIZED && status != SC_FORBIDDEN && status != SC_FOUND) {
+    private boolean passes(int status) {
+      if (request.hasReachedEndpoint()
+          || (status != SC_UNAUTHORIZED && status != SC_FORBIDDEN && status != SC_FOUND)) {
         return true;
       }
       BLOCKED.warnOrDebug(

@@ -24,7 +24,8 @@ public record StoreTables(Database database, TablePrefix prefix, List<Table<?>> 
           "V10__ordinary_checkout.sql",
           "V11__storefront.sql",
           "V12__tax.sql",
-          "V13__refund_parts.sql");
+          "V13__refund_parts.sql",
+          "V14__email_index.sql");
 
   /** The schema version that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();

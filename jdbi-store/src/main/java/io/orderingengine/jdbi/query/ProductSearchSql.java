@@ -1,6 +1,7 @@
 package io.orderingengine.jdbi.query;
 
 import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.jdbi.database.SqlSyntax;
@@ -45,6 +46,8 @@ final class ProductSearchSql {
     if (query.isOnlyForSale()) {
       // With "= TRUE", MySQL expects few matches, and chooses a slower join.
       optionConditions.add("o.on_sale <> FALSE");
+    } else {
+      optionConditions.add("o.id <> " + ProductOptionId.TOP_UP);
     }
     add("o.price >= ?", amount(query.minPrice()));
     add("o.price <= ?", amount(query.maxPrice()));

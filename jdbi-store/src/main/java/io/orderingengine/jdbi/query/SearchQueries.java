@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The searches for names, external ids and shipment references. Thread-safe. */
+/** The searches for names, email addresses, external ids and shipment references. Thread-safe. */
 final class SearchQueries {
   private static final int FURTHER_CANDIDATES = 10_000;
 
@@ -45,6 +45,21 @@ final class SearchQueries {
             .formatted(syntax.regexCondition("t.name"), syntax.regexCondition("t.email"));
     RowSelection page = RowSelection.page(where, List.of(regex, regex), keyset);
     return runner.rows(Table.USERS, page.sql(syntax), page.arguments());
+  }
+
+  List<UserRow> usersByEmail(String text, int limit) {
+    String where =
+        " WHERE %s = %s%s ORDER BY t.id DESC%s"
+            .formatted(
+                syntax.inBinaryOrder("t.email"),
+                syntax.stringPlaceholder(),
+                syntax.noCacheCondition(),
+                syntax.limitClause());
+    return spellings(Table.USERS, "t.email", text, /* skipsSpaces= */ false).stream()
+        .flatMap(
+            email ->
+                runner.rows(Table.USERS, where, List.of(syntax.toParameter(email), limit)).stream())
+        .toList();
   }
 
   RowIds ordersByShipmentReference(String text, int limit) {

@@ -3,6 +3,7 @@ package io.orderingengine.jdbi.rows;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CustomerLimitRow;
+import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import java.util.HashSet;
@@ -30,6 +31,8 @@ final class UnlockedReferences {
           // the first option of a shared limit, which the cart need not contain
           new Reference<>(
               Table.CUSTOMER_LIMITS, CustomerLimitRow::productDetailId, Table.PRODUCT_OPTIONS),
+          // the option of all top-ups, which has no stock to change
+          new Reference<>(Table.ORDER_ITEMS, OrderItemRow::productDetailId, Table.PRODUCT_OPTIONS),
           // the coupon that an order redeemed when it was placed
           new Reference<>(
               Table.BALANCE_HISTORIES, BalanceHistoryRow::issuedCouponId, Table.ISSUED_COUPONS));

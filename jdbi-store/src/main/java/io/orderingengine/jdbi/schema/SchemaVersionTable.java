@@ -26,6 +26,9 @@ import org.jdbi.v3.core.Handle;
 public record SchemaVersionTable(StoreTables tables, List<MigrationScript> scripts) {
   private static final String TABLE = "schema_version";
 
+  /** The version that adds no column, and is recognised by its index. */
+  private static final int EMAIL_INDEX = 14;
+
   public int newest() {
     return scripts.get(scripts.size() - 1).version();
   }
@@ -118,6 +121,9 @@ public record SchemaVersionTable(StoreTables tables, List<MigrationScript> scrip
   private int versionOf(Handle handle, Set<QualifiedColumn> found) throws SQLException {
     int version = newest();
     while (version > 0 && !found.containsAll(columnsOf(version))) {
+      version--;
+    }
+    if (version == EMAIL_INDEX && TableCatalog.lacksIndex(handle, tables, "user", "email")) {
       version--;
     }
     boolean isCertain = columnsOf(Math.max(version, 1)).containsAll(found);

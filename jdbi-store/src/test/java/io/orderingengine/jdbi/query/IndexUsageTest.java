@@ -234,6 +234,7 @@ class IndexUsageTest {
     queries.order(id);
     queries.searchByExternalId(Table.ORDERS, "O" + id);
     queries.ordersByShipmentReference("T" + id, 20);
+    queries.usersByEmail("U" + id + "@example.com", 20);
     List<UniqueKey<?>> keys = new ArrayList<>();
     for (Table<?> table : Table.ALL) {
       if (table.keyColumns().size() == 1) {

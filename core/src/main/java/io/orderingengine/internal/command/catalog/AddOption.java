@@ -59,7 +59,7 @@ public record AddOption(
   @Override
   public Decision<ProductOption> decide(DecisionContext context) {
     ProductRow product = context.find(Table.PRODUCTS, productId.value());
-    if (product == null) {
+    if (product == null || productId.equals(ProductId.TOP_UP)) {
       return Decision.reject(new ProductNotFound(productId));
     }
     Rejection taken = NewOptionWriter.assignedIds(option).checkUnused(context);

@@ -227,7 +227,7 @@ public final class OrderUpdate {
 
   private LedgerPersistence.Change settle() {
     writer.ledger().encode(); // first, so that payment events sort before the refunds they cause
-    order.settle(new RefundRoute(isTracked(), options.asCredit()));
+    order.settle(new RefundRoute(isTracked(), options.asCredit()), writer::balance);
     return writer.ledger().save();
   }
 }

@@ -87,6 +87,11 @@ public final class PaymentLedger {
         .reduce(0, (sum, more) -> sum + Math.min(more, Long.MAX_VALUE - sum));
   }
 
+  /** Returns the sum of the pending refunds, excluding those of refused payments. */
+  public long pending() {
+    return sum(payment -> payment.isRefused() ? 0 : payment.pending());
+  }
+
   /** Returns the net amount of chargebacks and other reversals. */
   public long chargedBack() {
     return sum(ProviderPayment::chargedBack);

@@ -49,7 +49,7 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
    */
   public List<ProviderRefund> settleAsCredit(long owed, long most, RepaymentReason reason) {
     List<ProviderRefund> credits = new ArrayList<>();
-    for (long rest = Math.min(most, owed - pending()); rest > 0; ) {
+    for (long rest = Math.min(most, owed - ledger.pending()); rest > 0; ) {
       ProviderPayment payment = ledger.largestPayment();
       ProviderRefund credit =
           ledger.addRefund(payment.id(), Math.min(rest, payment.available()), reason);
@@ -64,18 +64,12 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
   public void replaceCredits(List<ProviderRefund> credits, long owed) {
     for (ProviderRefund credit : credits) {
       ProviderPayment payment = ledger.payment(credit.paymentId());
-      long amount = Math.min(credit.amount(), Math.min(owed - pending(), payment.available()));
+      long amount =
+          Math.min(credit.amount(), Math.min(owed - ledger.pending(), payment.available()));
       if (amount > 0 && !payment.isRefused()) {
         ledger.addRefund(payment.id(), amount, credit.reason());
       }
     }
-  }
-
-  private long pending() {
-    return ledger.payments().stream()
-        .filter(payment -> !payment.isRefused())
-        .mapToLong(ProviderPayment::pending)
-        .sum();
   }
 
   private ProviderPayment paymentToRefund(@Nullable String preferred) {

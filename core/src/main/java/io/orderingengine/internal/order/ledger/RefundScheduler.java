@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -283,6 +284,15 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
 
   /** Ends a refund like {@link #payManually}, unless an earlier request may have succeeded. */
   public @Nullable Rejection settleAsCredit(long refundId) {
+    return endUnsent(refundId, refund -> refund.markPaidWithoutProvider(ledger.now()));
+  }
+
+  /** Withdraws a refund, unless an earlier request may have succeeded. */
+  public @Nullable Rejection withdraw(long refundId) {
+    return endUnsent(refundId, refund -> refund.end(ProviderRefund.State.WITHDRAWN, ledger.now()));
+  }
+
+  private @Nullable Rejection endUnsent(long refundId, Consumer<ProviderRefund> end) {
     ProviderRefund refund = ledger.refund(refundId);
     Rejection rejection = checkOperatorAction(refund);
     if (rejection != null) {
@@ -291,7 +301,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
     if (isBlocked(refund)) {
       return new RefundOutcomeUnknown(orderId, refundId);
     }
-    refund.markPaidWithoutProvider(ledger.now());
+    end.accept(refund);
     return null;
   }
 

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.event.EventType;
 import io.orderingengine.internal.order.model.Effects;
 import io.orderingengine.internal.rows.BalanceLimits;
 import io.orderingengine.internal.rows.DecisionContext;
@@ -84,6 +85,43 @@ record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) 
               context.now()));
     }
     return null;
+  }
+
+  /** Credits a payment of a top-up, or returns why the balance cannot take it. */
+  @Nullable Rejection topUp(long amount, @Nullable String reason) {
+    context.emit(EventType.BALANCE_TOPPED_UP, balance.id(), balance.id(), amount);
+    return moveForCard(amount, BalanceEntryType.TOP_UP, reason);
+  }
+
+  /** Takes a payout, or gives one back if the amount is negative. Returns why that is refused. */
+  @Nullable Rejection payOut(long amount, @Nullable String reason) {
+    if (amount > 0) {
+      context.emit(EventType.BALANCE_WITHDRAWN, balance.id(), balance.id(), amount);
+    }
+    return moveForCard(-amount, BalanceEntryType.WITHDRAWAL, reason);
+  }
+
+  private @Nullable Rejection moveForCard(
+      long amount, BalanceEntryType type, @Nullable String reason) {
+    Rejection rejection =
+        amount < 0
+            ? BalanceLimits.checkDebit(balance, -amount)
+            : BalanceLimits.checkCredit(balance, amount);
+    if (rejection == null) {
+      context.update(Table.BALANCES, balance, balance.plus(amount, context.now()));
+      context.insert(
+          Table.BALANCE_HISTORIES,
+          new BalanceHistoryRow(
+              context.nextId(),
+              balance.id(),
+              /* issuedCouponId= */ null,
+              amount,
+              type,
+              context.now(),
+              orderId,
+              reason));
+    }
+    return rejection;
   }
 
   /** Takes an amount that the balance is known to have. */

@@ -111,7 +111,9 @@ public final class OrderConverter {
   }
 
   private static long toReturn(OrderFacts order) {
-    return order.status() == OrderStatus.CANCELLED && order.lifecycle().paymentId() != null
+    return order.status() == OrderStatus.CANCELLED
+            && order.lifecycle().paymentId() != null
+            && !order.isTopUp()
         ? order.money().providerPart() - order.money().providerRefunds()
         : 0;
   }

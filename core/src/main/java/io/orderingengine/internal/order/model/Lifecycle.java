@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deadline when the order had to be paid, or null if it was paid at checkout
  * @param acceptedAt when the order was accepted unpaid, or null
- * @param paymentId the id of the provider payment that paid the order, or null
+ * @param paymentId the id of the provider payment that paid the order or first paid the top-up, or
+ *     null
  */
 public record Lifecycle(
     OrderStatus status,
@@ -41,6 +42,11 @@ public record Lifecycle(
   Lifecycle cancelled() {
     assert status != CANCELLED : "an order is cancelled once";
     return new Lifecycle(CANCELLED, isExpired, deadline, acceptedAt, paidAt, paymentId);
+  }
+
+  /** Returns the lifecycle of a top-up after its first payment, which ends it without a sale. */
+  Lifecycle toppedUp(String byPayment) {
+    return new Lifecycle(CANCELLED, isExpired, deadline, acceptedAt, /* paidAt= */ null, byPayment);
   }
 
   Lifecycle expired() {

@@ -136,7 +136,7 @@ final class TestRows {
     var shipments = new Shipments(shipped.stream().map(ShippingEncoding::line).toList());
     var change = new SalesOrder(facts(), shipments, WriteOffs.NONE, List.of(), ledger, false);
     assertThat(verb.apply(change)).as("rejection").isNull();
-    change.settle(new RefundRoute(true, false));
+    change.settle(new RefundRoute(true, false), () -> 0);
     writeGoods(change, shipped);
     writeOrder(change.facts());
     // The stored lastDeduction is exact only once nothing is left to pay.

@@ -254,7 +254,7 @@ final class TestOrder {
 
   void end(SalesOrder order) {
     heldBeforeLast = ledger.held();
-    order.settle(route);
+    order.settle(route, () -> 0);
     last = order;
     facts = order.facts();
     parts = parts.plus(order.effects().refundParts());

@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
@@ -20,11 +21,14 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Profile;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.view.RedirectView;
 
 /**
  * Tests an application that has its own endpoint at the webhook's path, for example for
@@ -43,7 +47,31 @@ final class ApplicationWebhookEndpointTest {
     @PostMapping("/stripe/webhook")
     public ResponseEntity<Void> webhook(@RequestBody String body) {
       RECEIVED.add(body);
+      if (body.contains("invoice.upcoming")) {
+        throw new IllegalStateException("redirected");
+      } else if (body.contains("invoice.sent")) {
+        throw new IllegalArgumentException("shown as a page");
+      } else if (body.contains("invoice.deleted")) {
+        throw new AccessDeniedException("sent to the login page");
+      } else if (body.contains("invoice.created")) {
+        throw new UnsupportedOperationException("acknowledged");
+      }
       return ResponseEntity.status(body.contains("invoice.voided") ? 500 : 204).build();
+    }
+
+    @ExceptionHandler(IllegalStateException.class)
+    public RedirectView redirect() {
+      return new RedirectView("/sorry");
+    }
+
+    @ExceptionHandler(IllegalArgumentException.class)
+    public String page() {
+      return "Sorry";
+    }
+
+    @ExceptionHandler(UnsupportedOperationException.class)
+    public ResponseEntity<Void> acknowledge() {
+      return ResponseEntity.ok().build();
     }
 
     /**
@@ -101,6 +129,16 @@ final class ApplicationWebhookEndpointTest {
     assertThat(send("", payment, MockStripe.SECRET)).isEqualTo(204);
     assertThat(send("", failing, MockStripe.SECRET)).isEqualTo(500);
     assertThat(RECEIVED).containsExactly(INVOICE, payment, failing);
+  }
+
+  @Test
+  void failureOfApplicationEndpointReachesStripe() throws Exception {
+    List<Integer> statuses = new ArrayList<>();
+    for (String type : List.of("upcoming", "sent", "deleted", "created")) {
+      statuses.add(send("", MockStripe.event("invoice." + type, "pi_1"), MockStripe.SECRET));
+    }
+
+    assertThat(statuses).containsExactly(302, 500, 302, 200);
   }
 
   @Test

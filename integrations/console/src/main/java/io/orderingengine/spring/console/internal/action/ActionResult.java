@@ -101,6 +101,13 @@ public record ActionResult(
     return new ActionResult(result, value, "", notices, true);
   }
 
+  /** Returns whether the action has put money on the customer's balance. */
+  public boolean creditsBalance() {
+    return result == ActionResultType.REFUNDED
+        || result == ActionResultType.CREDIT_ADDED
+        || notices.containsKey(Message.REFUND_CREDITED);
+  }
+
   public Money amountOf(Message notice) {
     return notices.getOrDefault(notice, Money.ZERO);
   }

@@ -36,7 +36,7 @@ public enum ActionResultType {
 
   /** The notices that need no page of their own, and so follow a redirect. */
   static final List<Message> BANNER_NOTICES =
-      List.of(Message.REFUND_CREDITED, Message.REFUND_STILL_PENDING);
+      List.of(Message.REFUND_CREDITED, Message.REFUND_STILL_PENDING, Message.CUSTOMER_OWES);
 
   private static final String KIND = "saved";
   private static final String VALUE = "value";

@@ -5,13 +5,15 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.balance.BalanceEntry;
+import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
-import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.order.CustomerDebts;
 import io.orderingengine.spring.console.internal.order.OrderSummary;
 import io.orderingengine.spring.console.internal.order.OrderWithAccount;
 import io.orderingengine.spring.console.internal.order.ReplacedOrders;
@@ -41,9 +43,6 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
    */
   private static final PageRequest NEWEST = PageRequest.newestFirst(8);
 
-  /** The number of a customer's orders among which amounts due are found. */
-  private static final int MAX_SCANNED = 5_000;
-
   public Html of(User user) {
     String here = EntityType.CUSTOMER.url(user.id().value());
     return tag(
@@ -70,15 +69,8 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
 
   /** Renders the orders for which the customer owes money, or returns null if there are none. */
   private @Nullable Html debts(User user) {
-    List<Order> all =
-        Page.stream(
-                PageRequest.newestFirst(PageRequest.MAX_SIZE),
-                page -> engine.orders().page(OrderQuery.all().ofUser(user.id()), page))
-            .limit(MAX_SCANNED + 1)
-            .toList();
-    List<Order> debts =
-        all.stream().filter(OrderStates::isDebt).limit(PageRequest.MAX_SIZE).toList();
-    if (debts.isEmpty() && all.size() <= MAX_SCANNED) {
+    CustomerDebts debts = CustomerDebts.read(engine, user.id());
+    if (debts.orders().isEmpty() && debts.isComplete()) {
       return null;
     }
     boolean hasMoney = Objects.requireNonNullElse(balance(user), Money.ZERO).isPositive();
@@ -86,8 +78,8 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
         Message.AMOUNTS_DUE,
         html.table(
             List.of(Message.ORDER, Message.STATUS, Message.AMOUNT_DUE, Message.CHANGE),
-            OrderWithAccount.read(engine, debts).map(debt -> debtRow(debt, hasMoney)).toList()),
-        all.size() > MAX_SCANNED ? html.hint(Message.NEWEST_ONLY, MAX_SCANNED) : null);
+            debts.orders().stream().map(debt -> debtRow(debt, hasMoney)).toList()),
+        debts.isComplete() ? null : html.hint(Message.NEWEST_ONLY, CustomerDebts.MAX_SCANNED));
   }
 
   private List<@Nullable Object> debtRow(OrderWithAccount debt, boolean hasMoney) {
@@ -162,6 +154,9 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
             .split(Pattern.quote(PageContext.BY_CONSOLE + ": "), 2);
     if (entry.orderId() != null) {
       details = Links.to(entry.orderId());
+      boolean hasReturned =
+          entry.type() == BalanceEntryType.WITHDRAWAL && entry.amount().isPositive();
+      type = hasReturned ? OrderHistoryType.PAYOUT_RETURNED : type;
     } else if (operatorAndNote.length == 2) {
       Message label =
           entry.amount().isPositive() ? Message.CREDIT_GIVEN_BY : Message.CREDIT_TAKEN_BY;

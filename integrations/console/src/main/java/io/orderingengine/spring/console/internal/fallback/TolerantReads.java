@@ -27,6 +27,7 @@ import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
+import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
@@ -152,6 +153,10 @@ public record TolerantReads(OrderingEngine engine) {
 
   public Map<OrderId, OrderId> successors(UserId user, List<OrderId> ids) {
     return orElse(() -> engine.orders().forUser(user).successors(ids), Map::of);
+  }
+
+  public List<User> byEmail(String address, int limit) {
+    return orElse(() -> engine.users().searchByEmail(address, limit), List::of);
   }
 
   public List<Order> byTrackingNumber(String number, int limit) {

@@ -133,6 +133,19 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
     return tag("p", DisplayedItems.remaining(order));
   }
 
+  /** Adds what the customer owes to the result of an action that has credited her balance. */
+  public ActionResult withDebts(ActionResult result) {
+    try {
+      return result.creditsBalance()
+          ? result.withNotice(
+              Message.CUSTOMER_OWES,
+              CustomerDebts.read(engine, order.userId()).lostApartFrom(order.id()))
+          : result;
+    } catch (StoreException failure) {
+      return result; // The command has succeeded, so this read must not fail the action.
+    }
+  }
+
   /** Adds to a result how much of a refund through the provider has not been sent yet. */
   public ActionResult withPending(ActionResult result, Money throughProvider) {
     Money pending = throughProvider;

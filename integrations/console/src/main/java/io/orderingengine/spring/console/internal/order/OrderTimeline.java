@@ -143,7 +143,13 @@ final class OrderTimeline {
   private String whatHappened(OrderHistoryEntry entry) {
     String amount = context.format(entry.amount());
     return switch (entry.type()) {
-      case PLACED -> context.translate(Message.STEP_PLACED, amount);
+      case PLACED ->
+          context.translate(
+              items.order().topsUpBalance() ? Message.STEP_TOP_UP_PLACED : Message.STEP_PLACED,
+              amount);
+      case TOPPED_UP -> withReference(Message.STEP_TOPPED_UP, amount, entry.paymentId());
+      case PAID_OUT -> context.translate(Message.STEP_PAID_OUT, amount);
+      case PAYOUT_RETURNED -> context.translate(Message.STEP_PAYOUT_RETURNED, amount);
       case COUPON_CHANGED -> context.translate(Message.STEP_COUPON_CHANGED, amount);
       case PAYMENT_RECEIVED -> payment(entry);
       case PAID -> payment(entry) + " " + context.translate(Message.STEP_PAID);

@@ -144,9 +144,10 @@ public record OrderActions(OrderingEngine engine) {
         RefundDestination.isCredit(form.context())
             ? refund
             : form.order().heldFromBalance().minus(after.heldFromBalance());
-    return form.withPending(ActionResult.of(after, tracksRefunds), refund.minus(credited))
-        .withNotice(Message.REFUND_CREDITED, credited)
-        .withDetail(form.context().format(refund));
+    return form.withDebts(
+        form.withPending(ActionResult.of(after, tracksRefunds), refund.minus(credited))
+            .withNotice(Message.REFUND_CREDITED, credited)
+            .withDetail(form.context().format(refund)));
   }
 
   public PreparedAction acceptUnpaid(PageContext context) {

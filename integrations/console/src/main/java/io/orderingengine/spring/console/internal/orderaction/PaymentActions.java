@@ -134,6 +134,10 @@ public record PaymentActions(OrderingEngine engine) {
    */
   private static String review(
       OrderForm form, String reference, Money alreadyRecorded, Money amount) {
+    if (form.order().topsUpBalance()) {
+      return form.context()
+          .translate(Message.PAYMENT_TOPS_UP, form.context().format(amount.minus(alreadyRecorded)));
+    }
     Preview<Order> preview;
     try {
       preview = form.preview().receive(PaymentEvent.received(reference, amount));

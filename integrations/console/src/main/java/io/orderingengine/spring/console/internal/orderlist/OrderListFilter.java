@@ -203,7 +203,9 @@ final class OrderListFilter {
     return order ->
         order.paymentAmount().compareTo(minTotal) >= 0
             && order.paymentAmount().compareTo(maxTotal) <= 0
-            && (status.isEmpty() || status.equals("ship") || status.equals(order.status().name()));
+            && (status.isEmpty()
+                || status.equals("ship")
+                || (status.equals(order.status().name()) && order.state() != OrderState.TOPPED_UP));
   }
 
   /**

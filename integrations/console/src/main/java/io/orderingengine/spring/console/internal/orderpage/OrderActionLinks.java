@@ -91,7 +91,9 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
     add(all, OrderStates.canRecordLeft(order), "already-left", Message.RECORD_LEFT);
     add(
         all,
-        order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED,
+        order.toPay().isPositive()
+            || order.state() == OrderState.CANCELLED
+            || order.state() == OrderState.EXPIRED,
         "confirm",
         Message.RECORD_PAYMENT);
     add(all, new AmountDueActions(form).offersCollection(), "collect", Message.COLLECT);

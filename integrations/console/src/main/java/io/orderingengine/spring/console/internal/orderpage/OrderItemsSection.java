@@ -61,6 +61,12 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
 
   private Html item(OrderItem item, @Nullable ProductOption option) {
     PageContext context = form.context();
+    if (form.order().topsUpBalance()) {
+      return tag(
+          "li",
+          tag("div", tag("b", Names.of(item))),
+          tag("span", Map.of("class", "number"), context.format(item.unitPrice())));
+    }
     String sku = option == null ? null : option.externalId();
     Optional<OrderItem> replaced = items.replacedBy(item);
     String price =

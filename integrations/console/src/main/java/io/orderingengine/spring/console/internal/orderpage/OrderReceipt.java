@@ -46,7 +46,7 @@ record OrderReceipt(
         "section",
         Map.of("class", "receipt"),
         tag("h2", form.context().translate(Message.PAYMENT)),
-        tag("dl", price(), reductions()),
+        form.order().state() == OrderState.TOPPED_UP ? null : tag("dl", price(), reductions()),
         tag("dl", payments(pending)),
         tag("dl", due()),
         pending.stream().map(this::failure).toList(),
@@ -61,7 +61,13 @@ record OrderReceipt(
     Money fee = order.feeAmount().minus(tax == null ? Money.ZERO : tax.addedToFee());
 
     return Arrays.asList(
-        line("", Message.GOODS, null, order.totalAmount().minus(charges).minus(order.feeAmount())),
+        order.topsUpBalance()
+            ? null
+            : line(
+                "",
+                Message.GOODS,
+                null,
+                order.totalAmount().minus(charges).minus(order.feeAmount())),
         minus(Message.DISCOUNT, coupon(), order.discountAmount()),
         tax == null ? plus(Message.CHARGES, null, charges) : null,
         plus(Message.FEES, tax == null ? null : tax.rateOfFee(), fee),
@@ -110,21 +116,24 @@ record OrderReceipt(
     Map<String, Money> received = received();
     Money fromBalance =
         sum(history.stream().map(OrderHistoryEntry::balanceChange).filter(Money::isPositive));
-    Money manual =
-        sum(
-            history.stream()
-                .filter(entry -> entry.type() == OrderHistoryType.REFUND_PAID_MANUALLY)
-                .map(OrderHistoryEntry::amount));
+    Money manual = total(OrderHistoryType.REFUND_PAID_MANUALLY);
+    Money toppedUp = total(OrderHistoryType.TOPPED_UP);
+    Money paidOut = total(OrderHistoryType.PAID_OUT).minus(total(OrderHistoryType.PAYOUT_RETURNED));
     Money chargebacks = chargebacks();
     Money owed = sum(pending.stream().map(PendingRefund::amount));
     Money sent =
         sum(received.values().stream())
-            .minus(sum(Stream.of(chargebacks, account.storeCredit(), manual, owed)))
+            .minus(
+                sum(
+                    Stream.of(
+                        chargebacks, account.storeCredit(), manual, owed, toppedUp.minus(paidOut))))
             .minus(order.heldFromProviders());
 
     List<@Nullable Html> lines = new ArrayList<>();
     lines.add(plus(Message.PAID_FROM_BALANCE, null, fromBalance));
     received.forEach((id, amount) -> lines.add(plus(Message.PAID_BY_PROVIDER, id, amount)));
+    lines.add(minus(Message.ADDED_TO_BALANCE, null, toppedUp));
+    lines.add(plus(OrderHistoryType.PAID_OUT, null, paidOut));
     lines.add(minus(Message.REFUNDED_TO_BALANCE, null, fromBalance.minus(order.heldFromBalance())));
     lines.add(minus(OrderHistoryType.STORE_CREDIT, null, account.storeCredit()));
     lines.add(minus(OrderHistoryType.REFUND_SENT, null, sent));
@@ -136,6 +145,11 @@ record OrderReceipt(
       lines.add(line("sum", Message.NET_PAID, null, OrderStates.held(order)));
     }
     return lines;
+  }
+
+  private Money total(OrderHistoryType type) {
+    return sum(
+        history.stream().filter(entry -> entry.type() == type).map(OrderHistoryEntry::amount));
   }
 
   /** Unlike in the account, a reinstatement counts only once its chargeback has arrived. */
@@ -157,7 +171,8 @@ record OrderReceipt(
     for (OrderHistoryEntry entry : history) {
       boolean isPayment =
           entry.type() == OrderHistoryType.PAID
-              || entry.type() == OrderHistoryType.PAYMENT_RECEIVED;
+              || entry.type() == OrderHistoryType.PAYMENT_RECEIVED
+              || entry.type() == OrderHistoryType.TOPPED_UP;
       if (isPayment && entry.paymentId() != null) {
         received.merge(entry.paymentId(), entry.amount(), Money::plus);
       }
@@ -170,7 +185,10 @@ record OrderReceipt(
     PageContext context = form.context();
     return tag(
         "span",
-        refund.paymentId() + ", " + context.label(refund.reason()) + ", ",
+        refund.paymentId()
+            + ", "
+            + context.label(PendingRefundActions.reason(form.order(), refund))
+            + ", ",
         tag("a", Map.of("href", "repayments"), context.label(refund.status())));
   }
 

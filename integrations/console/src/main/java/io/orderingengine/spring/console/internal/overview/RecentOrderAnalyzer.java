@@ -165,7 +165,9 @@ public final class RecentOrderAnalyzer {
   }
 
   private static Stream<Long> options(Order order) {
-    return order.items().stream().map(item -> item.optionId().value()).distinct();
+    return order.topsUpBalance()
+        ? Stream.empty()
+        : order.items().stream().map(item -> item.optionId().value()).distinct();
   }
 
   private static Map<Long, Long> count(List<Order> orders, Function<Order, Stream<Long>> ids) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ActionRules(
     Money creditLimit, @Nullable Money waiveLimit, Set<String> hidden, List<String> addressKeys) {
-  /** The bulk actions, each with the action that it repeats. */
+  /** The actions that repeat or rename another action, each with that action. */
   private static final Map<String, String> REPEATED =
       Map.of(
           "cancel-orders",
@@ -26,7 +26,9 @@ public record ActionRules(
           "ship-orders",
           "ship",
           "retry-events",
-          "retry-event");
+          "retry-event",
+          "return-payout",
+          "credit-refund");
 
   private static final Set<String> REFUND_FORMS = Set.of("refund", "refund-items");
 

@@ -30,6 +30,7 @@ public enum StatusBadge {
           Map.entry(OrderState.AWAITING_SHIPMENT, OPEN),
           Map.entry(OrderState.SHIPPED_UNPAID, NOTICE),
           Map.entry(OrderState.SHIPPED, GOOD),
+          Map.entry(OrderState.TOPPED_UP, GOOD),
           Map.entry(OrderState.PAYMENT_REVERSED, PROBLEM),
           Map.entry(OrderState.REFUNDED, CLOSED),
           Map.entry(OrderState.EXPIRED, CLOSED),

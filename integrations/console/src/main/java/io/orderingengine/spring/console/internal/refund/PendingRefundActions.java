@@ -4,6 +4,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundOutcomeUnknown;
@@ -24,6 +25,7 @@ import io.orderingengine.value.Outcome;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +61,16 @@ public record PendingRefundActions(
         html.actionLink("try-again", Message.RETRY_REFUND, form.order(), ids),
         form.isCustomerErased() || !credit(form, refund).isKnown()
             ? null
-            : html.actionLink("credit-refund", Message.SETTLE_AS_CREDIT, form.order(), ids));
+            : form.order().topsUpBalance()
+                ? html.actionLink("return-payout", Message.RETURN_PAYOUT, form.order(), ids)
+                : html.actionLink("credit-refund", Message.SETTLE_AS_CREDIT, form.order(), ids));
+  }
+
+  /** Returns the label of a refund's reason. */
+  public static Enum<?> reason(Order order, PendingRefund refund) {
+    return order.topsUpBalance() && refund.reason() == RepaymentReason.REFUND
+        ? Message.PAYOUT
+        : refund.reason();
   }
 
   /**
@@ -100,6 +111,12 @@ public record PendingRefundActions(
               return outcome;
             })
         .paying(form.context().translate(Message.PAYS_THROUGH_PROVIDER, amount()));
+  }
+
+  /** Prepares the same change as {@link #settleAsCredit}, under its name for a top-up. */
+  public PreparedAction returnPayout() {
+    var unused = form.context().require(Optional.of(form.order()).filter(Order::topsUpBalance));
+    return settleAsCredit();
   }
 
   /** Prepares the credit. After an unknown outcome, the operator must first rule out a refund. */
@@ -168,6 +185,6 @@ public record PendingRefundActions(
     return new PreparedAction(
         new PreparedAction.ActionTarget(next, form.name(), order.version(), facts, Html.NOTHING),
         tag("div", effect, form.html().note()),
-        () -> command.apply(form.payments()).map(changed -> done));
+        () -> command.apply(form.payments()).map(changed -> form.withDebts(done)));
   }
 }

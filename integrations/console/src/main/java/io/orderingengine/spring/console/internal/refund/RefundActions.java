@@ -98,7 +98,8 @@ public record RefundActions(OrderingEngine engine) {
                     command.apply(form.refundingAsChosen(form.keyedOrders())),
                     refund ->
                         form.withPending(
-                            result(form.order(), refund, tracksRefunds), throughProvider(refund))))
+                            form.withDebts(result(form.order(), refund, tracksRefunds)),
+                            throughProvider(refund))))
         .withEngineReplay();
   }
 

@@ -83,7 +83,7 @@ public record RefundsPage(
     return Arrays.asList(
         tag("div", Links.to(order.id()), tag("div", Links.toCustomer(engine, order))),
         refund.amount(),
-        refund.reason(),
+        PendingRefundActions.reason(order, refund),
         refund.paymentId(),
         refund.createdAt(),
         refund.status(),

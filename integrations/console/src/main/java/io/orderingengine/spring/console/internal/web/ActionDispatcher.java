@@ -108,6 +108,10 @@ final class ActionDispatcher implements FormPage {
         Message.SETTLE_AS_CREDIT,
         pending.andThen(PendingRefundActions::settleAsCredit));
     add(
+        "return-payout",
+        Message.RETURN_PAYOUT,
+        pending.andThen(PendingRefundActions::returnPayout));
+    add(
         "not-refunded",
         Message.NOT_REFUNDED,
         pending.andThen(PendingRefundActions::confirmNotRefunded));

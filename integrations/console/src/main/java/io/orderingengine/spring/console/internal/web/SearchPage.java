@@ -49,8 +49,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds entities by id, external id, payment reference or tracking number. Also finds customers,
- * products and coupons by part of their name.
+ * Finds entities by id, external id, email address, payment reference or tracking number. Also
+ * finds customers, products and coupons by part of their name.
  */
 record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     implements ConsolePage {
@@ -295,12 +295,28 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
       case ORDER ->
           Stream.concat(
               orders(id, context).stream().map(views::of), byTracking(id, context, views));
-      case CUSTOMER -> engine.users().searchByExternalId(id).stream().map(views::of);
+      case CUSTOMER ->
+          Stream.concat(
+              engine.users().searchByExternalId(id).stream().map(views::of), byEmail(id, views));
       case PRODUCT -> engine.catalog().searchByExternalId(id).stream().map(views::of);
       case OPTION -> engine.catalog().searchOptionsByExternalId(id).stream().map(views::of);
       case COUPON -> engine.coupons().searchByExternalId(id).stream().map(views::of);
       case ISSUED_COUPON -> Stream.empty();
     };
+  }
+
+  /** Reads each match again with {@code find}, which an application's proxy may filter. */
+  private Stream<Html> byEmail(String address, Views views) {
+    List<User> users =
+        address.indexOf('@') < 1
+            ? List.of()
+            : new TolerantReads(engine)
+                .byEmail(address, DEFAULT_LIMIT).stream()
+                    .flatMap(user -> engine.users().find(user.id()).stream())
+                    .toList();
+    return users.size() < 2
+        ? users.stream().map(views::of)
+        : Stream.of(customers(users, DEFAULT_LIMIT, address, views.html));
   }
 
   /** Prefers exact matches. A payment reference may have been stored with invisible spaces. */

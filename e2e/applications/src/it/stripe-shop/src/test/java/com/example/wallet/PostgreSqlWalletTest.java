@@ -1,11 +1,11 @@
-package com.example.topups;
+package com.example.wallet;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-final class PostgreSqlTopUpsTest extends TopUpsSuite {
+final class PostgreSqlWalletTest extends WalletSuite {
   @Override
   String createDatabase() throws IOException {
     return EmbeddedPostgres.builder()

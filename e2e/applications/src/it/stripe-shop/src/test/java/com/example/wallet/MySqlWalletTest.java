@@ -1,4 +1,4 @@
-package com.example.topups;
+package com.example.wallet;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -11,11 +11,11 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
     named = "mysql.url",
     matches = ".+",
     disabledReason = "mvn verify got no mysql.url")
-final class MySqlTopUpsTest extends TopUpsSuite {
+final class MySqlWalletTest extends WalletSuite {
   @Override
   String createDatabase() throws SQLException {
     String server = System.getProperty("mysql.url");
-    String name = "top_ups_" + UUID.randomUUID().toString().replace("-", "");
+    String name = "wallet_" + UUID.randomUUID().toString().replace("-", "");
     try (Connection connection = DriverManager.getConnection(server);
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE DATABASE " + name);

@@ -1,0 +1,45 @@
+package io.orderingengine.spring.console.internal.order;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.util.List;
+
+/**
+ * The orders for which a customer owes money, or which were written off.
+ *
+ * @param isComplete false if only the customer's newest orders were read
+ */
+public record CustomerDebts(List<OrderWithAccount> orders, boolean isComplete) {
+  /** The number of a customer's orders among which amounts due are found. */
+  public static final int MAX_SCANNED = 5_000;
+
+  public static CustomerDebts read(OrderingEngine engine, UserId customer) {
+    List<Order> all =
+        Page.stream(
+                PageRequest.newestFirst(PageRequest.MAX_SIZE),
+                page -> engine.orders().page(OrderQuery.all().ofUser(customer), page))
+            .limit(MAX_SCANNED + 1)
+            .toList();
+    List<Order> debts =
+        all.stream().filter(OrderStates::isDebt).limit(PageRequest.MAX_SIZE).toList();
+    return new CustomerDebts(
+        debts.isEmpty() ? List.of() : OrderWithAccount.read(engine, debts).toList(),
+        all.size() <= MAX_SCANNED);
+  }
+
+  /** Returns what the shop pursues after chargebacks and double refunds, except of one order. */
+  Money lostApartFrom(OrderId order) {
+    return orders.stream()
+        .filter(
+            debt -> debt.order().status() != OrderStatus.PLACED && !debt.order().id().equals(order))
+        .map(debt -> debt.account().outstanding())
+        .reduce(Money.ZERO, Money::plus);
+  }
+}
