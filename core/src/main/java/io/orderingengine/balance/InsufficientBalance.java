@@ -9,7 +9,7 @@ import io.orderingengine.value.Rejection;
  *
  * @param userId the owner of the balance
  * @param required the amount to pay or withdraw
- * @param available the current balance
+ * @param available the current balance; for {@link Balances#payOut}, the most that can be paid out
  */
 public record InsufficientBalance(UserId userId, Money required, Money available)
     implements Rejection {

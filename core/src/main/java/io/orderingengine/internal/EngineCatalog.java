@@ -29,6 +29,7 @@ import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.job.BestSellerService;
 import io.orderingengine.internal.job.ProductRenamer;
 import io.orderingengine.internal.job.StockCountRunner;
+import io.orderingengine.internal.job.TopUpProduct;
 import io.orderingengine.internal.query.ProductOptionReader;
 import io.orderingengine.internal.query.ProductReader;
 import io.orderingengine.internal.query.StockReader;
@@ -98,6 +99,9 @@ public final class EngineCatalog implements Catalog {
   @Override
   public Outcome<Product> rename(ProductId id, String name) {
     String valid = Require.text("name", name, Require.TEXT);
+    if (ProductId.TOP_UP.equals(id)) {
+      var unused = TopUpProduct.option(gateway);
+    }
     return new ProductRenamer(gateway).rename(Require.present("id", id), valid, /* brand= */ null);
   }
 

@@ -5,9 +5,10 @@ import io.orderingengine.support.Truncate;
 /**
  * The idempotency key was already used with different arguments.
  *
- * <p>The keys of {@code checkout}, {@code place}, {@code topUp}, {@code withdraw}, {@code
- * transfer}, {@code issue} and the commands of {@code forUser} must be unique per user. All other
- * keys must be unique in the whole shop, not only within an order.
+ * <p>The keys of {@code checkout}, {@code place}, {@code placeTopUp}, {@code payOut}, {@code
+ * topUp}, {@code withdraw}, {@code transfer}, {@code issue} and the commands of {@code forUser}
+ * must be unique per user. All other keys must be unique in the whole shop, not only within an
+ * order.
  *
  * @param key the idempotency key
  */

@@ -194,6 +194,19 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
   }
 
   @Test
+  void laterLossDoesNotCollectAnOlderDebt() {
+    received("c", 2_000);
+    buy(2_000);
+    reversed("dp", 600);
+    engine.payments().writeOff(order).orElseThrow();
+    engine.balances().topUp(ada, Money.of(2_000)).orElseThrow();
+
+    record(PaymentEvent.refunded("c", "re", Money.of(1)));
+
+    assertThat(List.of(balance(ada), amountDue())).containsExactly(1_999L, 600L);
+  }
+
+  @Test
   void chargebackBeforeItsPaymentTakesEffectWithIt() {
     reversed("dp", 1_200);
     assertThat(current().state()).isEqualTo(OrderState.AWAITING_PAYMENT);
@@ -302,6 +315,15 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
             .isEqualTo(2);
         assertThat(one.audit().drifts()).isEmpty();
       }
+    }
+  }
+
+  @Test
+  void productCanBeRenamedBeforeTheFirstTopUp() {
+    try (StoreFixture empty = newFixture();
+        OrderingEngine shop = engine(empty.open(), clock)) {
+      assertThat(shop.catalog().rename(ProductId.TOP_UP, "Guthaben").orElseThrow().name())
+          .isEqualTo("Guthaben");
     }
   }
 

@@ -16,7 +16,9 @@ import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
@@ -156,6 +158,15 @@ public final class CommandGateway {
           operation + " cannot run inside a transaction: end the transaction first");
     }
     return lifecycle.track(call);
+  }
+
+  /** Commits rows in the engine's own transaction, unless another caller has inserted them. */
+  public void insertUnlessPresent(Changes rows) {
+    try {
+      executions.context().store().commit(rows);
+    } catch (StoreGuardException insertedByAnother) {
+      // The rows exist, which is all that the caller needs.
+    }
   }
 
   /** Lets a command decide on one read of its rows, without locks, and discards its changes. */

@@ -110,7 +110,7 @@ final class WalletModel {
     long replaced = Math.min(topUp.pending, amount);
     topUp.pending -= replaced;
     topUp.lost += amount - replaced;
-    collect(topUp, amount > replaced ? balance : credited);
+    collect(topUp, Math.min(balance, credited + amount - replaced));
   }
 
   /** Undoes the losses, and returns the rest, which was a payout. */

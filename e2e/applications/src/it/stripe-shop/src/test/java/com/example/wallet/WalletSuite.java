@@ -92,13 +92,24 @@ abstract class WalletSuite {
     }
   }
 
+  private OrderingEngine engine(int instance) {
+    return instances.get(instance % 2).getBean(OrderingEngine.class);
+  }
+
   private Wallet wallet(int instance) {
     return instances.get(instance % 2).getBean(Wallet.class);
   }
 
   /** Tops up 50.00, delivers the webhook to both instances, and returns the payment's id. */
   private String topUp(User user, int instance) throws Exception {
-    String url = wallet(instance).topUp(user.id(), FIFTY, UUID.randomUUID().toString()).getUrl();
+    Wallet wallet = wallet(instance);
+    String url =
+        wallet.inTransaction(
+            () -> {
+              assertThat(engine(instance).users().find(user.id()))
+                  .isPresent(); // takes the snapshot
+              return wallet.topUp(user.id(), FIFTY, UUID.randomUUID().toString()).getUrl();
+            });
     String payment = account.complete(url, "succeeded");
     deliver("payment_intent.succeeded", payment, instance);
     deliver("payment_intent.succeeded", payment, instance + 1);
