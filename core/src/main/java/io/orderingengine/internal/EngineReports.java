@@ -9,11 +9,13 @@ import io.orderingengine.internal.order.ledger.RefundRetryState;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.internal.report.BalanceReportReader;
+import io.orderingengine.internal.report.JournalReader;
 import io.orderingengine.internal.report.OrderCharges;
 import io.orderingengine.internal.report.OrderTaxes;
 import io.orderingengine.internal.report.ReportDays;
@@ -24,6 +26,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Charges;
+import io.orderingengine.report.JournalLine;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.PeriodTaxes;
@@ -33,6 +36,7 @@ import io.orderingengine.report.Shortage;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
@@ -50,6 +54,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The {@link Reports} implementation. Thread-safe.
@@ -119,6 +124,14 @@ public record EngineReports(OrderFinder orders, TableChecks tables, Duration gra
   }
 
   @Override
+  public Stream<JournalLine> journal(LocalDate first, LocalDate last, ZoneId zone) {
+    ReportDays days = ReportDays.of(first, last, zone);
+    tables.requireGrants(TaxRows.TABLES);
+    tables.requireGrants(List.of(Table.STORE_CREDITS));
+    return new JournalReader(reader(), days.end()).linesFrom(days.start());
+  }
+
+  @Override
   public Map<OrderId, List<RecordedPaymentEvent>> paymentEvents(Collection<OrderId> orderIds) {
     return byOrder(orderIds, EngineReports::eventsOf, List.of());
   }
@@ -126,16 +139,17 @@ public record EngineReports(OrderFinder orders, TableChecks tables, Duration gra
   @Override
   public List<OrderId> ordersWithPaymentEvents(LocalDate first, LocalDate last, ZoneId zone) {
     ReportDays days = ReportDays.of(first, last, zone);
-    RowIds ids =
-        reader().read(queries -> queries.ordersWithPaymentEvents(days.start(), days.end()));
+    RowIds ids = reader().read(queries -> queries.ordersWithMovements(days.start(), days.end()));
     return LongStream.of(ids.toArray()).mapToObj(OrderId::of).toList();
   }
 
   private static Map<Long, List<RecordedPaymentEvent>> eventsOf(RowIds ids, StoreQueries queries) {
-    return OrderLoader.loadAll(ids, OrderSelection.of(OrderParts.LEDGER), queries).stream()
+    return OrderLoader.loadAll(
+            ids, OrderSelection.of(OrderParts.LEDGER.and(OrderPart.CHANGES)), queries)
+        .stream()
         .collect(
             Collectors.toMap(
-                LoadedOrder::id, order -> order.derive(() -> LedgerConverter.history(order))));
+                LoadedOrder::id, order -> order.derive(() -> LedgerConverter.movements(order))));
   }
 
   private <V> Map<OrderId, V> byOrder(

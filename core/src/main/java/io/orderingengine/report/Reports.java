@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Reports on the whole shop: its totals, and the work that is open. All lists are ordered by
@@ -160,9 +161,29 @@ public interface Reports {
   }
 
   /**
+   * Returns one line for each movement of money in a period, oldest first. On every day, the lines
+   * add up to the {@link #totals}, the {@link #taxes}, the change of the {@link #balances} and the
+   * {@link #paymentEvents}. A day's lines never change once it has ended on every server and its
+   * transactions have committed.
+   *
+   * <p>The stream reads the period in parts of about 1,000 orders, so its memory does not grow with
+   * the period, and any of its operations can throw what a query throws. It holds no connection,
+   * and needs no closing.
+   *
+   * @param first the first day
+   * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
+   * @param zone the shop's time zone, in which the days begin
+   * @throws UnsupportedOperationException if the database user may not read the tax tables or the
+   *     table of store credits
+   */
+  default Stream<JournalLine> journal(LocalDate first, LocalDate last, ZoneId zone) {
+    throw new UnsupportedOperationException("these reports have no journal");
+  }
+
+  /**
    * Returns each order's {@linkplain io.orderingengine.payment.Payments#history payment events},
-   * for matching a provider's statement. The result has an entry for every id, in the same
-   * sequence.
+   * for matching a provider's statement. If a payment's total has risen, each increase is an event
+   * of its own, with its own time. The result has an entry for every id, in the same sequence.
    *
    * @param orderIds at most {@link PageRequest#MAX_SIZE}
    */
@@ -172,7 +193,7 @@ public interface Reports {
 
   /**
    * Returns the orders that may have {@link #paymentEvents} in a period, in the order of their ids.
-   * The time grows with the period's events.
+   * The time grows with the period's payments and refunds.
    *
    * @param first the first day
    * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days

@@ -683,12 +683,21 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns at least the ids of the orders with an {@code outside_payment.modified_at}, or a {@code
-   * repayment.done_at} or {@code failed_at}, from {@code from}, inclusive, to {@code before}. The
-   * default implementation scans both tables.
+   * Returns the ids of the orders that have one of these times from {@code from}, inclusive, to
+   * {@code before}: the payment's {@code paid_at}, a refunded payment's {@code modified_at}, a
+   * {@code repayment}'s {@code done_at} or {@code failed_at}, or a time of a {@code refund}, {@code
+   * outside_payment} or {@code order_change} row. The default implementation scans those tables.
    */
-  default RowIds ordersWithPaymentEvents(Instant from, Instant before) {
-    return new TableScans(this).ordersWithPaymentEvents(from, before);
+  default RowIds ordersWithMovements(Instant from, Instant before) {
+    return new PeriodScans(new TableScans(this), from, before).ordersWithMovements(this);
+  }
+
+  /**
+   * Returns up to {@code limit} of the balance entries that were created from {@code from},
+   * inclusive, to {@code before}, in any order. The default implementation scans the table.
+   */
+  default List<BalanceHistoryRow> balanceEntriesOfPeriod(Instant from, Instant before, int limit) {
+    return new PeriodScans(new TableScans(this), from, before).balanceEntries(limit);
   }
 
   /**

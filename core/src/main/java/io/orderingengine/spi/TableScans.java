@@ -13,11 +13,9 @@ import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -232,19 +230,5 @@ record TableScans(StoreQueries queries) {
     }
     return new StatementRows(
         page, page.isEmpty() || keyset.newestFirst() ? start : start - page.get(0).amount());
-  }
-
-  RowIds ordersWithPaymentEvents(Instant from, Instant before) {
-    Predicate<@Nullable Instant> isInPeriod =
-        time -> time != null && !time.isBefore(from) && time.isBefore(before);
-    LongStream received =
-        all(Table.OUTSIDE_PAYMENTS)
-            .filter(row -> isInPeriod.test(row.modifiedAt()))
-            .mapToLong(OutsidePaymentRow::orderId);
-    LongStream others =
-        all(Table.REPAYMENTS)
-            .filter(row -> isInPeriod.test(row.doneAt()) || isInPeriod.test(row.failedAt()))
-            .mapToLong(RepaymentRow::orderId);
-    return RowIds.of(LongStream.concat(received, others).toArray());
   }
 }

@@ -695,6 +695,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Journal extends JournalContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class TopUps extends TopUpsContract {
     @Override
     protected StoreFixture newFixture() {

@@ -12,6 +12,7 @@ import io.orderingengine.internal.order.ledger.LedgerEntry;
 import io.orderingengine.internal.order.ledger.ProviderRefund;
 import io.orderingengine.internal.order.ledger.Reinstatement;
 import io.orderingengine.internal.order.ledger.Reversal;
+import io.orderingengine.internal.order.mapper.LedgerConverter;
 import io.orderingengine.internal.order.mapper.LedgerEntryEncoding;
 import io.orderingengine.internal.order.mapper.StoredLedger;
 import io.orderingengine.internal.order.model.OrderFacts;
@@ -62,11 +63,7 @@ final class LedgerHistorySteps {
     if (payments.putIfAbsent(id, new ReplayedPayment(row.isRefused())) != null) {
       return;
     }
-    List<OrderChangeRow> raises =
-        source
-            .changes(OrderChangeRow.Kind.PAYMENT_RAISED)
-            .filter(raise -> id.equals(raise.reference()))
-            .toList();
+    List<OrderChangeRow> raises = LedgerConverter.raisesOf(id, source.changes());
     long first = row.received() - raises.stream().mapToLong(OrderChangeRow::amount).sum();
     addReceipt(id, raises.isEmpty() ? timeOfTotal(row) : row.createdAt(), row.id(), first);
     raises.forEach(raise -> addReceipt(id, raise.createdAt(), raise.id(), raise.amount()));

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.history;
 
 import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredOrder;
@@ -40,6 +41,16 @@ public record MoneyWalk(ReplayedOrder replayed, CreditNotes notes) {
         .toList();
   }
 
+  /** Like {@link #read}, with the whole history, whose every entry is exact and has its reason. */
+  public static List<MoneyWalk> readWhole(RowIds ids, OrderParts more, StoreQueries queries) {
+    OrderParts parts = more.and(OrderPart.REFUND_ITEMS);
+    return OrderLoader.loadAll(ids, OrderHistories.WHOLE.and(parts).expecting(parts), queries)
+        .stream()
+        .map(HistoryReplay::of)
+        .map(MoneyWalk::of)
+        .toList();
+  }
+
   private static MoneyWalk of(ReplayedOrder order) {
     LoadedOrder loaded = order.rows().loaded();
     loaded.requireAllItems();
@@ -48,7 +59,16 @@ public record MoneyWalk(ReplayedOrder replayed, CreditNotes notes) {
 
   /** Calculates a result from this order; see {@link LoadedOrder#derive}. */
   public <R> R derive(Supplier<R> result) {
-    return replayed.rows().loaded().derive(result);
+    return loaded().derive(result);
+  }
+
+  public LoadedOrder loaded() {
+    return replayed.rows().loaded();
+  }
+
+  /** Returns the order's history, which has one entry for each of the {@link #steps}. */
+  public List<OrderHistoryEntry> history() {
+    return replayed.history();
   }
 
   public StoredOrder order() {

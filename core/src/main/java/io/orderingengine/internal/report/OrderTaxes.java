@@ -23,7 +23,14 @@ import java.util.function.BiConsumer;
 
 /** Derives what one order adds to the tax report, and when. */
 public final class OrderTaxes {
+  static final OrderParts PARTS = OrderParts.TAX.and(OrderPart.REFUND_PARTS);
+
   private OrderTaxes() {}
+
+  /** Receives what the history entry with this index adds to the report at this time. */
+  interface Listener {
+    void accept(int index, Instant time, TaxColumns change);
+  }
 
   /** Returns the tax in the orders' revenue, over all days, by order id. May omit zeros. */
   public static Map<Long, Money> ofOrders(RowIds ids, StoreQueries queries) {
@@ -37,7 +44,7 @@ public final class OrderTaxes {
   }
 
   static List<MoneyWalk> read(RowIds ids, StoreQueries queries) {
-    return MoneyWalk.read(ids, OrderParts.TAX.and(OrderPart.REFUND_PARTS), queries);
+    return MoneyWalk.read(ids, PARTS, queries);
   }
 
   /**
@@ -47,10 +54,20 @@ public final class OrderTaxes {
    */
   @CanIgnoreReturnValue
   static TaxColumns afterSale(MoneyWalk walk, BiConsumer<Instant, TaxColumns> changes) {
-    return walk.derive(() -> follow(walk, changes));
+    return walk.derive(
+        () ->
+            follow(
+                walk,
+                (index, time, sale) -> {},
+                (index, time, change) -> changes.accept(time, change)));
   }
 
-  private static TaxColumns follow(MoneyWalk walk, BiConsumer<Instant, TaxColumns> changes) {
+  /** Reports each change, including the sale. */
+  static void allChanges(MoneyWalk walk, Listener changes) {
+    var unused = follow(walk, changes, changes);
+  }
+
+  private static TaxColumns follow(MoneyWalk walk, Listener summedByStore, Listener changes) {
     StoredOrder order = walk.order();
     OrderTax tax = walk.notes().taxWithReductions();
     var price =
@@ -59,7 +76,9 @@ public final class OrderTaxes {
             AmountsByRate.NONE,
             AmountsByRate.NONE);
     TaxColumns reported = TaxColumns.ZERO;
-    for (MoneyWalk.Step step : walk.steps()) {
+    List<MoneyWalk.Step> steps = walk.steps();
+    for (int i = 0; i < steps.size(); i++) {
+      MoneyWalk.Step step = steps.get(i);
       for (NoteAmounts note : step.notes()) {
         TaxBreakdown refund = tax == null ? null : tax.refunds().get(note.id());
         price =
@@ -67,16 +86,16 @@ public final class OrderTaxes {
       }
       if (step.pays()) {
         Instant paidAt = Objects.requireNonNull(order.rows().payment().paidAt());
-        changes.accept(
-            paidAt,
-            TaxColumns.ZERO.minus(TaxColumns.ofSales(price.deducted.gross(), price.deducted)));
-        reported =
-            reported.plus(
-                TaxColumns.ofSales(
-                    Money.of(order.facts().money().payable()), price.held.plus(price.refunded)));
+        TaxColumns deducted = TaxColumns.ofSales(price.deducted.gross(), price.deducted);
+        TaxColumns sale =
+            TaxColumns.ofSales(
+                Money.of(order.facts().money().payable()), price.held.plus(price.refunded));
+        summedByStore.accept(i, paidAt, sale.plus(deducted));
+        changes.accept(i, paidAt, TaxColumns.ZERO.minus(deducted));
+        reported = reported.plus(sale);
       }
       TaxColumns total = price.split(step.totals());
-      changes.accept(step.time(), total.minus(reported));
+      changes.accept(i, step.time(), total.minus(reported));
       reported = total;
     }
     return reported;

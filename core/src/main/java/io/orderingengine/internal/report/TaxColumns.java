@@ -61,6 +61,16 @@ record TaxColumns(Column sales, Column refunds, Column losses) {
         sales.minus(other.sales), refunds.minus(other.refunds), losses.minus(other.losses));
   }
 
+  Money netSales() {
+    return sales.total.minus(refunds.total).minus(losses.total);
+  }
+
+  Money tax() {
+    return sales.minus(refunds).minus(losses).rated.list().stream()
+        .map(TaxedAmount::tax)
+        .reduce(Money.ZERO, Money::plus);
+  }
+
   List<TaxTotals> rows() {
     Stream<TaxTotals> rated =
         sales.rated.plus(refunds.rated).plus(losses.rated).list().stream()

@@ -28,8 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Calculates the shop's totals, charges or taxes for a period. The store sums the sales, which
@@ -129,14 +127,13 @@ public final class TotalsQuery {
   private RowIds changedOrders(StoreQueries queries) {
     Instant from = period.start();
     Instant before = period.end();
-    RowIds writtenOff =
-        OptionalTables.exists(Table.WRITE_OFFS, queries)
-            ? queries.writtenOffOrders(from, before)
-            : RowIds.of();
-    return RowIds.of(
-        Stream.of(queries.refundedOrders(from, before), writtenOff)
-            .flatMapToLong(ids -> LongStream.of(ids.toArray()))
-            .toArray());
+    return writtenOffOrders(from, before, queries).and(queries.refundedOrders(from, before));
+  }
+
+  static RowIds writtenOffOrders(Instant from, Instant before, StoreQueries queries) {
+    return OptionalTables.exists(Table.WRITE_OFFS, queries)
+        ? queries.writtenOffOrders(from, before)
+        : RowIds.none();
   }
 
   private static Totals sales(PaidSums sums) {

@@ -6,6 +6,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.contract.books.ExpectedBooks.Change;
+import io.orderingengine.contract.support.JournalInvariants;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -252,7 +253,8 @@ public final class BooksVerifier {
   }
 
   /**
-   * Asserts that each day has the same totals alone as within the period, and returns the period.
+   * Asserts that each day has the same totals alone, within the period and in the journal, and
+   * returns the period.
    */
   public static PeriodTotals assertDaysAddUp(
       OrderingEngine engine, LocalDate first, LocalDate last, ZoneId zone) {
@@ -262,6 +264,7 @@ public final class BooksVerifier {
           .as("%s alone", day.date())
           .isEqualTo(day.totals());
     }
+    JournalInvariants.assertHold(engine, first, last, zone);
     return period;
   }
 

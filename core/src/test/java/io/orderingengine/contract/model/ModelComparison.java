@@ -7,11 +7,14 @@ import io.orderingengine.contract.GroupCommitHarness;
 import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.contract.support.ClosedMarkInvariant;
 import io.orderingengine.contract.support.ContractClock;
+import io.orderingengine.contract.support.JournalInvariants;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Rows;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -93,7 +96,10 @@ final class ModelComparison {
     }
   }
 
-  /** Runs the calls, checks the closed marks after each, and returns the audit's findings. */
+  /**
+   * Runs the calls, checks the closed marks after each and the journal at the end, and returns the
+   * audit's findings.
+   */
   List<Drift> drifts(List<Call> sequence) {
     List<Call> calls = supported(sequence);
     var clock = new ContractClock(START);
@@ -106,6 +112,11 @@ final class ModelComparison {
           Objects.requireNonNull(driver.execute(call).get());
           ClosedMarkInvariant.assertHolds(engine, store);
         }
+        JournalInvariants.assertHold(
+            engine,
+            LocalDate.ofInstant(START, ZoneOffset.UTC),
+            LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC),
+            ZoneOffset.UTC);
         return engine.audit().drifts();
       }
     }

@@ -18,6 +18,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.report.JournalLine;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
@@ -59,6 +60,7 @@ public final class Wallet implements AutoCloseable {
   final Map<String, List<PaymentEvent>> cards = new LinkedHashMap<>();
 
   final List<Totals> closedDays = new ArrayList<>();
+  final List<JournalLine> closedLines = new ArrayList<>();
   private final Map<String, WalletModel.TopUp> owners = new HashMap<>();
   private final List<PaymentEvent> unrecorded = new ArrayList<>();
   private final Deque<Order> purchases = new ArrayDeque<>();
@@ -348,6 +350,7 @@ public final class Wallet implements AutoCloseable {
 
   void nextDay() {
     LocalDate today = FIRST_DAY.plusDays(closedDays.size());
+    engine.reports().journal(today, today, ZoneOffset.UTC).forEach(closedLines::add);
     closedDays.add(engine.reports().totals(today, today, ZoneOffset.UTC).total());
     clock.advance(Duration.ofDays(1));
     engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow();

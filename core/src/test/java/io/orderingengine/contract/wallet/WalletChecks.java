@@ -5,6 +5,7 @@ import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.JournalInvariants;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -13,6 +14,7 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.DayTotals;
+import io.orderingengine.report.JournalLine;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.value.Money;
@@ -85,5 +87,13 @@ record WalletChecks(Wallet wallet, OrderingEngine engine, WalletModel model) {
     assertThat(List.of(balances.topUps(), balances.withdrawals(), balances.storeCredit()))
         .map(Money::amount)
         .containsExactly(WalletModel.received(statement) + model.vouchers, model.paidOut, 0L);
+    List<JournalLine> journal = JournalInvariants.assertHold(engine, FIRST_DAY, last, UTC);
+    assertThat(journal).as("closed days").isEqualTo(wallet.closedLines);
+    assertThat(
+            List.of(
+                JournalInvariants.sum(journal, JournalLine::providers),
+                JournalInvariants.sum(journal, JournalLine::topUps)))
+        .map(Money::amount)
+        .containsExactly(WalletModel.held(statement), model.vouchers);
   }
 }

@@ -166,7 +166,7 @@ final class ConsoleIncidentResponseTest {
 
   private void beginIncident() {
     visit.open("/ordering-engine");
-    awaitText("No warnings");
+    awaitText(" warnings.");
     clicks = 0;
   }
 
@@ -244,7 +244,7 @@ final class ConsoleIncidentResponseTest {
     FailingDependencies.passed = FailingDependencies.passed.plusSeconds(11);
     awaitText("Follow-up tasks, such as order emails, are late");
     FailingDependencies.hanging.countDown();
-    awaitText("No warnings");
+    awaitText(" warnings.");
     endIncident("the warehouse hangs");
   }
 
@@ -284,7 +284,7 @@ final class ConsoleIncidentResponseTest {
       awaitText("has not responded");
       statement.execute("SET EXCLUSIVE FALSE");
     }
-    awaitText("No warnings");
+    awaitText(" warnings.");
     endIncident("the database does not respond");
   }
 

@@ -8,6 +8,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.BalanceTotals;
+import io.orderingengine.report.JournalLine;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -85,7 +86,8 @@ final class JsonSamples {
                     ProductMatch.class,
                     OrderDetails.class,
                     PeriodBalances.class,
-                    BalanceTotals.class))
+                    BalanceTotals.class,
+                    JournalLine.class))
             .toList();
       }
     }
@@ -145,7 +147,8 @@ final class JsonSamples {
       return new ProductPage(List.of((ProductMatch) of(ProductMatch.class)), 1, 1, 1);
     } else if (type == OrderDetails.class
         || type == PeriodBalances.class
-        || type == BalanceTotals.class) {
+        || type == BalanceTotals.class
+        || type == JournalLine.class) {
       Constructor<?> constructor = type.getConstructors()[0];
       List<Object> arguments = new ArrayList<>();
       for (Type parameter : constructor.getGenericParameterTypes()) {

@@ -11,6 +11,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Table;
@@ -27,31 +28,59 @@ public final class LedgerConverter {
 
   /** Returns an order's payment events without store credit, oldest first. */
   public static List<RecordedPaymentEvent> history(LoadedOrder order) {
+    return events(order, List.of());
+  }
+
+  /** Like {@link #history}, with each increase of a payment's total instead of the latest total. */
+  public static List<RecordedPaymentEvent> movements(LoadedOrder order) {
+    return events(order, order.get(Table.ORDER_CHANGES));
+  }
+
+  private static List<RecordedPaymentEvent> events(
+      LoadedOrder order, List<OrderChangeRow> changes) {
     StoredLedger ledger =
         new StoreCredits(order.get(Table.STORE_CREDITS)).removeFrom(StoredLedger.of(order));
     Stream<RecordedPaymentEvent> received =
         ledger.payments().stream()
-            .filter(row -> row.received() > 0)
-            .map(row -> received(row, ledger));
+            .flatMap(row -> received(row, ledger.paymentId(row.reference()), changes));
     Stream<RecordedPaymentEvent> others =
         ledger.entries().stream()
             .flatMap(
                 row -> LedgerEntryEncoding.decode(row, ledger.paymentId(row.reference())).stream())
-            .flatMap(LedgerConverter::events);
+            .flatMap(LedgerConverter::eventsOf);
     return Stream.concat(received, others)
         .sorted(Comparator.comparing(RecordedPaymentEvent::recordedAt))
         .toList();
   }
 
-  private static RecordedPaymentEvent received(OutsidePaymentRow row, StoredLedger ledger) {
-    String id = ledger.paymentId(row.reference());
-    return new RecordedPaymentEvent(
-        PaymentEvent.received(id, Money.of(row.received())),
-        row.modifiedAt(),
-        /* isManual= */ false);
+  private static Stream<RecordedPaymentEvent> received(
+      OutsidePaymentRow row, String id, List<OrderChangeRow> changes) {
+    List<OrderChangeRow> raises = raisesOf(id, changes);
+    long first = row.received() - raises.stream().mapToLong(OrderChangeRow::amount).sum();
+    return Stream.concat(
+        received(id, first, raises.isEmpty() ? row.modifiedAt() : row.createdAt()),
+        raises.stream().flatMap(raise -> received(id, raise.amount(), raise.createdAt())));
   }
 
-  private static Stream<RecordedPaymentEvent> events(LedgerEntry entry) {
+  private static Stream<RecordedPaymentEvent> received(String id, long amount, Instant time) {
+    return amount <= 0
+        ? Stream.empty()
+        : Stream.of(
+            new RecordedPaymentEvent(
+                PaymentEvent.received(id, Money.of(amount)), time, /* isManual= */ false));
+  }
+
+  /** Returns the increases of a payment's total. Those before schema version 7 were not stored. */
+  public static List<OrderChangeRow> raisesOf(String paymentId, List<OrderChangeRow> changes) {
+    return changes.stream()
+        .filter(
+            row ->
+                row.kind() == OrderChangeRow.Kind.PAYMENT_RAISED
+                    && paymentId.equals(row.reference()))
+        .toList();
+  }
+
+  private static Stream<RecordedPaymentEvent> eventsOf(LedgerEntry entry) {
     if (entry instanceof Reversal reversal) {
       return Stream.concat(
           event(entry, PaymentEvent.Type.REVERSED, reversal.eventId(), reversal.recordedAt()),

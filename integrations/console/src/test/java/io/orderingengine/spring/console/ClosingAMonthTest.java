@@ -14,10 +14,9 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.text.MessageFormat;
+import java.text.NumberFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -68,73 +67,115 @@ final class ClosingAMonthTest {
   }
 
   private void tradeInApril() {
-    shop.engine.balances().topUp(ada, Money.of(5_000)).orElseThrow();
-    atProvider += 5_000;
+    record(
+        shop.engine.balances().placeTopUp(ada, Money.of(5_000), "top-up").orElseThrow().id(),
+        PaymentEvent.received("pi_0", Money.of(5_000)));
+    shop.advanceTime(Duration.ofMinutes(1));
+    shop.engine.balances().withReason("=Gift").topUp(ada, Money.of(300)).orElseThrow();
     OrderId byCard = buyByCard(10);
-    OrderId byBalance = orders.checkout(cart(4)).orElseThrow().id();
-    shop.advanceTime(Duration.ofDays(10));
-    orders.asStoreCredit().refundItems(byCard, mugs(2)).orElseThrow();
-    orders.refundItems(byBalance, mugs(1)).orElseThrow();
-    shop.engine.balances().withdraw(ada, Money.of(800)).orElseThrow();
-    atProvider -= 800;
-    shop.advanceTime(Duration.ofDays(19));
+    orders.checkout(cart(4)).orElseThrow();
+    shop.advanceTime(Duration.ofDays(29));
     orders.refundItems(byCard, mugs(3)).orElseThrow();
     orders.place(cart(1).fromBalance(Money.of(500))).orElseThrow();
   }
 
-  private static void assertDocumented(String text, Object... amounts) throws IOException {
-    assertThat(Files.readString(Path.of("../../docs/operations/reports.md")))
-        .contains(new MessageFormat(text, Locale.US).format(amounts));
+  @Test
+  void manualShowsTheJournalAndItsSums() throws Exception {
+    tradeInApril();
+
+    ExportedTable journal = export("journal.csv");
+    List<String> columns =
+        List.of(
+            "Providers",
+            "Top-ups and withdrawals without a provider",
+            "Customer balances",
+            "Held by orders",
+            "Net sales",
+            "Tax in net sales");
+    NumberFormat format = NumberFormat.getInstance(Locale.US);
+    StringBuilder table = new StringBuilder();
+    for (int row = 0; row < journal.column("Type").size(); row++) {
+      table.append("| ").append(journal.column("Type").get(row));
+      for (String column : columns) {
+        table.append(" | ").append(format.format(Long.parseLong(journal.column(column).get(row))));
+      }
+      table.append(" |\n");
+    }
+    table.append("| **April**");
+    columns.forEach(column -> table.append(" | ").append(format.format(journal.sum(column))));
+
+    assertThat(Files.readString(Path.of("../../docs/operations/reports.md"))).contains(table);
   }
 
   @Test
-  void payoutsMatchTheProvidersBooks() throws Exception {
+  void columnsMatchTheProviderTheReportsAndWhatIsOwed() throws Exception {
     tradeInApril();
-    ExportedTable days = export("reports.csv");
-    long payments = export("payments.csv").sum("Amount");
-    long topUps = days.sum("Top-ups");
-    long withdrawals = days.sum("Withdrawals");
 
-    assertThat(payments + topUps - withdrawals).isEqualTo(atProvider);
-    assertDocumented("{0} + {1} − {2} = {3}", payments, topUps, withdrawals, atProvider);
-  }
+    ExportedTable journal = export("journal.csv");
 
-  @Test
-  void taxIsThatOfTheEightMugsThatWereKept() throws Exception {
-    tradeInApril();
-    ExportedTable tax = export("taxes.csv");
-
-    assertThat(tax.sum("Tax"))
-        .isEqualTo(800)
+    assertThat(journal.sum("Providers"))
+        .isEqualTo(atProvider)
+        .isEqualTo(export("payments.csv").sum("Amount"));
+    assertThat(2_000 + journal.sum("Customer balances"))
+        .isEqualTo(shop.engine.balances().find(ada).orElseThrow().amount().amount());
+    assertThat(journal.sum("Held by orders")).isEqualTo(3_300 + 500);
+    assertThat(journal.sum("Net sales")).isEqualTo(export("reports.csv").sum("Net sales"));
+    assertThat(journal.sum("Tax in net sales"))
+        .isEqualTo(export("taxes.csv").sum("Tax"))
         .isEqualTo(export("orders.csv").sum("Tax in net sales"));
-    assertDocumented(
-        "{0} on sales − {1} on refunds = {2}",
-        tax.sum("Tax in sales"), tax.sum("Tax in refunds"), tax.sum("Tax"));
-  }
-
-  @Test
-  void allMoneyIsRevenueOrOwed() throws Exception {
-    tradeInApril();
-    ExportedTable days = export("reports.csv");
-    long opening = Long.parseLong(days.column("Opening balances").get(0));
-    long closing = Long.parseLong(days.column("Closing balances").get(29));
-    long credit = days.sum("Net store credit");
-    long returned = days.sum("Returned by orders");
-    long spent = days.sum("Spent on orders");
-    long sales = days.sum("Net sales");
-    long payments = export("payments.csv").sum("Amount");
-
-    assertThat(closing).isEqualTo(shop.engine.balances().find(ada).orElseThrow().amount().amount());
-    assertDocumented(
-        "{0} at the start + {1} of top-ups + {2} of credit + {3} returned − {4} spent − {5} withdrawn = {6}",
-        opening, days.sum("Top-ups"), credit, returned, spent, days.sum("Withdrawals"), closing);
-    assertThat(payments + spent - returned - credit - sales).isEqualTo(3_300 + 500);
-    assertDocumented(
-        "{0} + {1} − {2} − {3} − {4} = 3,800", payments, spent, returned, credit, sales);
-
+    assertThat(journal.column("Reason")).contains("'=Gift");
     shop.advanceTime(Duration.ofDays(1));
     assertThat(shop.engine.maintenance().runOnce(MaintenanceTask.EXPIRY).expiredOrders()).isOne();
-    assertThat(export("reports.csv")).isEqualTo(days);
+    assertThat(export("journal.csv")).isEqualTo(journal);
+  }
+
+  private OrderId shipUnpaid(Checkout cart) {
+    OrderId id = orders.place(cart).orElseThrow().id();
+    orders.acceptUnpaid(id).orElseThrow();
+    orders.ship(id).orElseThrow();
+    return id;
+  }
+
+  @Test
+  void invoiceHasItsTaxOnTheDayOfItsShipment() throws Exception {
+    OrderId returned = shipUnpaid(cart(3));
+    OrderId invoice = shipUnpaid(cart(10).tax(TaxRates.percentAdded(19)));
+    record(invoice, PaymentEvent.received("half", Money.of(5_950)));
+    orders.place(cart(7)).orElseThrow();
+    OrderId cancelled = buyByCard(1);
+    shop.advanceTime(Duration.ofDays(30));
+    record(invoice, PaymentEvent.received("rest", Money.of(5_950)));
+    orders.refundItems(returned, mugs(1)).orElseThrow();
+    orders.returnUnpaid(returned).orElseThrow();
+    orders.cancel(cancelled).orElseThrow();
+
+    assertThat(export("taxes.csv").sum("Tax")).as("only the paid order").isEqualTo(100);
+    assertThat(shop.text("orders")).contains("Export tax by invoice date");
+    assertThat(ExportedTable.of(shop, "invoice-taxes.csv").lines().stream().skip(1))
+        .map(row -> row.get(0) + " " + String.join(" ", row.subList(3, 8)))
+        .containsExactlyInAnyOrder(
+            "2026-04-01 Order 19 10000 1900 11900",
+            "2026-04-01 Order 10 1000 100 1100",
+            "2026-05-01 Credit note 1 10 -1000 -100 -1100",
+            "2026-04-01 Order 10 3000 300 3300",
+            "2026-05-01 Credit note 1 10 -1000 -100 -1100",
+            "2026-05-01 Cancelled 10 -2000 -200 -2200");
+  }
+
+  @Test
+  void reportsPageLeadsToLastMonthAndNamesEachExport() throws Exception {
+    orders.checkout(Checkout.by(ada).item(mug, 1).tax(TaxRates.percentIncluded(10))).orElseThrow();
+
+    assertThat(shop.page("reports"))
+        .contains("reports?first=2026-03-01&amp;last=2026-03-31\">Last month");
+    assertThat(shop.text("reports"))
+        .contains(
+            "Export totals",
+            "Export journal",
+            "Export provider payments",
+            "Export tax",
+            "|Tax rate|Tax|")
+        .doesNotContain("Export CSV", "Charges collected");
   }
 
   @ParameterizedTest
@@ -243,21 +284,19 @@ final class ClosingAMonthTest {
   }
 
   @Test
-  void raisedTotalRepeatsItsReferenceAndAManualRefundHasItsOwnType() throws Exception {
+  void raisedTotalLeavesTheEarlierMonthAndAManualRefundHasItsOwnType() throws Exception {
     Payments payments = shop.engine.payments();
-    OrderId id = orders.place(cart(1)).orElseThrow().id();
-    orders.acceptUnpaid(id).orElseThrow();
+    OrderId id = shipUnpaid(cart(1));
     record(id, PaymentEvent.received("p", Money.of(400)));
-    ExportedTable april = export("payments.csv");
     shop.advanceTime(Duration.ofDays(30));
     record(id, PaymentEvent.received("p", Money.of(1_100)));
     orders.refund(id, Money.of(50)).orElseThrow();
     payments.recordManualRefund(payments.pendingRefunds(id).get(0).id()).orElseThrow();
 
     ExportedTable may = ExportedTable.of(shop, "payments.csv?first=2026-05-01");
+
+    assertThat(export("payments.csv").column("Amount")).containsExactly("400");
     assertThat(may.column("Type")).containsExactly("Payment received", "Refunded manually");
-    assertThat(may.column("Payment reference"))
-        .hasSameElementsAs(april.column("Payment reference"));
-    assertThat(may.sum("Amount") - april.sum("Amount")).isEqualTo(700 - 50);
+    assertThat(may.column("Amount")).containsExactly("700", "-50");
   }
 }

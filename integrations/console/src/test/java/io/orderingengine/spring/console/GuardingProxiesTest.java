@@ -169,6 +169,16 @@ final class GuardingProxiesTest {
         "id=" + id + "&repayment=" + shop.engine.payments().pendingRefunds(id).get(0).id());
   }
 
+  private List<String> pendingPayout() {
+    Money amount = Money.of(500);
+    String key = "pi_" + ++payments;
+    OrderingEngine engine = shop.engine;
+    OrderId id = engine.balances().placeTopUp(ada, amount, key).orElseThrow().id();
+    engine.payments().record(id, PaymentEvent.received(key, amount)).orElseThrow();
+    engine.balances().payOut(ada, amount, key + "/out").orElseThrow();
+    return List.of("id=" + id + "&repayment=" + engine.payments().pendingRefunds(id).get(0).id());
+  }
+
   /**
    * A form that moves money.
    *
@@ -235,6 +245,7 @@ final class GuardingProxiesTest {
         new MoneyForm("returned", "recordManualRefund(", it -> it.pendingRefund()),
         new MoneyForm("try-again", "retryRefund(", it -> it.pendingRefund()),
         new MoneyForm("credit-refund", "settleAsStoreCredit(", it -> it.pendingRefund()),
+        new MoneyForm("return-payout", "settleAsStoreCredit(", GuardingProxiesTest::pendingPayout),
         new MoneyForm("add-credit", "topUp(", GuardingProxiesTest::credit),
         new MoneyForm("take-credit", "withdraw(", GuardingProxiesTest::credit));
   }

@@ -10,6 +10,7 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.JournalLine;
 import io.orderingengine.spring.console.internal.text.Message;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +55,8 @@ final class MessageTest {
             RepaymentReason.class,
             BalanceEntryType.class,
             IssuedCouponStatus.class,
-            EventType.class)) {
+            EventType.class,
+            JournalLine.Type.class)) {
       Stream.of(type.getEnumConstants())
           .forEach(constant -> keys.add(type.getSimpleName() + "." + constant));
     }

@@ -48,6 +48,8 @@ final class OlderApplicationsTest {
       Set.of(
           "account",
           "accounts",
+          "journal",
+          "details",
           "exchange",
           "exchanges",
           "dryRun",
@@ -319,7 +321,10 @@ final class OlderApplicationsTest {
         .doesNotContain("Tax");
     assertThat(shop.text("reports"))
         .contains("|Net sales|357|")
-        .doesNotContain("Tax", "Export provider payments");
+        .doesNotContain("Tax", "Export provider payments", "Export journal");
+    assertThat(shop.text("orders")).doesNotContain("Export tax");
+    assertThat(shop.send(get("/ordering-engine/journal.csv")).getStatus()).isEqualTo(501);
+    assertThat(shop.send(get("/ordering-engine/invoice-taxes.csv")).getStatus()).isEqualTo(501);
     assertThat(shop.send(get("/ordering-engine/taxes.csv")).getStatus()).isEqualTo(501);
     assertThat(shop.send(get("/ordering-engine/payments.csv")).getStatus()).isEqualTo(501);
   }

@@ -65,8 +65,11 @@ final class OverviewPageTest {
 
   @Test
   void healthyShopShowsNoWarnings() throws Exception {
+    assertThat(console.text(""))
+        .containsSubsequence("have not been checked", "No other warnings.")
+        .doesNotContain("No warnings");
     audit();
-    assertThat(console.page("")).contains("No warnings").doesNotContain("class=\"problem\"");
+    assertThat(console.page("")).contains("No warnings.").doesNotContain("class=\"problem\"");
   }
 
   @Test
@@ -144,7 +147,7 @@ final class OverviewPageTest {
     assertThat(console.text(""))
         .containsPattern("\\|Failed follow-up tasks\\|[1-9]")
         .contains("Ask your developer to fix the cause")
-        .doesNotContain("No warnings");
+        .doesNotContain(" warnings.");
     assertThat(console.text(listOf("Failed follow-up tasks"))).contains("<closed>");
     console.advanceTime(MINUTE);
     assertThat(console.page(""))
@@ -157,11 +160,11 @@ final class OverviewPageTest {
   void warningIsShownWhenEventIsUndeliveredForOneMinute() throws Exception {
     deliverAll();
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
-    assertThat(console.page("")).contains("No warnings");
+    assertThat(console.page("")).contains(" warnings.");
     console.advanceTime(MINUTE);
     assertThat(console.page("")).contains("are late: 1, the oldest by 1 min.");
     deliverAll();
-    assertThat(console.page("")).contains("No warnings");
+    assertThat(console.page("")).contains(" warnings.");
   }
 
   @Test
@@ -170,12 +173,12 @@ final class OverviewPageTest {
     console.engine.orders().confirmPayment(order.id(), "card", order.toPay()).orElseThrow();
     console.engine.orders().cancel(order.id()).orElseThrow();
     deliverAll();
-    assertThat(console.page("")).contains("No warnings");
+    assertThat(console.page("")).contains(" warnings.");
     console.advanceTime(MINUTE.multipliedBy(61));
     Order recent = console.payByCard(cart("M", 1), "recent-card");
     console.engine.orders().cancel(recent.id()).orElseThrow();
     deliverAll();
-    assertThat(console.text("")).contains("|Stuck refunds|1|").doesNotContain("No warnings");
+    assertThat(console.text("")).contains("|Stuck refunds|1|").doesNotContain(" warnings.");
     assertThat(console.text(listOf("Stuck refunds")))
         .contains("|card|")
         .doesNotContain("recent-card");
@@ -195,7 +198,7 @@ final class OverviewPageTest {
     }
     deliverAll();
 
-    assertThat(console.text("")).contains("|Reversed payments|3|").doesNotContain("No warnings");
+    assertThat(console.text("")).contains("|Reversed payments|3|").doesNotContain(" warnings.");
     assertThat(console.text(listOf("Reversed payments")))
         .containsSubsequence(orders.stream().map(order -> "|" + order.id() + "|").toList())
         .contains("|Payment reversed|1 × Acme Shirt, M|5|");
@@ -231,7 +234,7 @@ final class OverviewPageTest {
     store.commit(Changes.builder().insert(Table.BALANCES, none).build());
     assertThat(console.page("")).contains(warning);
     audit();
-    assertThat(console.page("")).contains("No warnings");
+    assertThat(console.page("")).contains(" warnings.");
   }
 
   @Test

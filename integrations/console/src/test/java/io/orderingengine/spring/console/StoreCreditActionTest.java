@@ -55,6 +55,15 @@ final class StoreCreditActionTest {
         .containsExactly(Money.of(2_140));
   }
 
+  @Test
+  void partOfUnspentCreditCanBeRefunded() throws Exception {
+    assertThat(form()).contains("name=\"amount\"");
+
+    shop.submitForm(shop.review(form(), "amount", "10", "note", "asked by phone"));
+
+    assertThat(pending()).containsExactly(1_000L);
+  }
+
   private ConsoleFixture hiding(String codes) {
     return ConsoleFixture.withRules(
         store, new ActionRules(Money.ZERO, null, Set.of(codes.split(",")), List.of()));

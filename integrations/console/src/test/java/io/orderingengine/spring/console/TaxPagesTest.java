@@ -96,9 +96,9 @@ final class TaxPagesTest {
     assertThat(ConsoleFixture.textOf(page))
         .contains(
             "|Net sales|19,884|",
-            "|7%|2,140|140|1,070|70|0|0|1,000|70|1,070|"
-                + "8.875%|8,710|710|0|0|871|71|7,200|639|7,839|"
-                + "19%|2,975|475|0|0|0|0|2,500|475|2,975|"
+            "|7%|70|2,140|140|1,070|70|0|0|1,000|1,070|"
+                + "8.875%|639|8,710|710|0|0|871|71|7,200|7,839|"
+                + "19%|475|2,975|475|0|0|0|0|2,500|2,975|"
                 + "No rate|8,000|0|0|8,000|");
     assertThat(shop.export(page, "taxes.csv", "first", "2026-03-02")).doesNotContain("2026-03-01");
     assertThat(shop.export(page, "taxes.csv").substring(1).replace("\"", "").lines())

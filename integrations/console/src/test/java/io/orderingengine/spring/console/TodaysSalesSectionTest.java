@@ -107,7 +107,7 @@ final class TodaysSalesSectionTest {
             });
     assertThat(wrapped.overview())
         .contains("does not support reports", "Best sellers")
-        .doesNotContain("No warnings", "Today");
+        .doesNotContain(" warnings.", "Today");
     assertThat(wrapped.text("reports")).contains("no reports");
     assertThat(wrapped.text("shortages")).contains("no reports");
     assertThat(wrapped.send(get("/ordering-engine/reports.csv")).getStatus()).isEqualTo(501);

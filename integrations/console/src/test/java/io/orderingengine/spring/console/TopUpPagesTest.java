@@ -69,7 +69,7 @@ final class TopUpPagesTest {
   void debtIsShownOnHerPageAndAfterARefundToHerBalance() throws Exception {
     record(PaymentEvent.reversed("pi_1", "dp_1", Money.of(2_000)));
 
-    assertThat(textOf(shop.overview())).doesNotContain("No warnings");
+    assertThat(textOf(shop.overview())).doesNotContain(" warnings.");
     assertThat(textOf(shop.orderPage(topUp))).containsPattern("Chargebacks\\W+-\\$20.00");
     assertThat(textOf(shop.loadedPage("reports"))).containsPattern("Chargebacks\\W+\\$20.00");
     assertThat(customerPage()).contains("Amounts due", "$15.80");

@@ -39,6 +39,7 @@ import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.Charges;
+import io.orderingengine.report.JournalLine;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
@@ -89,6 +90,7 @@ public final class JacksonMixIns {
           entry(TaxTotals.class, TaxTotalsMixIn.class),
           entry(PeriodBalances.class, PeriodBalancesMixIn.class),
           entry(BalanceTotals.class, BalanceTotalsMixIn.class),
+          entry(JournalLine.class, JournalLineMixIn.class),
           entry(OrderItem.class, OrderItemMixIn.class),
           entry(RecordedPaymentEvent.class, RecordedPaymentEventMixIn.class));
 

@@ -70,6 +70,8 @@ final class PageCostTest {
   private static final List<String> REQUESTS =
       List.of(
           "payments.csv?" + DAY,
+          "journal.csv?" + DAY,
+          "invoice-taxes.csv?" + MONTH,
           "orders.csv?" + MONTH,
           "act?do=cancel-orders&option={best}",
           "act?do=cancel-orders&option={slow}",
@@ -94,7 +96,7 @@ final class PageCostTest {
           "find?q=month{order}");
 
   /** The requests whose answer grows with the history. */
-  private static final Set<String> GROWING = Set.of("orders.csv", "coupons");
+  private static final Set<String> GROWING = Set.of("orders.csv", "invoice-taxes.csv", "coupons");
 
   private static EmbeddedPostgres server;
   private static Shop young;

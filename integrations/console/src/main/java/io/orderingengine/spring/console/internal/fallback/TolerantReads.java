@@ -222,6 +222,10 @@ public record TolerantReads(OrderingEngine engine) {
     return ids.isEmpty() ? Map.of() : orElse(() -> engine.reports().netTax(ids), Map::of);
   }
 
+  public boolean hasTaxRates() {
+    return orElse(() -> engine.reports().hasTaxRates(), () -> false);
+  }
+
   public boolean hasPaymentEvents() {
     return orElse(() -> engine.reports().paymentEvents(List.of()).isEmpty(), () -> false);
   }

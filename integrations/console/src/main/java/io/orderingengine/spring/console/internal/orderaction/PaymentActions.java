@@ -122,6 +122,7 @@ public record PaymentActions(OrderingEngine engine) {
         notes,
         isTracked ? null : Html.note("review", context.translate(Message.EXACT_PAYMENT_ONLY)),
         form.html().field("reference", Message.OPTIONAL_REFERENCE, ""),
+        form.html().hint(Message.MANUAL_REFERENCE_HINT),
         // The amount is what has arrived, so an outdated form keeps it even if it is untouched.
 
         form.html()

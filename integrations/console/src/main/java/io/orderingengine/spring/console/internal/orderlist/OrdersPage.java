@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OrderWithAccount;
 import io.orderingengine.spring.console.internal.order.ReplacedOrders;
@@ -90,8 +91,7 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
   }
 
   /** Renders the filter and the export, which console.js folds away on a phone. */
-  private static Html filters(
-      OrderListFilter filter, Map<String, String> parameters, LocalizedHtml html) {
+  private Html filters(OrderListFilter filter, Map<String, String> parameters, LocalizedHtml html) {
     String count = parameters.isEmpty() ? "" : " (" + parameters.size() + ")";
     return tag(
         "details",
@@ -102,7 +102,10 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
             "p",
             Map.of("class", "links"),
             filter.months(html),
-            html.export("orders.csv", Message.EXPORT)));
+            html.export("orders.csv", Message.EXPORT),
+            new TolerantReads(engine).hasTaxRates() && InvoiceTaxExport.isOffered(engine)
+                ? html.export(InvoiceTaxExport.FILE, Message.EXPORT_INVOICE_TAX)
+                : null));
   }
 
   private static Html bulkActions(Map<String, String> parameters, LocalizedHtml html) {

@@ -27,7 +27,8 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
   private static final int MAX_TO_SHIP = 1_000;
   private static final int MAX_INVOICES = 100;
 
-  Html html(List<Html> warnings, Html lastAudit) {
+  /** Without an audit, {@code lastAudit} is a warning too. */
+  Html html(List<Html> warnings, Html lastAudit, boolean isAudited) {
     OpenWork work = new TolerantReads(engine).openWork().orElse(null);
     List<Html> tiles = new ArrayList<>(List.of(toShip()));
     if (work != null) {
@@ -55,8 +56,12 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
                     new LocalizedHtml(context).link("events", Message.FOLLOW_UPS_FAILED)),
             work == null ? Html.note("notice", context.translate(Message.NO_REPORTS)) : null,
             warnings.isEmpty() ? null : tag("div", Map.of("class", "warnings"), warnings),
-            isAllClear ? Html.note("hint", context.translate(Message.NO_WARNINGS)) : null,
-            lastAudit);
+            lastAudit,
+            isAllClear
+                ? Html.note(
+                    "hint",
+                    context.translate(isAudited ? Message.NO_WARNINGS : Message.NO_OTHER_WARNINGS))
+                : null);
   }
 
   private Html toShip() {

@@ -79,6 +79,10 @@ public record OverviewWarnings(
             LocalizedHtml.time(last.at()));
   }
 
+  boolean isAudited() {
+    return audits.report() != null;
+  }
+
   /**
    * Renders the error of a failed database read, followed by the warnings that need no database.
    */

@@ -73,8 +73,7 @@ public record StoreCreditAction(OrderForm form, Money credit) {
     }
     Preview<Order> whole = preview(null);
     Money left = shortage(whole).map(InsufficientBalance::available).orElse(credit);
-    boolean asksForAmount = hasAmount() || !left.equals(credit);
-    if (asksForAmount && left.isPositive() && preview(left).isOffered()) {
+    if (left.isPositive() && preview(left).isOffered()) {
       return withAmount(left);
     }
     PreparedAction action = action(form.html().hint(Message.REFUND_CREDIT_HINT));

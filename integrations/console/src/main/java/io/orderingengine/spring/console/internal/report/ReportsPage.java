@@ -9,6 +9,7 @@ import io.orderingengine.report.DayTotals;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.ConsolePage;
 import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.DashboardTile;
@@ -22,6 +23,7 @@ import io.orderingengine.value.Money;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -104,7 +106,24 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
     return engine.reports().totals(period.first(), period.last(), zone);
   }
 
-  private static Html form(Map<String, String> days, LocalizedHtml html) {
+  private Html form(Map<String, String> days, LocalizedHtml html) {
+    YearMonth now = YearMonth.from(clock.instant().atZone(html.context().zone()));
+    return tag(
+        "div",
+        fields(days, html),
+        tag(
+            "p",
+            Map.of("class", "links count"),
+            html.link(addressOf(now), Message.THIS_MONTH),
+            html.link(addressOf(now.minusMonths(1)), Message.PREVIOUS_MONTH)));
+  }
+
+  private static String addressOf(YearMonth month) {
+    return Addresses.of(
+        "reports", new ReportPeriod(month.atDay(1), month.atEndOfMonth()).parameters());
+  }
+
+  private static Html fields(Map<String, String> days, LocalizedHtml html) {
     PageContext context = html.context();
     return tag(
         "form",
@@ -112,7 +131,10 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
         html.dateField("first", Message.FIRST_DAY, days.getOrDefault("first", "")),
         html.dateField("last", Message.LAST_DATE, days.getOrDefault("last", "")),
         tag("button", context.translate(Message.SHOW)),
-        tag("button", Map.of("formaction", "reports.csv"), context.translate(Message.EXPORT)));
+        tag(
+            "button",
+            Map.of("formaction", "reports.csv"),
+            context.translate(Message.EXPORT_TOTALS)));
   }
 
   private Sections report(ReportPeriod period, Html form, LocalizedHtml html) {
@@ -120,6 +142,7 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
     PeriodTotals totals = totals(period, context.zone());
     Map<LocalDate, Money> waived =
         new TolerantReads(engine).waived(period.first(), period.last(), context.zone());
+    Map<LocalDate, Charges> charges = chargesToShow(period, context.zone());
     Money allWaived = waived.values().stream().reduce(Money::plus).orElse(null);
     List<DashboardTile> tiles = new ArrayList<>(tiles(totals.total(), context));
     if (allWaived != null) {
@@ -129,26 +152,32 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
         html.section(
             Message.REPORTS,
             form,
+            exports(period, html),
             DashboardTile.row(tiles.stream().map(DashboardTile::html).toList()),
             totals.days().size() == 1 ? null : DailySalesChart.of(totals.days(), context),
             split(totals.total(), html),
-            html.hint(Message.REPORT_HINT, context.zone()),
-            paymentExport(html)),
+            html.hint(Message.REPORT_HINT, context.zone())),
         html.section(
             Message.BY_DAY,
-            byDay(
-                totals,
-                waived,
-                new TolerantReads(engine).charges(period.first(), period.last(), context.zone()),
-                html),
-            html.hint(Message.CHARGES_HINT)));
+            byDay(totals, waived, charges, html),
+            charges.isEmpty() ? null : html.hint(Message.CHARGES_HINT)));
   }
 
-  private Html paymentExport(LocalizedHtml html) {
-    return new TolerantReads(engine).hasPaymentEvents()
-        ? tag(
-            "p", Map.of("class", "links"), html.export(PaymentExport.FILE, Message.EXPORT_PAYMENTS))
-        : Html.NOTHING;
+  /** Returns no days if no charge was collected or refunded, as in a shop that has none. */
+  private Map<LocalDate, Charges> chargesToShow(ReportPeriod period, ZoneId zone) {
+    Map<LocalDate, Charges> days =
+        new TolerantReads(engine).charges(period.first(), period.last(), zone);
+    return days.values().stream().allMatch(Charges.ZERO::equals) ? Map.of() : days;
+  }
+
+  private Html exports(ReportPeriod period, LocalizedHtml html) {
+    boolean hasJournal = new JournalExport(engine, period, html.context()).isOffered();
+    boolean hasPayments = new TolerantReads(engine).hasPaymentEvents();
+    return tag(
+        "p",
+        Map.of("class", "links count"),
+        hasJournal ? html.export(JournalExport.FILE, Message.EXPORT_JOURNAL) : null,
+        hasPayments ? html.export(PaymentExport.FILE, Message.EXPORT_PAYMENTS) : null);
   }
 
   /**
@@ -187,7 +216,7 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
     List<Message> columns =
         new ArrayList<>(join(Message.DATE, FIGURES.stream().map(figure -> figure.title)));
     columns.add(Message.WAIVED);
-    columns.addAll(ChargeColumns.TITLES);
+    columns.addAll(charges.isEmpty() ? List.of() : ChargeColumns.TITLES);
     return Html.wide(html.table(columns, rows));
   }
 
@@ -196,11 +225,15 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
     List<@Nullable Object> cells =
         new ArrayList<>(join(title, FIGURES.stream().map(figure -> figure.of(totals))));
     cells.add(waived);
-    return ChargeColumns.append(cells, charges);
+    return charges == null ? cells : ChargeColumns.append(cells, charges);
   }
 
   private static <T> List<T> join(T first, Stream<? extends T> others) {
     return Stream.<T>concat(Stream.of(first), others).toList();
+  }
+
+  public CsvFile journalFile(PageContext context) {
+    return new JournalExport(engine, period(context), context).file();
   }
 
   public CsvFile paymentFile(PageContext context) {

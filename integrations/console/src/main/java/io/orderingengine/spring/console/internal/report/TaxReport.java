@@ -15,6 +15,7 @@ import io.orderingengine.value.Money;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -36,6 +37,12 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
           new Column(Message.NET, TaxTotals::net, /* needsRate= */ true),
           new Column(Message.TAX, TaxTotals::tax, /* needsRate= */ true),
           new Column(Message.GROSS, TaxTotals::gross, /* needsRate= */ false));
+
+  /** The page begins with the tax that is due, so that a phone shows it. */
+  private static final List<Column> SHOWN =
+      COLUMNS.stream()
+          .sorted(Comparator.comparing(column -> column.title() != Message.TAX))
+          .toList();
 
   private record Column(Message title, Function<TaxTotals, Money> amount, boolean needsRate) {
     /** Returns null if the amount is unknown, because zero would read as tax-free. */
@@ -64,7 +71,7 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
     }
     var html = new LocalizedHtml(context);
     List<Message> titles = new ArrayList<>(List.of(Message.TAX_RATE));
-    COLUMNS.forEach(column -> titles.add(column.title()));
+    SHOWN.forEach(column -> titles.add(column.title()));
     return html.section(
         Message.TAX_BY_RATE,
         Html.wide(html.table(titles, rates.stream().map(TaxReport::shown).toList())),
@@ -73,7 +80,7 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
   }
 
   private Html export(LocalizedHtml html) {
-    return tag("p", Map.of("class", "links"), html.export(FILE, Message.EXPORT));
+    return tag("p", Map.of("class", "links"), html.export(FILE, Message.EXPORT_TAX));
   }
 
   /** Exports one row per day and rate. */
@@ -87,19 +94,22 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
         .reports()
         .taxes(period.first(), period.last(), context.zone())
         .days()
-        .forEach((day, rates) -> rates.forEach(rate -> rows.add(row(rate, day, rate.percent()))));
+        .forEach(
+            (day, rates) ->
+                rates.forEach(rate -> rows.add(row(COLUMNS, rate, day, rate.percent()))));
     return new CsvFile(
         "taxes-" + period.first() + "-" + period.last() + ".csv", titles, rows.stream());
   }
 
   private static List<@Nullable Object> shown(TaxTotals totals) {
     BigDecimal rate = totals.percent();
-    return row(totals, rate == null ? Message.NO_TAX_RATE : MoneyFormat.percent(rate));
+    return row(SHOWN, totals, rate == null ? Message.NO_TAX_RATE : MoneyFormat.percent(rate));
   }
 
-  private static List<@Nullable Object> row(TaxTotals totals, @Nullable Object... labels) {
+  private static List<@Nullable Object> row(
+      List<Column> columns, TaxTotals totals, @Nullable Object... labels) {
     List<@Nullable Object> cells = new ArrayList<>(Arrays.asList(labels));
-    COLUMNS.forEach(column -> cells.add(column.of(totals)));
+    columns.forEach(column -> cells.add(column.of(totals)));
     return cells;
   }
 }
