@@ -49,7 +49,6 @@ final class OlderApplicationsTest {
           "account",
           "accounts",
           "journal",
-          "details",
           "exchange",
           "exchanges",
           "dryRun",
