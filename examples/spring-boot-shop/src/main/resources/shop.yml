@@ -1,6 +1,6 @@
 shop:
   name: Acme
-  # In capitals. Never change the currency of a database that has products: stored amounts are not converted.
+  # Never change the currency of a database that has products: stored amounts are not converted.
   currency: USD
   delivery: 4.00
   # Applies to the prices and to delivery. Write 19 for 19%.

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Describes an option to add to a product. A new option is for sale immediately. Immutable. */
+/** Describes an option to add to a product. Immutable. */
 public final class NewProductOption {
   /**
    * The maximum stock, 10<sup>15</sup> units. Concurrent stock changes can raise the stock slightly
@@ -35,6 +35,7 @@ public final class NewProductOption {
     @Nullable String externalId;
     @Nullable Long perCustomer;
     @Nullable ProductOptionId id;
+    boolean forSale = true;
 
     Fields(String value, Money price, long stock) {
       this.value = value;
@@ -111,6 +112,14 @@ public final class NewProductOption {
     return new NewProductOption(fields.with(next -> next.perCustomer = most));
   }
 
+  /**
+   * Sets whether customers can order the option at once, which is the default. Otherwise it stays
+   * off sale until you call {@link Catalog#setForSale(ProductOptionId, boolean)}.
+   */
+  public NewProductOption forSale(boolean forSale) {
+    return new NewProductOption(fields.with(next -> next.forSale = forSale));
+  }
+
   /** Returns the text that distinguishes the option, such as {@code red, 43}. */
   public String value() {
     return fields.value;
@@ -141,10 +150,22 @@ public final class NewProductOption {
     return fields.perCustomer;
   }
 
+  /** Returns whether the option starts on sale. */
+  public boolean forSale() {
+    return fields.forSale;
+  }
+
   @Override
   public String toString() {
-    return "NewProductOption[value=%s, price=%s, stock=%s, externalId=%s, perCustomer=%s, id=%s]"
-        .formatted(value(), price(), stock(), externalId(), perCustomer(), id());
+    return "NewProductOption[value=%s, price=%s, stock=%s, externalId=%s, perCustomer=%s, id=%s%s]"
+        .formatted(
+            value(),
+            price(),
+            stock(),
+            externalId(),
+            perCustomer(),
+            id(),
+            forSale() ? "" : ", off sale");
   }
 
   @Override
@@ -159,6 +180,12 @@ public final class NewProductOption {
 
   private List<?> components() {
     return Arrays.asList(
-        fields.value, fields.price, fields.stock, fields.externalId, fields.perCustomer, fields.id);
+        fields.value,
+        fields.price,
+        fields.stock,
+        fields.externalId,
+        fields.perCustomer,
+        fields.id,
+        fields.forSale);
   }
 }

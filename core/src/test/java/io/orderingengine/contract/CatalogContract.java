@@ -241,6 +241,24 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
+  void optionCanStartOffSale() {
+    NewProductOption onSale = NewProductOption.of("red", Money.of(10), 5);
+    NewProductOption later = onSale.forSale(false);
+    Product product = engine.catalog().add(NewProduct.named("Mug").option(later)).orElseThrow();
+    String key = product.id() + "/second";
+    ProductOption second = engine.catalog().addOption(product.id(), later, key).orElseThrow();
+    reopen();
+
+    for (ProductOption option : List.of(product.onlyOption(), second)) {
+      Checkout cart = cart(user(99), option.id(), 1);
+      assertRejected(() -> engine.orders().checkout(cart), new NotForSale(option.id()));
+      engine.catalog().setForSale(option.id(), true).orElseThrow();
+      assertThat(engine.orders().checkout(cart).isAccepted()).isTrue();
+    }
+    assertRejected(() -> engine.catalog().addOption(product.id(), onSale, key), new KeyReused(key));
+  }
+
+  @Test
   void catalogChangeIsAppliedOnceWhenRetriedWithSameKey() {
     ProductOptionId red = option(10, 5);
     String key = "delivery-9";

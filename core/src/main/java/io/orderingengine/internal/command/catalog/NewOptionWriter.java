@@ -30,6 +30,9 @@ final class NewOptionWriter {
       fingerprint.text("perCustomer").number(option.perCustomer());
     }
     assignedIds(option).describe(fingerprint);
+    if (!option.forSale()) {
+      fingerprint.text("off sale");
+    }
   }
 
   static AssignedIds assignedIds(NewProductOption option) {
@@ -60,7 +63,7 @@ final class NewOptionWriter {
             option.value(),
             option.price().amount(),
             stock,
-            /* onSale= */ true,
+            option.forSale(),
             option.externalId(),
             createdAt,
             createdAt,

@@ -1,15 +1,24 @@
 package io.orderingengine.examples.shop;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.CharacterCodingException;
+import java.util.Currency;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.YamlPropertiesFactoryBean;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.PropertySource;
+import org.springframework.core.convert.converter.Converter;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertiesPropertySource;
 import org.springframework.core.io.support.EncodedResource;
 import org.springframework.core.io.support.PropertySourceFactory;
@@ -40,6 +49,43 @@ final class ShopFile {
   private static final String PRODUCT_KEY =
       "shop\\.products\\[\\d+]\\.(id|name|options|sku|price|stock|options\\[\\d+]\\.(value|sku|price|stock))";
 
+  private static final Logger LOGGER = LoggerFactory.getLogger(ShopFile.class);
+
+  /** Warns of tax settings that are valid, but probably not meant. */
+  ShopFile(ShopSettings settings, Environment environment) {
+    BigDecimal percent = settings.taxPercent();
+    if (percent.signum() > 0 && percent.compareTo(BigDecimal.ONE) < 0) {
+      LOGGER.warn(
+          "shop.yml: tax-percent is {}, which means {}%. For {}%, write that number",
+          percent, percent, percent.movePointRight(2).toPlainString());
+    }
+    if (percent.signum() > 0
+        && !Binder.get(environment).bind("shop.tax-included", Boolean.class).isBound()) {
+      LOGGER.warn("shop.yml: tax-included is missing, so the cart adds the tax to your prices");
+    }
+  }
+
+  /** Accepts a currency in any case, also in the console's setting, which copies the shop's. */
+  @Bean
+  @ConfigurationPropertiesBinding
+  static CurrencyCodes currencyCodes() {
+    return new CurrencyCodes();
+  }
+
+  static final class CurrencyCodes implements Converter<String, Currency> {
+    @Override
+    public Currency convert(String code) {
+      return Currency.getAvailableCurrencies().stream()
+          .filter(currency -> currency.getCurrencyCode().equalsIgnoreCase(code.strip()))
+          .findAny()
+          .orElseThrow(
+              () ->
+                  new IllegalArgumentException(
+                      "shop.yml: write the currency '%s' as a code, like USD or EUR"
+                          .formatted(code)));
+    }
+  }
+
   static final class TextYaml extends YamlPropertiesFactoryBean implements PropertySourceFactory {
     @Override
     public PropertiesPropertySource createPropertySource(
@@ -58,6 +104,9 @@ final class ShopFile {
                   .formatted(product, key));
         }
       }
+      // Spring Boot would report an unknown currency without a message.
+      values.computeIfPresent(
+          "shop.currency", (key, code) -> new CurrencyCodes().convert(code.toString()).toString());
       return new PropertiesPropertySource("shop.yml", values);
     }
 

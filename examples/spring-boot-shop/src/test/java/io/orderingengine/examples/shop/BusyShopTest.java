@@ -34,6 +34,30 @@ final class BusyShopTest extends StorefrontFixture {
   }
 
   @Test
+  void waitingPageRetriesWithoutTheAddressesFragment() {
+    shop.whileFull(
+        () ->
+            assertThat(browser.get("/store?q=plate").headers().firstValue("Refresh").orElseThrow())
+                .matches("\\d+; url=\\?q=plate"));
+  }
+
+  @Test
+  void waitingPageHasTheShopsNameAlsoOverHttp2() {
+    var other =
+        new RunningShop(
+            "--server.http2.enabled=true", "--shop.name=<Tea> & Co", "--shop.currency=usd");
+    HttpBrowser visitor = other.newBrowser();
+    visitor.get("/store.css"); // switches the connection to HTTP/2
+
+    other.whileFull(
+        () -> {
+          Tab page = visitor.get("/store");
+          assertThat(page.text()).contains("<Tea> & Co We are very busy");
+          assertThat(page.headers().map()).doesNotContainKey("Connection");
+        });
+  }
+
+  @Test
   void admittedVisitorBuysAndReturnsLateFromThePaymentPage() {
     browser.get("/store");
     shop.whileFull(

@@ -177,6 +177,30 @@ final class ProductLoaderTest {
         .doesNotContain("beige");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"eur", "Eur", "' EUR'"})
+  void currencyMayBeWrittenInAnyCase(String code) throws IOException {
+    start(MUG.replace("EUR", code));
+
+    assertThat(options("mug")).containsExactly("Mug/sand/MUG-1/1250/40");
+  }
+
+  @Test
+  void unknownCurrencyIsNamed() {
+    assertThatThrownBy(() -> start(MUG.replace("EUR", "euros")))
+        .hasStackTraceContaining("write the currency 'euros' as a code");
+  }
+
+  @Test
+  void doubtfulTaxSettingsWarnAndStart() throws IOException {
+    String complete = MUG.replace("tax-percent: 19", "tax-percent: 19\n  tax-included: false");
+
+    assertThat(logOfStart(complete)).doesNotContain("shop.yml: tax");
+    assertThat(logOfStart(MUG)).contains("shop.yml: tax-included is missing");
+    assertThat(logOfStart(complete.replace(": 19", ": 0.19")))
+        .contains("tax-percent is 0.19, which means 0.19%. For 19%,");
+  }
+
   private String logOfStart(String yaml) throws IOException {
     PrintStream console = System.out;
     var log = new ByteArrayOutputStream();

@@ -41,7 +41,7 @@ final class RunningShop {
   final OrderingEngine engine;
   private final ConfigurableApplicationContext context;
 
-  RunningShop() {
+  RunningShop(String... moreSettings) {
     ApplicationContextInitializer<GenericApplicationContext> fakes =
         beans -> {
           beans.registerBean(WithoutDemo.class, WithoutDemo::new);
@@ -64,7 +64,7 @@ final class RunningShop {
     context =
         new SpringApplicationBuilder(ShopApplication.class)
             .initializers(fakes)
-            .run(settings.toArray(String[]::new));
+            .run(Stream.concat(settings, Stream.of(moreSettings)).toArray(String[]::new));
     engine = context.getBean(OrderingEngine.class);
   }
 

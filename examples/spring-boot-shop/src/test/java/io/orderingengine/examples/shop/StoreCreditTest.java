@@ -23,8 +23,25 @@ final class StoreCreditTest extends StorefrontFixture {
     webhook(order);
     assertThat(browser.get("/store/orders/" + order).text())
         .contains("is confirmed", "Paid with store credit $10.00");
-    act(order, "cancel");
+    assertThat(act(order, "cancel").text())
+        .contains("To your store credit $10.00 To your card or bank account $4.04");
     assertThat(balance(order)).isEqualTo(10_00);
+  }
+
+  @Test
+  void cancellationToStoreCreditPromisesNothingForTheCard() {
+    long order = buy(plate);
+    webhook(order);
+    OrderId id = OrderId.of(order);
+
+    engine.orders().asStoreCredit().cancel(id).orElseThrow();
+    assertThat(browser.get("/store/orders/" + order).text())
+        .contains("To your store credit $14.04")
+        .doesNotContain("To your card", "We refund any");
+
+    engine.payments().refundStoreCredit(id, Money.of(4_00), id + "/back").orElseThrow();
+    assertThat(browser.get("/store/orders/" + order).text())
+        .contains("To your store credit $10.04 To your card or bank account $4.00");
   }
 
   @Test

@@ -140,9 +140,9 @@ final class DemoStorefrontTest {
     assertThat(act(order, "cancel").text())
         .containsSubsequence(
             "Credit note 1",
-            "Return: 1 × Plate 8% $9.72 Amount kept −$1.08 Refund $8.64 Includes $0.64 tax.",
+            "Return: 1 × Plate 8% $9.72 Amount kept −$1.08 Total $8.64 Includes $0.64 tax.",
             "Gross 8% $8.00 $0.64 $8.64 Credit note 2",
-            "set of 6 5% $5.25 Delivery 8% $4.32 Adjustment $1.08 Refund $10.65",
+            "set of 6 5% $5.25 Delivery 8% $4.32 Adjustment $1.08 Total $10.65",
             "5% $5.00 $0.25 $5.25 8% $5.00 $0.40 $5.40");
   }
 
@@ -155,8 +155,8 @@ final class DemoStorefrontTest {
 
     assertThat(act(order, "cancel").text())
         .containsSubsequence(
-            "Price reduction: Plate 8% $2.16 Delivery 8% $4.32 Refund $6.48 Includes $0.48 tax.",
-            "Cancelled: 1 × Plate 8% $9.72 Earlier price reduction −$2.16 Refund $7.56");
+            "Price reduction: Plate 8% $2.16 Delivery 8% $4.32 Total $6.48 Includes $0.48 tax.",
+            "Cancelled: 1 × Plate 8% $9.72 Earlier price reduction −$2.16 Total $7.56");
   }
 
   @Test

@@ -47,6 +47,7 @@ final class StorefrontInBrowserTest {
   @Test
   void guestBuysCorrectsAndCancelsAndCustomerSeesCreditNote() throws IOException {
     visit.bean(DemoOrders.class).place();
+    visit.browser.executeScript("document.querySelector('#to-store').hash = 'products'");
     visit.whileFull(() -> click("#to-store", "We are very busy"));
     look("busy");
     visit.until("the page has tried again", () -> visit.find("#products").isDisplayed());
@@ -143,8 +144,8 @@ final class StorefrontInBrowserTest {
     look("credit-note");
     click("#log-out", "Log in");
     visit.browser.navigate().back();
-    await("We cannot find this page");
-    look("not-found");
+    await("do not pay or order again");
+    look("order-elsewhere");
     assertThat(visit.engine().audit().drifts()).isEmpty();
   }
 

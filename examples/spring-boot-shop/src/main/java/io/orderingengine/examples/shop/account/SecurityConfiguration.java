@@ -24,6 +24,8 @@ final class SecurityConfiguration {
                     .hasRole("ADMIN")
                     .anyRequest()
                     .permitAll())
+        // A provider's form that returns the customer to her order is only redirected.
+        .csrf(csrf -> csrf.ignoringRequestMatchers("/store/orders/*", "/store/orders/*/"))
         .formLogin(
             login ->
                 login

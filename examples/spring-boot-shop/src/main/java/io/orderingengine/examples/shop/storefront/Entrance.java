@@ -5,6 +5,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -14,6 +15,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.http.ResponseCookie;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
+import org.springframework.web.util.HtmlUtils;
 import org.springframework.web.util.WebUtils;
 
 /**
@@ -21,7 +23,6 @@ import org.springframework.web.util.WebUtils;
  * is no fair queue, and no defence against bots; see
  * docs/operations/production.md#admitting-visitors.
  */
-// tag::entrance[]
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 10) // after the metrics, before sessions and security
 final class Entrance extends OncePerRequestFilter {
@@ -30,17 +31,20 @@ final class Entrance extends OncePerRequestFilter {
       ResponseCookie.from("admitted", "yes").path("/").httpOnly(true).maxAge(5 * 60).build();
   private static final String BUSY_PAGE =
       """
-      <!doctype html><html lang="en"><title>One moment, please</title>
+      <!doctype html><html lang="en"><title>One moment, please · %1$s</title>
       <meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
       <main style="max-width: 28em; margin: auto; padding: 20vh 1em; font: 18px/1.5 system-ui">
+      <p><b>%1$s</b></p>
       <h1>We are very busy</h1><p>Please keep this page open. It tries again by itself.</p></main>
       """;
 
   private final AtomicInteger running = new AtomicInteger();
   private final int limit;
+  private final String busyPage;
 
-  Entrance(@Value("${entrance.limit:128}") int limit) {
+  Entrance(@Value("${entrance.limit:128}") int limit, @Value("${shop.name}") String shopName) {
     this.limit = limit;
+    busyPage = BUSY_PAGE.formatted(HtmlUtils.htmlEscape(shopName, "UTF-8"));
   }
 
   @Override
@@ -49,7 +53,7 @@ final class Entrance extends OncePerRequestFilter {
       throws IOException, ServletException {
     if (SHOPPING.matcher(request.getServletPath()).matches()) {
       if (running.get() >= limit && beginsVisit(request)) {
-        askToWait(response);
+        askToWait(request, response);
         return;
       }
       response.addHeader("Set-Cookie", PASS.toString());
@@ -67,15 +71,18 @@ final class Entrance extends OncePerRequestFilter {
     return request.getMethod().equals("GET") && WebUtils.getCookie(request, PASS.getName()) == null;
   }
 
-  static void askToWait(HttpServletResponse response) throws IOException {
+  void askToWait(HttpServletRequest request, HttpServletResponse response) throws IOException {
     int seconds = ThreadLocalRandom.current().nextInt(5, 16);
     response.setStatus(429);
     response.setIntHeader("Retry-After", seconds);
-    response.setIntHeader("Refresh", seconds);
+    // Without a URL, a browser at an address with a fragment would only scroll.
+    String query = Objects.requireNonNullElse(request.getQueryString(), "");
+    response.setHeader("Refresh", seconds + "; url=?" + query);
     response.setHeader("Cache-Control", "no-store");
-    response.setHeader("Connection", "close"); // a waiting visitor holds no socket
+    if (request.getProtocol().startsWith("HTTP/1")) { // HTTP/2 forbids the header
+      response.setHeader("Connection", "close"); // a waiting visitor holds no socket
+    }
     response.setContentType("text/html;charset=UTF-8");
-    response.getWriter().write(BUSY_PAGE);
+    response.getWriter().write(busyPage);
   }
 }
-// end::entrance[]

@@ -19,7 +19,9 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.UserOrders;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
@@ -106,11 +108,23 @@ public final class MyOrders {
    * Returns an order of these users, or responds with 404. The other methods rely on this check.
    */
   public Order find(List<UserId> users, OrderId id) {
-    return engine
-        .orders()
-        .find(id)
-        .filter(order -> users.contains(order.userId()))
+    return findIfOwn(users, id)
         .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
+  }
+
+  Optional<Order> findIfOwn(List<UserId> users, OrderId id) {
+    return engine.orders().find(id).filter(order -> users.contains(order.userId()));
+  }
+
+  /** Returns where the order's refunds have gone, including those that are still being sent. */
+  Refunded refunded(Order order) {
+    Money pending = Money.ZERO;
+    if (engine.payments().tracksRefunds()) {
+      for (PendingRefund refund : engine.payments().pendingRefunds(order.id())) {
+        pending = pending.plus(refund.amount());
+      }
+    }
+    return Refunded.of(own(order).history(order.id()), pending);
   }
 
   /** Cancels the order. The key makes the second request of a double click a replay. */

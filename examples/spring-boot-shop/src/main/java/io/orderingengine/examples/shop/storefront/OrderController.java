@@ -4,10 +4,13 @@ import io.orderingengine.examples.shop.payment.PaymentUnavailableException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -56,10 +59,17 @@ final class OrderController {
     return "orders";
   }
 
-  /** Shows an order. The provider sends the customer back to this page. */
-  @GetMapping("/{id}")
-  String show(@PathVariable OrderId id, Model model) {
-    Order order = find(id);
+  /**
+   * Shows an order. The provider sends the customer back to this page, and her bank's app may open
+   * it without her cookies. An order that does not exist gets the same answer as somebody else's.
+   */
+  @GetMapping({"/{id}", "/{id}/"})
+  String show(@PathVariable OrderId id, Model model, HttpServletResponse response) {
+    Order order = orders.findIfOwn(visit.users(), id).orElse(null);
+    if (order == null) {
+      response.setStatus(HttpServletResponse.SC_NOT_FOUND);
+      return "order-elsewhere";
+    }
     try {
       model.addAttribute("isUnderWay", cards.isUnderWay(order));
       visit.cart(); // empties the cart if the customer has finished the payment page
@@ -69,7 +79,21 @@ final class OrderController {
     OrderDetails details = orders.details(order); // includes a payment that was reported just now
     model.addAttribute("details", details).addAttribute("contact", Contact.of(details.metadata()));
 
+    boolean mayHaveRefunds =
+        order.status() == OrderStatus.CANCELLED || !details.creditNotes().isEmpty();
+    model.addAttribute("refunded", mayHaveRefunds ? orders.refunded(order) : Refunded.NOTHING);
     return "order";
+  }
+
+  /**
+   * Some providers and banks send her back with a form. Her browser leaves out the cookies there,
+   * but sends them after this redirect. Starting a session here would replace hers.
+   */
+  @PostMapping({"/{id}", "/{id}/"})
+  RedirectView returnByForm(@PathVariable OrderId id) {
+    var page = new RedirectView("/store/orders/" + id);
+    page.setStatusCode(HttpStatus.SEE_OTHER);
+    return page;
   }
 
   @PostMapping("/{id}/pay")

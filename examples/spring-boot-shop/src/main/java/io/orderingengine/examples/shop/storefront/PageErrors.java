@@ -32,8 +32,10 @@ final class PageErrors {
   private static final int MAX_KEPT_LENGTH = 500;
 
   private final Problems problems;
+  private final Entrance entrance;
 
-  PageErrors(Problems problems) {
+  PageErrors(Problems problems, Entrance entrance) {
+    this.entrance = entrance;
     this.problems = problems;
   }
 
@@ -101,7 +103,7 @@ final class PageErrors {
           request,
           next);
     }
-    Entrance.askToWait(response);
+    entrance.askToWait(request, response);
     return null;
   }
 }

@@ -134,7 +134,8 @@ final class ShopCopyTest {
     assertThat(webhook(payment, MockStripe.SECRET)).isEqualTo(200);
     assertThat(browser.get("/store/orders").text()).contains("Awaiting shipment");
 
-    assertThat(act(browser, order, "cancel").text()).contains("Refund €11.90");
+    assertThat(act(browser, order, "cancel").text())
+        .contains("To your card or bank account €11.90");
     await().atMost(Duration.ofMinutes(3)).until(() -> !STRIPE.all("refund", "id").isEmpty());
     assertThat(STRIPE.all("refund", "payment_intent")).containsExactly(payment);
     assertThat(STRIPE.all("refund", "amount")).containsExactly(11_90L);

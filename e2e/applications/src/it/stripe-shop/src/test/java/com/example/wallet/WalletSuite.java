@@ -8,6 +8,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.stripe.MockStripe;
@@ -213,23 +214,29 @@ abstract class WalletSuite {
         .checkout(Checkout.by(ada.id()).item(shop.product("Vase", 1_000, 1).id(), 1))
         .orElseThrow();
 
-    Outcome<Balance> outcome =
-        wallet(0)
-            .inTransaction(
-                () -> {
-                  assertThat(shop.balance(ada)).isEqualTo(4_000);
-                  threads
-                      .submit(
-                          () -> {
-                            chargeBack(first);
-                            return topUp(ada, 1);
-                          })
-                      .get();
-                  assertThat(engine.balances().payOut(ada.id(), Money.of(4_500), "k").rejection())
-                      .contains(
-                          new InsufficientBalance(ada.id(), Money.of(4_500), Money.of(4_000)));
-                  return engine.balances().payOut(ada.id(), Money.of(4_000), "k");
-                });
+    Callable<Outcome<Balance>> payOut =
+        () -> engine.balances().payOut(ada.id(), Money.of(4_000), "k");
+    Callable<Outcome<Balance>> overtaken =
+        () -> {
+          assertThat(shop.balance(ada)).isEqualTo(4_000);
+          threads
+              .submit(
+                  () -> {
+                    chargeBack(first);
+                    return topUp(ada, 1);
+                  })
+              .get();
+          assertThat(engine.balances().payOut(ada.id(), Money.of(4_500), "k").rejection())
+              .contains(new InsufficientBalance(ada.id(), Money.of(4_500), Money.of(4_000)));
+          return payOut.call();
+        };
+
+    Outcome<Balance> outcome;
+    try {
+      outcome = wallet(0).inTransaction(overtaken);
+    } catch (HostTransactionLostException snapshotLacksTheTopUp) {
+      outcome = wallet(0).inTransaction(payOut);
+    }
 
     assertThat(outcome.orElseThrow().amount()).isEqualTo(Money.of(1_000));
   }
