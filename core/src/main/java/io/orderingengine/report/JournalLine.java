@@ -24,7 +24,8 @@ public final class JournalLine {
    */
   public enum Type {
     /**
-     * An order received money, also from the balance. The payment that completes it has the sale.
+     * An order received money, also from the balance, or a debt was collected. The payment that
+     * completes it has the sale.
      */
     PAYMENT,
     /** An order became paid without a further payment, for example after a waiver. */

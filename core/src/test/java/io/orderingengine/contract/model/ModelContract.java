@@ -248,15 +248,12 @@ public abstract class ModelContract {
     long from = Long.getLong("model.seed", Long.getLong("model.from", 1));
     for (long seed = from; seed < from + Math.max(1, sequences() / 20); seed++) {
       var random = new Random(seed);
+      List<WalletAction> actions = List.of(WalletAction.values());
       List<WalletAction> done = new ArrayList<>();
       try (StoreFixture fixture = newFixture();
           var wallet = new Wallet(fixture.open(), engine -> engine, random::nextInt)) {
         while (done.size() < 40) {
-          done.add(
-              WalletAction.values()[
-                  done.size() < 4
-                      ? done.size() % 2
-                      : random.nextInt(WalletAction.values().length)]);
+          done.add(actions.get(done.size() < 4 ? done.size() % 2 : random.nextInt(actions.size())));
           wallet.perform(done.get(done.size() - 1));
           wallet.check();
         }

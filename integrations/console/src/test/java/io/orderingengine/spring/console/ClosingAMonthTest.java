@@ -163,6 +163,20 @@ final class ClosingAMonthTest {
   }
 
   @Test
+  void voidedShipmentLeavesItsInvoiceInTheClosedMonth() throws Exception {
+    OrderId id = shipUnpaid(cart(2));
+    shop.advanceTime(Duration.ofDays(30));
+
+    orders.voidShipment(id, orders.shipments(id).get(0).id()).orElseThrow();
+    orders.cancel(id).orElseThrow();
+
+    ExportedTable file = ExportedTable.of(shop, "invoice-taxes.csv");
+    assertThat(file.lines().stream().skip(1))
+        .map(row -> row.get(0) + " " + row.get(6))
+        .containsExactly("2026-04-01 200", "2026-05-01 -200");
+  }
+
+  @Test
   void reportsPageLeadsToLastMonthAndNamesEachExport() throws Exception {
     orders.checkout(Checkout.by(ada).item(mug, 1).tax(TaxRates.percentIncluded(10))).orElseThrow();
 

@@ -113,19 +113,21 @@ public record InvoiceTaxExport(OrderingEngine engine, Clock clock) {
     return documents;
   }
 
+  /** A voided shipment still counts, so that a closed month does not change. */
   private static @Nullable Instant invoiceDate(OrderDetails details) {
     return Stream.concat(
             Stream.ofNullable(details.order().payment().paidAt()),
-            details.shipments().stream()
-                .filter(each -> each.voidedAt() == null)
-                .map(Shipment::createdAt))
+            details.shipments().stream().map(Shipment::createdAt))
         .min(Comparator.naturalOrder())
         .orElse(null);
   }
 
   private Instant cancelledAt(Order order) {
     return engine.orders().history(order.id()).stream()
-        .filter(entry -> entry.type() == OrderHistoryType.CANCELLED)
+        .filter(
+            entry ->
+                entry.type() == OrderHistoryType.CANCELLED
+                    || entry.type() == OrderHistoryType.EXPIRED)
         .map(OrderHistoryEntry::time)
         .findFirst()
         .orElseThrow();
