@@ -178,7 +178,8 @@ final class ClosingAMonthTest {
 
   @Test
   void reportsPageLeadsToLastMonthAndNamesEachExport() throws Exception {
-    orders.checkout(Checkout.by(ada).item(mug, 1).tax(TaxRates.percentIncluded(10))).orElseThrow();
+    Checkout cart = Checkout.by(ada).item(mug, 1).tax(TaxRates.percentIncluded(10));
+    orders.refund(orders.checkout(cart).orElseThrow().id(), Money.of(50)).orElseThrow();
 
     assertThat(shop.page("reports"))
         .contains("reports?first=2026-03-01&amp;last=2026-03-31\">Last month");

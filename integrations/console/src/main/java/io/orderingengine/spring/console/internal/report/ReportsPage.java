@@ -167,7 +167,11 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
   private Map<LocalDate, Charges> chargesToShow(ReportPeriod period, ZoneId zone) {
     Map<LocalDate, Charges> days =
         new TolerantReads(engine).charges(period.first(), period.last(), zone);
-    return days.values().stream().allMatch(Charges.ZERO::equals) ? Map.of() : days;
+    boolean hasNone =
+        days.values().stream()
+            .flatMap(day -> Stream.of(day.collected(), day.refunded()))
+            .allMatch(Money.ZERO::equals);
+    return hasNone ? Map.of() : days;
   }
 
   private Html exports(ReportPeriod period, LocalizedHtml html) {
