@@ -26,7 +26,8 @@ public record KeyReused(String key) implements Rejection {
   @Override
   public String message() {
     return ("The key or payment reference '%s' was already used for a different request. The keys"
-            + " of checkout, place, topUp, withdraw, transfer, issue and the commands of forUser"
+            + " of checkout, place, placeTopUp, payOut, topUp, withdraw, transfer, issue and the"
+            + " commands of forUser"
             + " are per user. All others are shared by the whole shop, across all orders. For a"
             + " checkout, forUser(userId).findByKey(key) returns the order that the key has"
             + " created.")

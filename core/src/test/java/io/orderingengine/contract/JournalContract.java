@@ -190,6 +190,38 @@ public abstract class JournalContract extends AbstractInvoiceContract {
   }
 
   @Test
+  void importedTopUpThatNamesAnOrderHasNoProvider() {
+    nextDay();
+    var rows = Changes.builder();
+    rows.insert(
+        Table.BALANCE_HISTORIES,
+        new BalanceHistoryRow(
+            2_000_000_000,
+            ada.value(),
+            null,
+            70,
+            BalanceEntryType.TOP_UP,
+            clock.instant(),
+            order.value(),
+            null));
+    rows.insert(
+        Table.BALANCE_HISTORIES,
+        new BalanceHistoryRow(
+            2_000_000_001,
+            ada.value(),
+            null,
+            -70,
+            BalanceEntryType.WITHDRAWAL,
+            clock.instant(),
+            order.value(),
+            null));
+    store.commit(rows.build());
+
+    assertThat(lines(1))
+        .containsExactly("TOP_UP 0 0 70 = 70 0 0 0", "WITHDRAWAL 0 0 -70 = -70 0 0 0");
+  }
+
+  @Test
   void busyInstantAndBusyDayLoseAndRepeatNoLine() {
     nextDay();
     var rows = Changes.builder();

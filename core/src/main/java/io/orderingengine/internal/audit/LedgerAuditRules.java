@@ -20,9 +20,12 @@ import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -57,10 +60,17 @@ final class LedgerAuditRules {
   }
 
   /** A top-up's provider money is on the balance, instead of being held by the order. */
-  void balanceEntry(BalanceHistoryRow row) {
-    if (TopUpEncoding.isOfCard(row)) {
-      outside.expected(Objects.requireNonNull(row.orderId()), row.amount());
-    }
+  void balanceEntries(List<BalanceHistoryRow> chunk) {
+    Map<Long, Long> sums = new HashMap<>();
+    chunk.stream()
+        .filter(TopUpEncoding::isTopUpOrWithdrawalOfOrder)
+        .forEach(row -> sums.merge(Objects.requireNonNull(row.orderId()), row.amount(), Long::sum));
+    RowIds.of(sums.keySet(), Long::longValue)
+        .chunks()
+        .flatMap(ids -> queries.orders(ids).stream())
+        .filter(TopUpEncoding::hasTopUpItem)
+        .forEach(
+            rows -> outside.expected(rows.order().id(), sums.getOrDefault(rows.order().id(), 0L)));
   }
 
   void entry(RepaymentRow row) {

@@ -118,7 +118,7 @@ public final class StoreAuditor {
   private void runPass() {
     eachRow(Table.USERS, row -> rules.balances.expected(row.id(), 1));
     eachRow(Table.BALANCES, rules::balance);
-    eachRow(Table.BALANCE_HISTORIES, this::history);
+    each(Table.BALANCE_HISTORIES, CHUNK_SIZE, this::history);
     eachRow(Table.COUPONS, this::coupon);
     eachRow(Table.COUPON_PRODUCTS, couponProducts::product);
     eachRow(Table.ISSUED_COUPONS, rules::issuedCoupon);
@@ -149,9 +149,9 @@ public final class StoreAuditor {
     eachRow(Table.PRODUCT_OPTIONS, row -> option(row, shortages));
   }
 
-  private void history(BalanceHistoryRow row) {
-    rules.history(row);
-    ledgers.balanceEntry(row);
+  private void history(List<BalanceHistoryRow> chunk) {
+    chunk.forEach(row -> skippingDamaged(List.of(row), one -> rules.history(row)));
+    skippingDamaged(chunk, ledgers::balanceEntries);
   }
 
   private void coupon(CouponRow row) {

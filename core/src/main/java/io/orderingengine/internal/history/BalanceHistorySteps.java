@@ -69,7 +69,7 @@ record BalanceHistorySteps(HistoryRows source, OrderFacts facts) {
   /** Returns the entries with which the balance has paid the order, or got that money back. */
   private List<BalanceHistoryRow> payments() {
     return source.balanceEntries().stream()
-        .filter(row -> !facts.isTopUp() || !TopUpEncoding.isOfCard(row))
+        .filter(row -> !facts.isTopUp() || !TopUpEncoding.isTopUpOrWithdrawalOfOrder(row))
         .toList();
   }
 

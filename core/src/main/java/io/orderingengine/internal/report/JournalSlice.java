@@ -52,7 +52,7 @@ record JournalSlice(QueryGateway reader, Instant from, Instant before) {
           reader.read(queries -> MoneyWalk.readWhole(batch, OrderTaxes.PARTS, queries))) {
         List<BalanceHistoryRow> own =
             Objects.requireNonNullElse(byOrder.remove(walk.order().id()), List.of());
-        ofOrders.addAll(walk.derive(() -> new OrderJournal(walk).lines(own)));
+        ofOrders.addAll(walk.derive(() -> new OrderMovements(walk).lines(own)));
       }
     }
     byOrder.values().forEach(withoutOrder::addAll); // their orders do not exist, as after an import
@@ -85,7 +85,9 @@ record JournalSlice(QueryGateway reader, Instant from, Instant before) {
   }
 
   private static JournalLine line(BalanceHistoryRow entry) {
-    var line = new JournalDraft(entry.createdAt(), JournalTypes.of(entry), entry.reason());
+    var line =
+        new JournalDraft(
+            entry.createdAt(), JournalTypes.of(entry, /* isTopUp= */ false), entry.reason());
     line.balances = Money.of(entry.amount());
     if (entry.transactionType() == BalanceEntryType.TOP_UP
         || entry.transactionType() == BalanceEntryType.WITHDRAWAL) {

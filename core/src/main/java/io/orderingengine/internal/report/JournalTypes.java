@@ -40,12 +40,12 @@ final class JournalTypes {
     };
   }
 
-  static JournalLine.Type of(BalanceHistoryRow entry) {
+  static JournalLine.Type of(BalanceHistoryRow entry, boolean isTopUp) {
     JournalLine.Type payout =
         entry.amount() < 0 ? JournalLine.Type.PAYOUT : JournalLine.Type.PAYOUT_RETURNED;
     return switch (entry.transactionType()) {
       case TOP_UP -> JournalLine.Type.TOP_UP;
-      case WITHDRAWAL -> entry.orderId() == null ? JournalLine.Type.WITHDRAWAL : payout;
+      case WITHDRAWAL -> isTopUp ? payout : JournalLine.Type.WITHDRAWAL;
       case USE -> JournalLine.Type.PAYMENT;
       default -> JournalLine.Type.RETURNED_TO_BALANCE;
     };

@@ -264,7 +264,7 @@ public final class BooksVerifier {
           .as("%s alone", day.date())
           .isEqualTo(day.totals());
     }
-    JournalInvariants.assertHold(engine, first, last, zone);
+    var unused = JournalInvariants.assertHold(engine, first, last, zone);
     return period;
   }
 

@@ -112,11 +112,12 @@ final class ModelComparison {
           Objects.requireNonNull(driver.execute(call).get());
           ClosedMarkInvariant.assertHolds(engine, store);
         }
-        JournalInvariants.assertHold(
-            engine,
-            LocalDate.ofInstant(START, ZoneOffset.UTC),
-            LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC),
-            ZoneOffset.UTC);
+        var unused =
+            JournalInvariants.assertHold(
+                engine,
+                LocalDate.ofInstant(START, ZoneOffset.UTC),
+                LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC),
+                ZoneOffset.UTC);
         return engine.audit().drifts();
       }
     }

@@ -15,7 +15,6 @@ import io.orderingengine.report.DayTotals;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.report.Reports;
 import io.orderingengine.report.TaxTotals;
-import io.orderingengine.support.CanIgnoreReturnValue;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -33,7 +32,6 @@ public final class JournalInvariants {
   private JournalInvariants() {}
 
   /** Checks a period that covers the shop's whole life, and returns its lines. */
-  @CanIgnoreReturnValue
   public static List<JournalLine> assertHold(
       OrderingEngine engine, LocalDate first, LocalDate last, ZoneId zone) {
     List<JournalLine> lines = engine.reports().journal(first, last, zone).toList();

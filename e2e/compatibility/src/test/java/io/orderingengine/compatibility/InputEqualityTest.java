@@ -123,6 +123,7 @@ final class InputEqualityTest {
         red.externalId("x"),
         red.perCustomer(1),
         red.id(MUG),
+        red.forSale(false),
         product,
         NewProduct.of("Bolt", "Pot").id(ProductId.of(1)),
         product.option(red),

@@ -61,7 +61,8 @@ class CanCancelTest {
 
     assertThat(reached)
         .isEqualTo(
-            EnumSet.complementOf(EnumSet.of(OrderState.EXPIRED, OrderState.PAYMENT_REVERSED)));
+            EnumSet.complementOf(
+                EnumSet.of(OrderState.EXPIRED, OrderState.PAYMENT_REVERSED, OrderState.TOPPED_UP)));
     assertThat(undoneInvoices).isPositive();
   }
 

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A recorded call, which can be repeated on another engine.
@@ -34,7 +35,9 @@ record Call(Call receiver, Method method, List<Object> arguments) {
           if (type == api || type == UserOrders.class || (receiver == null && type.isInterface())) {
             return recording(type, Rehearsal.invoke(real, method, arguments), call, calls);
           }
-          calls.accept(call);
+          if (type != Stream.class) { // a stream reads later, and not at one moment
+            calls.accept(call);
+          }
           return Rehearsal.invoke(real, method, arguments);
         };
     return Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, handler);

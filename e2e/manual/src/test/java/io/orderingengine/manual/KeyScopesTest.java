@@ -114,6 +114,12 @@ final class KeyScopesTest {
     return switch (command) {
       case "checkout" -> orders.checkout(cart, KEY);
       case "place" -> orders.place(cart, KEY);
+      case "placeTopUp" -> engine.balances().placeTopUp(user, AMOUNT, KEY);
+      case "payOut" -> {
+        shop.payByCard(
+            engine.balances().placeTopUp(user, AMOUNT, "for " + paid).orElseThrow().id());
+        yield engine.balances().payOut(user, AMOUNT, KEY);
+      }
       case "topUp" -> engine.balances().topUp(user, AMOUNT, KEY);
       case "withdraw" -> engine.balances().withdraw(user, AMOUNT, KEY);
       case "transfer" -> engine.balances().transfer(user, recipient, AMOUNT, KEY);

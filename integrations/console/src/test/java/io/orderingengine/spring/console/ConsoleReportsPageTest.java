@@ -46,7 +46,7 @@ final class ConsoleReportsPageTest {
             "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks|$5.00|Recovered|$0.00|Net sales|$63.00|",
             "|Balance|Providers|Sales|$38.00|$40.00|",
             "|Chargebacks|$0.00|$5.00|Recovered|$0.00|$0.00|Net sales|$28.00|$35.00|",
-            "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|$0.00|$0.00|$0.00|$15.00|2026-03-03|0|",
+            "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|$0.00|2026-03-03|0|",
             "|2026-03-02|1|$38.00|",
             "Asia/Seoul");
     assertThat(page)

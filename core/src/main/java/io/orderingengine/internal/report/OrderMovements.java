@@ -3,6 +3,7 @@ package io.orderingengine.internal.report;
 import io.orderingengine.internal.history.MoneyWalk;
 import io.orderingengine.internal.order.mapper.CreditRefunds;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
+import io.orderingengine.internal.order.mapper.TopUpEncoding;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  * history only joins the parts of one movement into a line, and gives its reason. A part that has
  * no entry at its own time is a line by itself.
  */
-final class OrderJournal {
+final class OrderMovements {
   private static final String MANUAL_PREFIX = "manual-";
 
   private final MoneyWalk walk;
@@ -42,7 +43,7 @@ final class OrderJournal {
   /** A line's time, and the index of its history entry, or a higher one if it has none. */
   private record Place(Instant time, int index) {}
 
-  OrderJournal(MoneyWalk walk) {
+  OrderMovements(MoneyWalk walk) {
     this.walk = walk;
     history = walk.history();
   }
@@ -113,13 +114,18 @@ final class OrderJournal {
   }
 
   private void add(BalanceHistoryRow row, long amount) {
-    if (amount != 0) {
+    boolean isTopUp = walk.order().facts().isTopUp();
+    if (!isTopUp && TopUpEncoding.isTopUpOrWithdrawalOfOrder(row)) {
+      JournalDraft imported = newLine(row.createdAt(), JournalTypes.of(row, isTopUp));
+      imported.balances = Money.of(amount);
+      imported.topUps = imported.balances;
+    } else if (amount != 0) {
       JournalLine.Type credit =
           amount > 0 ? JournalLine.Type.STORE_CREDIT : JournalLine.Type.STORE_CREDIT_WITHDRAWN;
       JournalDraft line =
           claim(
               row.createdAt(),
-              row.orderId() == null ? credit : JournalTypes.of(row),
+              row.orderId() == null ? credit : JournalTypes.of(row, isTopUp),
               entry -> explains(entry, row),
               draft -> draft.balances.equals(Money.ZERO));
       line.balances = Money.of(amount);
@@ -161,6 +167,10 @@ final class OrderJournal {
         return lineOf(i, time);
       }
     }
+    return newLine(time, type);
+  }
+
+  private JournalDraft newLine(Instant time, JournalLine.Type type) {
     var line = new JournalDraft(time, type, /* reason= */ null);
     lines.put(new Place(time, history.size() + lines.size()), line);
     return line;
