@@ -78,7 +78,7 @@ final class ShopCopyTest {
 
     // The sequences have run already, in e2e/shop.
     assertThat(copy.run(ShopCopy.maven("clean", "package", "-Dcheckout.steps=2")))
-        .containsPattern("Tests run: \\d\\d, Failures: 0, Errors: 0, Skipped: 0\n");
+        .containsPattern("Tests run: \\d{2,}, Failures: 0, Errors: 0, Skipped: 0\n");
     assertThat(STRIPE.all("checkout.session", "id")).as("calls of the copy's tests").isEmpty();
     String java = System.getProperty("java.home") + "/bin/java";
     address = copy.serve(List.of(java, "-jar", "target/shop.jar"));
