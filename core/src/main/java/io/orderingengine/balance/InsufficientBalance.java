@@ -25,7 +25,7 @@ public record InsufficientBalance(UserId userId, Money required, Money available
 
   @Override
   public String message() {
-    return "User %s has a balance of %s, but %s is needed; top it up first."
+    return "User %s has %s available, but %s is needed; ask for less, or top the balance up."
         .formatted(userId, available, required);
   }
 }

@@ -92,7 +92,7 @@ final class MistakeWarningsTest {
     try (var shop = TestShop.open()) {
       Checkout cart = Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 5, 1).id(), 1);
       assertThat(shop.engine().orders().checkout(cart).rejection().orElseThrow().message())
-          .endsWith("but 5 is needed; top it up first.");
+          .endsWith("but 5 is needed; ask for less, or top the balance up.");
     }
   }
 
