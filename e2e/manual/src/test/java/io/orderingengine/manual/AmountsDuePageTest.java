@@ -84,15 +84,12 @@ final class AmountsDuePageTest {
     assertThat(engine.audit().drifts()).isEmpty();
   }
 
-  // tag::collect[]
   /** Takes as much of the amount due as the balance holds. */
   Order collectWhatIsThere(Order order, String key) {
     Money balance = engine.balances().find(order.userId()).orElseThrow().amount();
     Money amount = balance.compareTo(order.toPay()) < 0 ? balance : order.toPay();
     return amount.isPositive() ? payments.collect(order.id(), amount, key).orElseThrow() : order;
   }
-
-  // end::collect[]
 
   @Test
   void spentCreditIsCollectedAsFarAsPossibleAndTheRestWrittenOff() {

@@ -74,7 +74,6 @@ public final class CheckoutFlow {
     };
   }
 
-  // tag::submit[]
   /**
    * Returns the form's order, which an earlier click may have placed, or empty if the form is out
    * of date. Throws a {@code RejectedException} if the engine rejects the cart.
@@ -92,8 +91,6 @@ public final class CheckoutFlow {
         .filter(order -> matches(order, form))
         .flatMap(order -> withContact(order, cart, form));
   }
-
-  // end::submit[]
 
   private Outcome<Order> place(Cart cart, OrderForm form) {
     Checkout checkout = pricing.apply(cart.checkout().user(buyer(cart, form)));
