@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.catalog.ProductId;
-import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -87,7 +86,10 @@ class LockedTableTest {
     }
   }
 
-  /** Uses new tables, so that no late read of an earlier test waits for the lock. */
+  /**
+   * Uses new tables, so that no late read of an earlier test waits for the lock. The long lock
+   * timeout extends the network timeout, within which a driver must connect to cancel a query.
+   */
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void timedOutQueriesDoNotKeepRunningOnServer(DatabaseKind kind) throws SQLException {
     try (var newTables = new TestDatabase.Supply(kind.dataSource());
@@ -96,6 +98,7 @@ class LockedTableTest {
             JdbiStore.of(database.dataSource())
                 .tablePrefix(database.prefix())
                 .answerTimeout(Duration.ofSeconds(1))
+                .lockTimeout(MAX_DURATION)
                 .build();
         MugShopFixture shop = new MugShopFixture(store, Duration.ofSeconds(3))) {
       whileLocked(
@@ -105,7 +108,7 @@ class LockedTableTest {
           () -> {
             for (int i = 0; i < QUERIES; i++) {
               assertThatThrownBy(() -> shop.engine.catalog().find(ProductId.of(1)))
-                  .isInstanceOf(StoreException.class);
+                  .isInstanceOf(StoreTimeoutException.class);
             }
             assertThat(waitingQueries(database, kind)).as("queries left in the server").isEmpty();
           });

@@ -147,7 +147,7 @@ class TimeoutTest {
   void firstIdReservationTimesOutIfTableIsLocked(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     TestDatabase.createTables(database);
-    JdbiStoreBuilder settings = JdbiStore.of(database).answerTimeout(Duration.ofSeconds(1));
+    JdbiStoreBuilder settings = JdbiStore.of(database).answerTimeout(LONG_TIMEOUT);
     try (MugShopFixture shop = new MugShopFixture(settings.build(), COMMAND_TIMEOUT);
         MugShopFixture restarted = shop.restartedWith(settings.build())) {
       whileTransactionIsOpen(
