@@ -20,7 +20,8 @@ public record ProductNotFound(ProductId productId) implements Rejection {
 
   @Override
   public String message() {
-    return "Product %s does not exist; check the id, or add the product first."
-        .formatted(productId);
+    return ProductId.TOP_UP.equals(productId)
+        ? "Product %s stands for top-ups, so it can only be renamed.".formatted(productId)
+        : "Product %s does not exist; check the id, or add the product first.".formatted(productId);
   }
 }

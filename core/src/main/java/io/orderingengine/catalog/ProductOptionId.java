@@ -11,7 +11,8 @@ import java.io.Serializable;
 public record ProductOptionId(long value) implements Serializable {
   /**
    * The option that is the only item of every top-up by card. The shop's first top-up creates it.
-   * It is never for sale, and no other option can have this id.
+   * It is never for sale, and no other option can have this id. Commands on its stock, price or
+   * limit are rejected with {@link ProductOptionNotFound}.
    */
   public static final ProductOptionId TOP_UP = new ProductOptionId(ProductId.TOP_UP.value());
 

@@ -20,6 +20,8 @@ public record ProductOptionNotFound(ProductOptionId optionId) implements Rejecti
 
   @Override
   public String message() {
-    return "Option %s does not exist; check the options of the product.".formatted(optionId);
+    return ProductOptionId.TOP_UP.equals(optionId)
+        ? "Option %s stands for top-ups, so it has no stock, price or limit.".formatted(optionId)
+        : "Option %s does not exist; check the options of the product.".formatted(optionId);
   }
 }

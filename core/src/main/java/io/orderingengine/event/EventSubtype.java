@@ -36,5 +36,11 @@ public enum EventSubtype {
    * io.orderingengine.order.Checkout#replacing replaced} the order, so send no cancellation mail.
    * The new order has its own events.
    */
-  REPLACED
+  REPLACED,
+  /**
+   * For {@link EventType#BALANCE_TOPPED_UP}: a provider has paid a top-up. For {@link
+   * EventType#BALANCE_WITHDRAWN}: the money is paid out to a top-up's payment. {@link
+   * Events#topUpOf} returns that order.
+   */
+  THROUGH_PROVIDER
 }

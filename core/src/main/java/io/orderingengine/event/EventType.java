@@ -7,7 +7,10 @@ package io.orderingengine.event;
 public enum EventType {
   /** A user was registered; the amount is the opening balance. */
   USER_REGISTERED,
-  /** A balance was topped up, also by card; the amount is the money added. */
+  /**
+   * A balance was topped up; the amount is the money added. A top-up by card has the subtype {@link
+   * EventSubtype#THROUGH_PROVIDER}, unlike a voucher or a transfer.
+   */
   BALANCE_TOPPED_UP,
   /** Money was withdrawn or paid out from a balance; the amount is that money. */
   BALANCE_WITHDRAWN,
@@ -92,5 +95,10 @@ public enum EventType {
    * read the order's metadata again. It is written only with {@link
    * io.orderingengine.OrderingEngineBuilder#metadataEvents}.
    */
-  ORDER_METADATA_CHANGED
+  ORDER_METADATA_CHANGED,
+  /**
+   * A payout has returned to the user's balance, because it has failed or an operator has returned
+   * it; the amount is that money. The user may have been erased since.
+   */
+  PAYOUT_RETURNED
 }

@@ -49,6 +49,17 @@ public interface Events {
   int retryAll();
 
   /**
+   * Returns the top-up whose payment, payout or returned payout has caused an event of a balance.
+   * Such an event's subject is the user, so its {@link OrderingEvent#orderId} is null.
+   *
+   * @return empty unless the event has the subtype {@link EventSubtype#THROUGH_PROVIDER} or the
+   *     type {@link EventType#PAYOUT_RETURNED}
+   */
+  default Optional<OrderId> topUpOf(OrderingEvent event) {
+    throw new UnsupportedOperationException("these events cannot find a top-up");
+  }
+
+  /**
    * Delivers pending events, and returns when no more can be delivered now or after 10,000 events.
    *
    * @return the number of delivered events

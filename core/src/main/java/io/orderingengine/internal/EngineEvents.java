@@ -3,7 +3,10 @@ package io.orderingengine.internal;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventRelay;
+import io.orderingengine.event.EventSubtype;
+import io.orderingengine.event.EventType;
 import io.orderingengine.event.Events;
+import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.WaitingEvents;
 import io.orderingengine.internal.delivery.Outbox;
 import io.orderingengine.internal.delivery.OutboxRelay;
@@ -11,10 +14,12 @@ import io.orderingengine.internal.delivery.RetryDelayedEvents;
 import io.orderingengine.internal.delivery.RetrySubjectEvents;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.QueryGateway;
+import io.orderingengine.internal.order.mapper.TopUpEncoding;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.EventSubject;
+import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -22,12 +27,14 @@ import io.orderingengine.support.FailureStreak;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Position;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -88,6 +95,25 @@ public final class EngineEvents implements Events {
         (queries, keyset) -> Delayed.of(query.rows(queries, keyset), queries),
         delayed -> QueryGateway.position(delayed.row),
         Delayed::view);
+  }
+
+  @Override
+  public Optional<OrderId> topUpOf(OrderingEvent event) {
+    if (Require.present("event", event).subtype() != EventSubtype.THROUGH_PROVIDER
+        && event.type() != EventType.PAYOUT_RETURNED) {
+      return Optional.empty();
+    }
+    var next = new Keyset(false, new Position(event.createdAt(), event.id()), CHUNK);
+    return gateway
+        .reader()
+        .read(queries -> queries.balanceHistory(event.subjectId(), next))
+        .stream()
+        .filter(
+            entry ->
+                TopUpEncoding.isTopUpOrWithdrawalOfOrder(entry)
+                    && Math.abs(entry.amount()) == event.amount())
+        .findFirst()
+        .map(entry -> OrderId.of(Objects.requireNonNull(entry.orderId())));
   }
 
   @Override

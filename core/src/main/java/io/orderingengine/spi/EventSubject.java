@@ -27,7 +27,13 @@ public final class EventSubject {
    */
   public static int kind(EventType type) {
     return switch (type) {
-      case USER_REGISTERED, BALANCE_TOPPED_UP, BALANCE_WITHDRAWN, USER_CHANGED, USER_ERASED -> 1;
+      case USER_REGISTERED,
+          BALANCE_TOPPED_UP,
+          BALANCE_WITHDRAWN,
+          PAYOUT_RETURNED,
+          USER_CHANGED,
+          USER_ERASED ->
+          1;
       case PRODUCT_ADDED, PRODUCT_RENAMED -> 2;
       case OPTION_ADDED, PRICE_CHANGED, STOCK_ADJUSTED, SALE_OPENED, SALE_CLOSED -> 3;
       case COUPON_CREATED, COUPON_EXTENDED, COUPON_STOPPED -> 4;

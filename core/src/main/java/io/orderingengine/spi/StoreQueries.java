@@ -352,6 +352,15 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns a page like {@link #orders(OrderFilter, Keyset)}, but may omit paid top-ups. Those are
+   * cancelled orders with an item of the option {@code ProductOptionId.TOP_UP}, whose payment has a
+   * {@code reference} and no {@code paid_at}.
+   */
+  default List<OrderRows> ordersExceptPaidTopUps(OrderFilter filter, Keyset keyset) {
+    return orders(filter, keyset);
+  }
+
+  /**
    * Returns orders together with the rows of these tables that have their {@code order_id}.
    * Override this method to read them in one round trip. Without a snapshot, read the orders first,
    * and compare their rows again last.

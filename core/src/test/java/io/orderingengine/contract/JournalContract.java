@@ -122,6 +122,28 @@ public abstract class JournalContract extends AbstractInvoiceContract {
   }
 
   @Test
+  void manualRefundOfACardPaymentIsNotTheProvidersMoney() {
+    received("c", 1_000);
+    refund(300);
+    nextDay();
+    engine.payments().recordManualRefund(pending().get(0).id()).orElseThrow();
+
+    assertThat(lines(1)).containsExactly("REFUND_SENT 0 -300 0 = 0 -300 0 0");
+  }
+
+  @Test
+  void wonDisputeIsNoPayment() {
+    received("c", 1_000);
+    nextDay();
+    reversed("dp", 1_000);
+    reinstated("won", 1_000);
+
+    assertThat(journal(1))
+        .map(JournalLine::type)
+        .containsExactly(JournalLine.Type.CHARGEBACK, JournalLine.Type.REINSTATEMENT);
+  }
+
+  @Test
   void storeCreditIsNoTopUpAndGoesBackInOneLine() {
     received("c", 1_000);
     nextDay();

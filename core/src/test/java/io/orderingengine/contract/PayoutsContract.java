@@ -11,9 +11,15 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundOutcomeUnknown;
 import io.orderingengine.report.Totals;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -189,5 +195,34 @@ public abstract class PayoutsContract extends AbstractTopUpContract {
     assertThat(payOut(2_101, "k").rejection()).contains(onlyAvailable(2_101, 100));
     payOut(100, "k").orElseThrow();
     assertThat(payOut(2_001, "rest").orElseThrow().amount()).isEqualTo(Money.ZERO);
+  }
+
+  @Test
+  void payoutReachesATopUpBehindFiveHundredOrders() {
+    for (int i = 0; i < 500; i++) {
+      clock.advance(Duration.ofSeconds(1));
+      topUp(1, "abandoned" + i);
+    }
+
+    assertThat(payOut(2_000, "k").orElseThrow().amount()).isEqualTo(Money.ZERO);
+  }
+
+  @Test
+  void payoutFindsATopUpThatWasPaidAfterItsLookup() {
+    var isFirst = new AtomicBoolean(true);
+    OrderingStore late =
+        new ForwardingStore(fixture.open()) {
+          @Override
+          public Rows read(RowKeys keys) {
+            if (keys.tables().contains(Table.BALANCES) && isFirst.getAndSet(false)) {
+              secondTopUp(500);
+            }
+            return super.read(keys);
+          }
+        };
+    try (OrderingEngine slow = engine(late, clock)) {
+      assertThat(slow.balances().payOut(ada, Money.of(2_500), "k").orElseThrow().amount())
+          .isEqualTo(Money.ZERO);
+    }
   }
 }

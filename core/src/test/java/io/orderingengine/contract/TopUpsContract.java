@@ -7,6 +7,7 @@ import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
 import static io.orderingengine.order.OrderHistoryType.PLACED;
 import static io.orderingengine.order.OrderHistoryType.TOPPED_UP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
@@ -21,15 +22,17 @@ import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.Delivery;
+import io.orderingengine.event.EventSubtype;
+import io.orderingengine.event.EventType;
+import io.orderingengine.event.OrderingEvent;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotForTopUps;
-import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
@@ -48,12 +51,15 @@ import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests top-ups by card: orders whose payments go to the balance, and that are never a sale. */
 public abstract class TopUpsContract extends AbstractTopUpContract {
+  private static final ReturnedItem UNIT = ReturnedItem.toStock(ProductOptionId.TOP_UP, 1);
+
   @Tag("storage")
   @Test
   void paymentIsCreditedOnceAndIsNoSale() {
@@ -242,17 +248,20 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
             () -> orders.acceptUnpaid(order),
             () -> orders.waive(order, "k"),
             () -> orders.place(cart(ada, mug, 1).replacing(order)),
-            () -> engine.payments().collect(order, "k"));
+            () -> engine.payments().collect(order, "k"),
+            () -> orders.ship(order),
+            () -> orders.refund(order, Money.of(1)),
+            () -> orders.quoteRefund(order, NewRefund.empty().items(List.of(UNIT))),
+            () -> orders.exchange(order, UNIT, mug, "k"));
 
     calls.forEach(call -> assertRejected(call, new NotForTopUps(order)));
-    assertRejected(() -> orders.ship(order), new NotShippable(order, OrderStatus.PLACED));
   }
 
   @Test
   void noRejectionCallsAPaidTopUpCancelled() {
     received("c", 2_000);
     Orders orders = engine.orders();
-    var unit = List.of(ReturnedItem.toStock(ProductOptionId.TOP_UP, 1));
+    var unit = List.of(UNIT);
     List<Supplier<Outcome<?>>> calls =
         List.of(
             () -> orders.pay(order),
@@ -260,7 +269,12 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
             () -> orders.returnUnpaid(order),
             () -> orders.ship(order),
             () -> orders.refund(order, Money.of(1)),
-            () -> orders.refundItems(order, unit));
+            () -> orders.refundItems(order, unit),
+            () -> orders.quoteRefund(order, NewRefund.empty().items(unit)),
+            () -> orders.exchange(order, UNIT, mug, "k"),
+            () -> orders.waive(order, "k"),
+            () -> orders.returnCoupon(order),
+            () -> orders.removeCoupon(order));
 
     calls.forEach(call -> assertRejected(call, new NotForTopUps(order)));
   }
@@ -285,6 +299,64 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
     assertRejected(
         () -> engine.orders().place(cart(ada, ProductOptionId.TOP_UP, 1)),
         new NotForSale(ProductOptionId.TOP_UP));
+  }
+
+  @Test
+  void optionOfTopUpsHasNoStockPriceOrLimit() {
+    Catalog catalog = engine.catalog();
+    ProductOptionId id = ProductOptionId.TOP_UP;
+    List<Supplier<Outcome<?>>> calls =
+        List.of(
+            () -> catalog.setStockOnHand(id, 0),
+            () -> catalog.adjustStock(id, 1),
+            () -> catalog.compareAndSetStock(id, 0, 1),
+            () -> catalog.changePrice(id, Money.of(1)),
+            () -> catalog.limitPerCustomer(List.of(mug, id), 1));
+
+    calls.forEach(call -> assertRejected(call, new ProductOptionNotFound(id)));
+    assertThat(new ProductOptionNotFound(id).message()).contains("top-ups");
+  }
+
+  @Tag("storage")
+  @Test
+  void listOfCancelledOrdersOmitsOnlyThePaidTopUps() {
+    received("c", 2_000);
+    OrderId abandoned = engine.orders().cancel(topUp(5, "abandoned")).orElseThrow().id();
+    OrderId purchase = engine.orders().cancel(buy(10)).orElseThrow().id();
+
+    assertThat(inState(OrderState.CANCELLED)).contains(abandoned, purchase).doesNotContain(order);
+  }
+
+  @Tag("storage")
+  @Test
+  void eventsOfProviderMoneyHaveASubtypeAndLeadToTheirTopUp() {
+    OrderId second = topUp(2_000, "second");
+    engine.balances().topUp(ada, Money.of(2_000)).orElseThrow();
+    received("c", 2_000);
+    payOut(300, "out").orElseThrow();
+    engine.payments().record(second, PaymentEvent.received("d", Money.of(2_000))).orElseThrow();
+    sendRefunds();
+    engine.users().erase(ada).orElseThrow();
+    record(PaymentEvent.refundFailed("c", provider.refunds(order).get(0).id(), Money.of(300)));
+
+    List<OrderingEvent> events = new CopyOnWriteArrayList<>();
+    engine.events().deliver(Delivery.to(events::add));
+
+    assertThat(events)
+        .filteredOn(
+            event ->
+                ada.equals(event.userId()) && event.type().name().matches("(BALANCE|PAYOUT)_.*"))
+        .map(
+            OrderingEvent::type,
+            OrderingEvent::subtype,
+            OrderingEvent::amount,
+            event -> engine.events().topUpOf(event).orElse(null))
+        .containsExactlyInAnyOrder(
+            tuple(EventType.BALANCE_TOPPED_UP, null, 2_000L, null),
+            tuple(EventType.BALANCE_TOPPED_UP, EventSubtype.THROUGH_PROVIDER, 2_000L, order),
+            tuple(EventType.BALANCE_WITHDRAWN, EventSubtype.THROUGH_PROVIDER, 300L, order),
+            tuple(EventType.BALANCE_TOPPED_UP, EventSubtype.THROUGH_PROVIDER, 2_000L, second),
+            tuple(EventType.PAYOUT_RETURNED, null, 300L, order));
   }
 
   @Test

@@ -225,7 +225,8 @@ function orderLine({ id, status, items, paymentAmount, balanceAmount, payment, s
   const state = {
     PLACED: 'Not paid yet.',
     PAID: `Paid ${paid}.${shippedAt ? ' Shipped.' : ''}`,
-    CANCELLED: `${reasons[purse.cancelled[id]]} ${end}`,
+    // A paid top-up has this status too, but no reason.
+    CANCELLED: id in purse.cancelled ? `${reasons[purse.cancelled[id]]} ${end}` : 'Added to your balance.',
   };
   const units = items.map(({ quantity, name }) => node('p', '', `${quantity} × ${name}`));
   const head = node('h3', '', `Order ${id}`, node('span', 'price', price(paymentAmount)));

@@ -9,6 +9,8 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -45,6 +47,35 @@ class ErasedReasonsTest {
       assertThat(rowsWith("personal", shop)).isZero();
       assertThat(rowsWith("unrelated", shop)).isEqualTo(3);
       assertThat(engine.audit().drifts()).isEmpty();
+    }
+  }
+
+  @OnEachDatabase
+  void documentedQueryFindsAPayoutThatHasReturnedToAnErasedUser(DatabaseKind kind)
+      throws IOException {
+    String page = Files.readString(Path.of("..", "docs", "operations", "personal-data.md"));
+    String query =
+        page.lines().filter(line -> line.startsWith("SELECT u.id")).findAny().orElseThrow();
+    try (TestDatabase database = kind.take();
+        var shop = new MugShopFixture(database.open())) {
+      OrderingEngine engine = shop.engine;
+      String sql = query.replace("ordering_", database.prefix());
+      Money amount = Money.of(5_000);
+      UserId ben = engine.users().register(NewUser.named("Ben")).orElseThrow().id();
+      OrderId topUp = engine.balances().placeTopUp(ben, amount, "in").orElseThrow().id();
+      engine.payments().record(topUp, PaymentEvent.received("pi", amount)).orElseThrow();
+      engine.balances().payOut(ben, amount, "out").orElseThrow();
+      engine.payments().sendRefunds(request -> "re", 1);
+      engine.users().erase(ben).orElseThrow();
+      assertThat(TestSql.query(database.dataSource(), sql)).isEmpty();
+
+      engine.payments().record(topUp, PaymentEvent.refundFailed("pi", "re", amount)).orElseThrow();
+
+      assertThat(TestSql.query(database.dataSource(), sql))
+          .singleElement()
+          .asString()
+          .startsWith("" + ben);
+      assertThat(engine.balances().payOut(ben, amount, "again").isAccepted()).isTrue();
     }
   }
 

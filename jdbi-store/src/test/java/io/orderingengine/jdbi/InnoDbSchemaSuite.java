@@ -32,7 +32,7 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
           "ALTER COLUMN (.*) SET NOT NULL", "MODIFY $1 VARCHAR(255) NOT NULL",
           "TIMESTAMP\\(3\\) WITH TIME ZONE", "DATETIME(3)",
           "DROP CONSTRAINT .*_pk", "DROP PRIMARY KEY",
-          "(DROP INDEX ordering_coupon)(.*)", "$1$2 ON ordering_coupon");
+          "DROP INDEX (ordering_[a-z]+).*", "$0 ON $1");
 
   private final Dialect dialect;
 

@@ -211,7 +211,8 @@ final class DeliveryResults {
   }
 
   /** An early retry is an extra attempt, so it changes neither the count nor the schedule. */
-  private static EventDelayRow failedEarly(EventDelayRow delay, String reason, Instant scheduled) {
+  private EventDelayRow failedEarly(EventDelayRow delay, String reason, Instant scheduled) {
+    recovery.recordEarlyFailure(delay);
     return new EventDelayRow(
         delay.id(),
         delay.subjectId(),

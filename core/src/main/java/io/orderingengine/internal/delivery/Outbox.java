@@ -88,7 +88,7 @@ public final class Outbox {
     var recovery = new RecoveryDetector();
     retries = new RetryFinder(store, recovery);
     undelayedEvents = new UndelayedEventReader(store);
-    probe = new OutboxProbe(store, clock, retries);
+    probe = new OutboxProbe(store, clock);
     results = new DeliveryResults(store, clock, ids, retry, recovery, probe);
   }
 

@@ -15,14 +15,12 @@ public final class OutboxProbe {
 
   private final OrderingStore store;
   private final InstantSource clock;
-  private final RetryFinder retries;
 
   // Values of System.nanoTime.
   private volatile long expectsRetriesUntil = System.nanoTime();
   private volatile long nextRetryCheck = System.nanoTime();
 
-  OutboxProbe(OrderingStore store, InstantSource clock, RetryFinder retries) {
-    this.retries = retries;
+  OutboxProbe(OrderingStore store, InstantSource clock) {
     this.store = store;
     this.clock = clock;
   }
@@ -41,7 +39,7 @@ public final class OutboxProbe {
       }
       nextRetryCheck = now + RETRY_CHECK_INTERVAL.toNanos();
     }
-    return expectsRetriesUntil - now > 0 || retries.needsClockCheck(clock.instant());
+    return expectsRetriesUntil - now > 0;
   }
 
   /** Records that this process has changed a retry, which may be due before the next query. */

@@ -5,6 +5,8 @@ import static io.orderingengine.spi.EventDelayRow.cause;
 import io.orderingengine.internal.delivery.EventBatch.Progress;
 import io.orderingengine.spi.EventDelayRow;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Failures are grouped by cause. A cause counts as resolved when an event that failed with this
  * cause is delivered. It also counts as resolved when several new events in a row failed with this
  * cause, and the next new event is delivered. Another failure with the same cause marks the cause
- * as unresolved again.
+ * as unresolved again. An event gets at most one early retry between two scheduled attempts.
  */
 final class RecoveryDetector {
   /**
@@ -26,7 +28,13 @@ final class RecoveryDetector {
 
   private static final int MAX_CAUSES = 100;
 
+  private static final int MAX_EARLY_FAILURES = 20_000;
+
   private final Set<String> resolvedCauses = new HashSet<>();
+
+  /** The number of attempts after which an early retry failed, by the delay's id, oldest first. */
+  private final Map<Long, Long> earlyFailures = new LinkedHashMap<>();
+
   private @Nullable String lastCause;
   private int consecutiveFailures;
 
@@ -69,8 +77,19 @@ final class RecoveryDetector {
     return resolvedCauses.isEmpty();
   }
 
-  synchronized boolean isResolved(@Nullable String reason) {
-    return reason != null && resolvedCauses.contains(cause(reason));
+  synchronized void recordEarlyFailure(EventDelayRow delay) {
+    earlyFailures.remove(delay.id());
+    earlyFailures.put(delay.id(), delay.failures());
+    if (earlyFailures.size() > MAX_EARLY_FAILURES) {
+      earlyFailures.remove(earlyFailures.keySet().iterator().next());
+    }
+  }
+
+  synchronized boolean deservesEarlyRetry(EventDelayRow delay) {
+    String reason = delay.reason();
+    return reason != null
+        && resolvedCauses.contains(cause(reason))
+        && earlyFailures.getOrDefault(delay.id(), -1L) != delay.failures();
   }
 
   synchronized void clear() {

@@ -3,7 +3,6 @@ package io.orderingengine.internal.delivery;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.support.ExponentialBackoff;
-import io.orderingengine.support.Require;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -13,8 +12,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the failed deliveries that are ready for a retry: their time has come, the cause of their
- * failure appears to be resolved, or a clock that was ahead has scheduled them. Thread-safe.
+ * Finds the failed deliveries that are ready for a retry: their time has come, or the cause of
+ * their failure appears to be resolved. A time that seems too far ahead is kept, because this
+ * process's clock may be the wrong one. Thread-safe.
  */
 final class RetryFinder {
   static final ExponentialBackoff BACKOFF =
@@ -23,11 +23,8 @@ final class RetryFinder {
   /** The maximum number of {@code event_delay} rows to scan for retries that are not due yet. */
   private static final int MAX_SCAN = 5_000;
 
-  private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofMinutes(1);
-
   private final OrderingStore store;
   private final RecoveryDetector recovery;
-  private volatile Instant lastClockCheck = Instant.MIN;
 
   /**
    * A failed delivery to try again.
@@ -47,42 +44,17 @@ final class RetryFinder {
         .queries()
         .dueEventDelays(now, limit)
         .forEach(delay -> found.put(delay.id(), new Retry(delay, null)));
-    if (found.size() < limit && needsClockCheck(now)) {
-      scheduledByWrongClock(now)
-          .forEach(delay -> found.putIfAbsent(delay.id(), new Retry(delay, null)));
-    }
     if (found.size() < limit && !recovery.isEmpty()) {
       early(now).forEach(delay -> found.putIfAbsent(delay.id(), new Retry(delay, delay.retryAt())));
     }
     return found.values().stream().limit(limit).toList();
   }
 
-  boolean needsClockCheck(Instant now) {
-    return now.isAfter(lastClockCheck.plus(CLOCK_CHECK_INTERVAL))
-        || now.plus(CLOCK_CHECK_INTERVAL).isBefore(lastClockCheck);
-  }
-
-  private List<EventDelayRow> scheduledByWrongClock(Instant now) {
-    List<EventDelayRow> late =
-        store.queries().dueEventDelays(Require.LAST, MAX_SCAN).stream()
-            .filter(delay -> retryAt(delay).isAfter(latestRetry(delay, now)))
-            .toList();
-    if (late.isEmpty()) {
-      lastClockCheck = now;
-    }
-    return late;
-  }
-
-  /** Allows for a lease, and for the usual differences between clocks. */
-  private static Instant latestRetry(EventDelayRow delay, Instant now) {
-    return now.plus(BACKOFF.delay(Math.max(1, delay.failures()))).plus(Outbox.MAX_LEASE);
-  }
-
   private List<EventDelayRow> early(Instant now) {
     List<EventDelayRow> early =
         store.queries().dueEventDelays(now.plus(BACKOFF.max()), MAX_SCAN).stream()
             .filter(delay -> now.isBefore(retryAt(delay)) && !Outbox.isLeased(delay, now))
-            .filter(delay -> recovery.isResolved(delay.reason()))
+            .filter(recovery::deservesEarlyRetry)
             .toList();
     if (early.isEmpty()) {
       recovery.clear();

@@ -7,6 +7,7 @@ import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.support.RefusedWrites;
 import io.orderingengine.support.WorkItem;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ public final class IsolatedRun {
 
   /** The time that a run may spend on items that fail, so that a locked table ends it too. */
   private static final Duration MAX_LOST_TIME = Duration.ofMinutes(1);
+
+  /** The number of suspects that may fail again in one run, so that thousands cause no load. */
+  private static final int MAX_FAILED_RETRIES = 100;
 
   private final Suspects suspects;
   private final Supervisor supervisor;
@@ -105,7 +109,8 @@ public final class IsolatedRun {
   public static boolean isOutage(RuntimeException failure) {
     return failure instanceof StoreUnavailableException
         || failure instanceof OutcomeUnknownException
-        || failure.getCause() instanceof ShopOverloadedException;
+        || failure.getCause() instanceof ShopOverloadedException
+        || RefusedWrites.isMarked(failure);
   }
 
   /** Records the failure of an item, unless it has already failed in this run. */
@@ -163,10 +168,11 @@ public final class IsolatedRun {
   /** Retries the postponed items, the one that has waited longest first, and logs all failures. */
   public void finish() {
     try {
+      int failedAgain = 0;
       for (Retry retry : takePostponed()) {
-        if (!isOver()) {
+        if (!isOver() && failedAgain < MAX_FAILED_RETRIES) {
           retry.work.run();
-          suspects.removeUnlessFailedAgain(retry.item, retry.rank);
+          failedAgain += suspects.removeUnlessFailedAgain(retry.item, retry.rank) ? 0 : 1;
         }
       }
     } finally {

@@ -57,8 +57,9 @@ public final class Suspects {
     return isNew;
   }
 
-  synchronized void removeUnlessFailedAgain(WorkItem item, long rank) {
-    lastFailures.remove(item, rank);
+  /** Returns false if the item has failed again since it had this rank. */
+  synchronized boolean removeUnlessFailedAgain(WorkItem item, long rank) {
+    return lastFailures.remove(item, rank);
   }
 
   /** Logs a run's failed items. Items that keep failing cause one warning per minute. */

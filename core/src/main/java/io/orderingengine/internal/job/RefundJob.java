@@ -25,7 +25,7 @@ public final class RefundJob {
    */
   public int sendOrThrow(RefundHandler handler, int max) {
     var sender = new RefundSender(calls, handler, watchdog, () -> {}, Supervisor.NONE);
-    run(sender, max).throwCurableFailure();
+    run(sender, max, /* countsFailures= */ true).throwCurableFailure();
     return sender.attempts();
   }
 
@@ -36,18 +36,18 @@ public final class RefundJob {
    */
   public int send(RefundHandler handler, int max, Runnable onSent, Supervisor supervisor) {
     var sender = new RefundSender(calls, handler, watchdog, onSent, supervisor);
-    var unused = run(sender, max);
+    var unused = run(sender, max, /* countsFailures= */ false);
     return sender.attempts();
   }
 
-  private IsolatedRun run(RefundSender sender, int max) {
+  private IsolatedRun run(RefundSender sender, int max, boolean countsFailures) {
     return calls
         .gateway()
         .outsideTransaction(
             "sending refunds",
             () -> {
               calls.finder().trackingResolver().start();
-              return sender.send(max, suspects);
+              return sender.send(max, countsFailures, suspects);
             });
   }
 }

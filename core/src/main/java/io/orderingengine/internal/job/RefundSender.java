@@ -61,6 +61,7 @@ final class RefundSender {
   private final Duration leaseTime;
   private final Duration keyLifetime;
   private int attempts;
+  private int storeFailures;
 
   RefundSender(
       OrderGateway calls,
@@ -77,15 +78,18 @@ final class RefundSender {
     keyLifetime = Require.present("keyLifetime", handler.keyLifetime());
   }
 
-  /** Returns the number of attempts, including those in which the store failed. */
+  /** Returns the number of attempts, without those in which the store failed. */
   int attempts() {
     return attempts;
   }
 
   /**
    * Sends pending refunds. A stop request or an interrupt ends the run after the current attempt.
+   *
+   * @param countsFailures whether a store's failure, other than a damaged row, counts towards
+   *     {@code max}
    */
-  IsolatedRun send(int max, Suspects suspects) {
+  IsolatedRun send(int max, boolean countsFailures, Suspects suspects) {
     CommandGateway gateway = calls.gateway();
     Iterator<RepaymentRow> open =
         Page.stream(
@@ -101,7 +105,10 @@ final class RefundSender {
             .iterator();
     IsolatedRun run =
         suspects.begin(
-            supervisor.until(() -> attempts == max || Thread.currentThread().isInterrupted()));
+            supervisor.until(
+                () ->
+                    attempts + (countsFailures ? storeFailures : 0) == max
+                        || Thread.currentThread().isInterrupted()));
     while (!run.isOver() && open.hasNext()) {
       RepaymentRow row = open.next();
       WorkItem order = WorkItem.order(row.orderId());
@@ -117,8 +124,8 @@ final class RefundSender {
     Instant now = calls.reader().now();
     try {
       return RefundScheduler.needsStep(LedgerEntryEncoding.refund(row), now, leaseTime);
-    } catch (IllegalArgumentException unknownReason) {
-      run.fail(WorkItem.order(row.orderId()), damaged(row.orderId(), unknownReason));
+    } catch (DamagedRowException damaged) {
+      run.fail(WorkItem.order(row.orderId()), damaged);
       return false;
     }
   }
@@ -127,15 +134,11 @@ final class RefundSender {
     try {
       attempts += sendNext(order) ? 1 : 0;
     } catch (RejectedException | NoSuchElementException failure) {
-      throw damaged(order.value(), failure);
+      throw DamagedRowException.ofOrder(order.value(), "its ledger cannot be read", failure);
     } catch (RuntimeException failure) {
-      attempts++;
+      storeFailures += failure instanceof DamagedRowException ? 0 : 1;
       throw failure;
     }
-  }
-
-  private static DamagedRowException damaged(long orderId, RuntimeException cause) {
-    return DamagedRowException.ofOrder(orderId, "its ledger cannot be read", cause);
   }
 
   /**

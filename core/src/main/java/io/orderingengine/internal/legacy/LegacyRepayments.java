@@ -14,7 +14,6 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.PaymentNotFound;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.RepaymentNotFound;
-import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.order.RepaymentStatus;
 import io.orderingengine.order.Repayments;
 import io.orderingengine.spi.OutsidePaymentRow;
@@ -194,7 +193,7 @@ public record LegacyRepayments(OrderGateway calls) implements Repayments {
     return new Repayment(
         row.id(),
         OrderId.of(row.orderId()),
-        RepaymentReason.valueOf(row.reason()),
+        LedgerEntryEncoding.reason(row),
         row.reference(),
         Money.of(row.amount()),
         row.createdAt(),

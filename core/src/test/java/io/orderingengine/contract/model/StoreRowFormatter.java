@@ -369,7 +369,12 @@ final class StoreRowFormatter {
 
   private static Kind subject(EventType type) {
     return switch (type) {
-      case USER_REGISTERED, BALANCE_TOPPED_UP, BALANCE_WITHDRAWN, USER_CHANGED, USER_ERASED ->
+      case USER_REGISTERED,
+          BALANCE_TOPPED_UP,
+          BALANCE_WITHDRAWN,
+          PAYOUT_RETURNED,
+          USER_CHANGED,
+          USER_ERASED ->
           Kind.USER;
       case PRODUCT_ADDED, PRODUCT_RENAMED -> Kind.PRODUCT;
       case OPTION_ADDED, PRICE_CHANGED, STOCK_ADJUSTED, SALE_OPENED, SALE_CLOSED -> Kind.OPTION;

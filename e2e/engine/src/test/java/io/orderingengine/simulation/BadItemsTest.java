@@ -11,6 +11,8 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.event.Delivery;
+import io.orderingengine.exception.DamagedRowException;
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
@@ -32,6 +34,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -239,6 +242,51 @@ class BadItemsTest {
   }
 
   @Test
+  void runsEndAndBackOffBehindAThousandDamagedOrders() {
+    sendRefundsBehindAThousand(/* isDamaged= */ true);
+  }
+
+  @Test
+  void runsEndAndBackOffBehindAThousandRefusedWrites() {
+    sendRefundsBehindAThousand(/* isDamaged= */ false);
+  }
+
+  private void sendRefundsBehindAThousand(boolean isDamaged) {
+    run(
+        it -> it.refundHandler(provider),
+        () -> {
+          Set<OrderId> bad = Set.copyOf(Stream.generate(this::payAndCancel).limit(1_000).toList());
+          OrderId healthy = payAndCancel();
+          beforeCommit =
+              changes -> {
+                for (var update : changes.updates(Table.REPAYMENTS)) {
+                  long order = update.before().orderId();
+                  if (bad.contains(OrderId.of(order))) {
+                    calls++;
+                    throw isDamaged
+                        ? DamagedRowException.ofOrder(order, "planted", null)
+                        : new StoreException("refused by a trigger");
+                  }
+                }
+              };
+
+          assertThat(engine.maintenance().runOnce(MaintenanceTask.REFUNDS).hasMore()).isFalse();
+          assertThat(provider.refunds(healthy)).hasSize(1);
+          calls = 0;
+          assertThat(engine.maintenance().runOnce(MaintenanceTask.REFUNDS).hasMore()).isFalse();
+          assertThat(calls).as("retries of known failures").isEqualTo(100);
+          if (isDamaged) {
+            assertThat(engine.payments().sendRefunds(provider, 10)).isZero();
+          }
+
+          beforeCommit = changes -> {};
+          engine.maintenance().start(MaintenanceTask.REFUNDS);
+          pause(MINUTE);
+          assertThat(provider.refunds()).hasSize(1_001);
+        });
+  }
+
+  @Test
   void failuresCountTowardsTheLimitOfSendRefunds() {
     run(
         it -> it.repayments(true),
@@ -285,7 +333,68 @@ class BadItemsTest {
   }
 
   @Test
-  void eventThatFailedWhileTheClockWasAheadIsRetried() {
+  void failedEarlyRetryIsNotRepeatedAtEachRecovery() {
+    Set<OrderId> bad = new HashSet<>();
+    Set<OrderId> seen = new HashSet<>();
+    Delivery flaky =
+        Delivery.to(
+            event -> {
+              OrderId order = event.orderId();
+              calls += bad.contains(order) ? 1 : 0;
+              if (bad.contains(order)
+                  || (order != null && seen.add(order) && seen.size() % 2 == 0)) {
+                throw new IOException("HTTP 503");
+              }
+            });
+    run(
+        it -> it.eventDelivery(flaky),
+        () -> {
+          Stream.generate(this::place).limit(30).forEach(bad::add);
+          engine.maintenance().start(MaintenanceTask.EVENTS);
+          for (int second = 0; second < 300; second++) {
+            pause(1);
+            place();
+          }
+
+          assertThat(calls)
+              .as("nine attempts, each with one early retry")
+              .isBetween(30 * 9, 30 * 18);
+        });
+  }
+
+  @Test
+  void secondServerWithASlowClockDoesNotUseUpTheAttempts() {
+    Delivery down =
+        Delivery.to(
+                event -> {
+                  throw new IOException("HTTP 503");
+                })
+            .attempts(12); // 34 minutes
+    InstantSource behind =
+        () -> START.plusNanos(DeterministicScheduler.nanoTime()).minusSeconds(7_200);
+    run(
+        it -> it.eventDelivery(down),
+        () -> {
+          try (OrderingEngine slow =
+              OrderingEngine.builder()
+                  .store(store)
+                  .clock(behind.withZone(ZoneOffset.UTC))
+                  .eventDelivery(down)
+                  .build()) {
+            OrderId order = place();
+            slow.maintenance().start(MaintenanceTask.EVENTS);
+            engine.maintenance().start(MaintenanceTask.EVENTS);
+
+            pause(33 * MINUTE);
+            assertThat(engine.events().delayed(order).orElseThrow().isSetAside()).isFalse();
+            pause(2 * MINUTE);
+            assertThat(engine.events().delayed(order).orElseThrow().isSetAside()).isTrue();
+          }
+        });
+  }
+
+  @Test
+  void retryAllEndsTheWaitOfAnEventThatFailedWhileTheClockWasAhead() {
     Delivery failsOnce =
         Delivery.to(
             event -> {
@@ -302,8 +411,8 @@ class BadItemsTest {
           pause(0.5);
           assertThat(calls).isOne();
           clockError = Duration.ZERO;
+          assertThat(engine.events().retryAll()).isOne();
           pause(2 * MINUTE);
-
           assertThat(engine.events().waiting().count()).isZero();
         });
   }

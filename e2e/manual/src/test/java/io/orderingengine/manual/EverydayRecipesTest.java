@@ -3,11 +3,20 @@ package io.orderingengine.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
+import io.orderingengine.balance.BalanceEntry;
+import io.orderingengine.balance.Balances;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.event.Delivery;
+import io.orderingengine.event.EventSubtype;
+import io.orderingengine.event.EventType;
+import io.orderingengine.event.OrderingEvent;
+import io.orderingengine.event.OrderingEventHandler;
+import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -17,6 +26,7 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.Totals;
 import io.orderingengine.testing.ShopFixtures;
+import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -196,5 +206,43 @@ final class EverydayRecipesTest {
     Totals totals = engine.reports().totals(today, today, ZoneOffset.UTC).total();
     assertThat(totals.sales().total()).isEqualTo(Money.of(sales));
     assertThat(totals.refunds().total()).isEqualTo(Money.of(refunds));
+  }
+
+  @Test
+  void bonusIsGivenOnceAndOnlyForAProvidersPayment() {
+    try (OrderingEngine wallet =
+        OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {
+      UserId bob = wallet.users().register(NewUser.named("Bob")).orElseThrow().id();
+      OrderId topUp = wallet.balances().placeTopUp(bob, Money.of(5_000), "k").orElseThrow().id();
+      wallet.payments().record(topUp, PaymentEvent.received("pi", Money.of(5_000))).orElseThrow();
+      wallet.balances().topUp(bob, Money.of(1_000)).orElseThrow();
+      OrderingEventHandler twice =
+          event -> {
+            giveBonus(wallet, event);
+            giveBonus(wallet, event);
+          };
+      MaintenanceSettings.of(wallet.maintenance()).eventDelivery(Delivery.to(twice));
+
+      wallet.maintenance().runOnce().orElseThrow();
+      wallet.maintenance().runOnce().orElseThrow();
+
+      assertThat(wallet.balances().find(bob).orElseThrow().amount()).isEqualTo(Money.of(6_500));
+      assertThat(wallet.balances().history(bob, PageRequest.newestFirst(1)).items())
+          .map(BalanceEntry::reason)
+          .containsExactly("bonus for top-up " + topUp);
+    }
+  }
+
+  private static void giveBonus(OrderingEngine engine, OrderingEvent event) {
+    // tag::bonus[]
+    if (event.type() == EventType.BALANCE_TOPPED_UP
+        && event.subtype() == EventSubtype.THROUGH_PROVIDER
+        && event.amount() >= 10) {
+      OrderId topUp = engine.events().topUpOf(event).orElseThrow();
+      Balances bonuses = engine.balances().withReason("bonus for top-up " + topUp);
+      Money bonus = Money.of(event.amount() / 10);
+      bonuses.topUp(event.userId(), bonus, "bonus-" + event.id()).orElseThrow();
+    }
+    // end::bonus[]
   }
 }

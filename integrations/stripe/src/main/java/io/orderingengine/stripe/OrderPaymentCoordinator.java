@@ -16,7 +16,7 @@ import com.stripe.param.checkout.SessionCreateParams;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.CloseRequest;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentEvent;
@@ -66,6 +66,7 @@ record OrderPaymentCoordinator(
   private static final Duration MAX_BACKOFF = Duration.ofDays(1);
   private static final Duration BANK_TRANSFER_LIMIT = Duration.ofDays(14);
   private static final int MAX_ROUNDS = 10;
+  private static final Set<OrderState> ENDED = Set.of(OrderState.CANCELLED, OrderState.EXPIRED);
 
   /**
    * Returns the order's payable or in-progress payment, and creates one if necessary. Returns an
@@ -84,7 +85,7 @@ record OrderPaymentCoordinator(
       open.addAll(recorded);
       open.removeAll(ofOtherAccount);
       Order order = find(id);
-      if (!order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED) {
+      if (!order.toPay().isPositive() || ENDED.contains(order.state())) {
         return Optional.empty();
       }
       PaymentParams params = paramsOf.apply(order);

@@ -23,7 +23,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /**
@@ -93,10 +96,30 @@ final class StripeAutoConfiguration {
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
   @ConditionalOnClass(name = "org.springframework.web.servlet.DispatcherServlet")
   @ConditionalOnProperty(name = PREFIX + "enabled", matchIfMissing = true)
-  static final class EndpointFailures {
+  static final class EndpointObservers {
+    @Bean
+    ArrivalObserver stripeWebhookArrivals() {
+      return new ArrivalObserver();
+    }
+
     @Bean
     FailureObserver stripeWebhookFailures() {
       return new FailureObserver();
+    }
+  }
+
+  /** Sees a request after the application's interceptors, which may refuse it like a filter. */
+  static final class ArrivalObserver implements WebMvcConfigurer, HandlerInterceptor {
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+      registry.addInterceptor(this).order(Ordered.LOWEST_PRECEDENCE);
+    }
+
+    @Override
+    public boolean preHandle(
+        HttpServletRequest request, HttpServletResponse response, Object handler) {
+      WebhookFilter.endpointReached(request);
+      return true;
     }
   }
 

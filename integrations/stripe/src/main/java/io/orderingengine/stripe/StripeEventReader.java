@@ -15,6 +15,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.support.ThrottledLogger;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -150,6 +151,10 @@ record StripeEventReader(StripeClient client, StripeCurrency currency) {
     return events;
   }
 
+  /**
+   * Returns a list's items oldest first, unlike Stripe. The ledger matches the first refunds that
+   * it gets with an imported sum, so a new refund must come last.
+   */
   private static <T extends HasId> List<T> all(StripeCollection<T> firstPage) {
     List<T> items = new ArrayList<>();
     for (T item : firstPage.autoPagingIterable()) {
@@ -159,6 +164,7 @@ record StripeEventReader(StripeClient client, StripeCurrency currency) {
       }
       items.add(item);
     }
+    Collections.reverse(items);
     return items;
   }
 }

@@ -82,8 +82,8 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
    * cancelled first.
    *
    * @param successUrl where Stripe sends the customer after the payment
-   * @return an empty optional if the customer has nothing to pay: the order is paid or cancelled,
-   *     or its payment is authorized or processing
+   * @return an empty optional if the customer has nothing to pay: nothing is due, the order is
+   *     cancelled, or its payment is authorized or processing
    * @throws IllegalArgumentException as {@link #createPaymentIntent(OrderId)} does
    * @throws StripeException if Stripe rejects the request or cannot be reached; the call is safe to
    *     retry

@@ -29,9 +29,6 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
     implements Filter {
   private static final String FORWARDED = WebhookFilter.class.getName();
 
-  /** The attribute that Spring MVC sets once a request has passed all filters. */
-  private static final String IN_MVC = "org.springframework.web.servlet.DispatcherServlet.CONTEXT";
-
   private static final ThrottledLogger BLOCKED =
       new ThrottledLogger(System.getLogger("io.orderingengine.stripe"));
 
@@ -54,13 +51,20 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
     }
   }
 
+  /** Records that a request has passed all filters and interceptors. */
+  static void endpointReached(HttpServletRequest request) {
+    if (request.getAttribute(FORWARDED) instanceof BufferedRequest forwarded) {
+      forwarded.hasReachedEndpoint = true;
+    }
+  }
+
   /**
    * Records that the application's endpoint has thrown. The status is then 500, unless an exception
    * handler sets another. Does nothing for other requests.
    */
   static void endpointFailed(HttpServletRequest request, HttpServletResponse response) {
     if (request.getAttribute(FORWARDED) instanceof BufferedRequest forwarded) {
-      forwarded.hasFailed = true;
+      forwarded.hasReachedEndpoint = true;
       response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
     }
   }
@@ -68,34 +72,22 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
   /** A request wrapper that serves the already consumed body from a buffer. */
   private static final class BufferedRequest extends HttpServletRequestWrapper {
     private final ByteArrayInputStream body;
-    private volatile boolean isRead;
-    private volatile boolean hasFailed;
+    private volatile boolean hasReachedEndpoint;
 
     BufferedRequest(HttpServletRequest request, byte[] body) {
       super(request);
       this.body = new ByteArrayInputStream(body);
     }
 
-    /** Returns false while only filters and interceptors have seen the request. */
-    boolean hasReachedEndpoint() {
-      return hasFailed || isRead;
-    }
-
-    private void noteRead() {
-      if (getAttribute(IN_MVC) != null) {
-        isRead = true;
-      }
-    }
-
     @Override
     public BufferedReader getReader() {
-      noteRead();
+
       return new BufferedReader(new InputStreamReader(body, UTF_8));
     }
 
     @Override
     public ServletInputStream getInputStream() {
-      noteRead();
+
       return new ServletInputStream() {
         @Override
         public int read() {
@@ -164,7 +156,7 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
     }
 
     private boolean passes(int status) {
-      if (request.hasReachedEndpoint()
+      if (request.hasReachedEndpoint
           || (status != SC_UNAUTHORIZED && status != SC_FORBIDDEN && status != SC_FOUND)) {
         return true;
       }

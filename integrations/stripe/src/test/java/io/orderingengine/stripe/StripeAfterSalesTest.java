@@ -3,7 +3,10 @@ package io.orderingengine.stripe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +70,41 @@ final class StripeAfterSalesTest extends StripeFixture {
   }
 
   private String url() throws Exception {
-    return stripe.checkoutUrl(order, "https://shop.example/thanks").orElseThrow();
+    return url(order);
+  }
+
+  private String url(OrderId id) throws Exception {
+    return stripe.checkoutUrl(id, "https://shop.example/thanks").orElseThrow();
+  }
+
+  @Test
+  void debtOfATopUpGetsACheckoutPageThatOutlastsMaintenance() throws Exception {
+    UserId bob = shop.user("Bob", 0).id();
+    OrderId topUp = engine.balances().placeTopUp(bob, Money.of(5_000), "k").orElseThrow().id();
+    String first = account.complete(url(topUp), "succeeded");
+    deliver(SUCCEEDED, first);
+    engine.balances().withdraw(bob, Money.of(1_580)).orElseThrow();
+    dispute(first, "lost", List.of(balanceTransaction(-5_000, "usd")));
+    deliver("charge.dispute.closed", first);
+
+    String page = url(topUp);
+    runMaintenanceAfter(Duration.ofHours(1));
+    assertThat(url(topUp)).isEqualTo(page);
+    String second = account.complete(page, "succeeded");
+    deliver(SUCCEEDED, second);
+
+    assertThat(account.get(second, "amount")).isEqualTo(1_580L);
+    assertThat(engine.balances().find(bob).orElseThrow().amount()).isEqualTo(Money.ZERO);
+    assertThat(stripe.checkoutUrl(topUp, "https://shop.example/thanks")).isEmpty();
+  }
+
+  /** An import stores earlier refunds as one sum without ids, which the oldest refunds use up. */
+  @Test
+  void refundsAreListedOldestFirst() throws Exception {
+    String payment = pay();
+    String older = refund(payment, 600, "succeeded");
+    String newer = refund(payment, 100, "succeeded");
+
+    assertThat(stripe.events(payment).orElseThrow()).map(PaymentEvent::id).endsWith(older, newer);
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.query;
 
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderFilter;
@@ -102,6 +103,16 @@ record OrderFilterSql(Function<Table<?>, String> names, boolean startsAtOrders) 
         .formatted(names.apply(Table.REPAYMENTS), IS_REVERSAL, IS_DUE);
   }
 
+  /** Returns the condition for {@link StoreQueries#ordersExceptPaidTopUps}. */
+  String notToppedUp() {
+    return ("NOT EXISTS (SELECT 1 FROM %s AS x JOIN %s AS y ON y.order_id = x.order_id WHERE x.order_id = t.id"
+            + " AND x.product_detail_id = %s AND y.reference IS NOT NULL AND y.paid_at IS NULL)")
+        .formatted(
+            names.apply(Table.ORDER_ITEMS),
+            names.apply(Table.PAYMENTS),
+            ProductOptionId.TOP_UP.value());
+  }
+
   /** Returns the queries for {@link StoreQueries#openReversedOrders}. */
   List<RowSelection> openReversed(Keyset keyset) {
     String where =
@@ -185,9 +196,12 @@ record OrderFilterSql(Function<Table<?>, String> names, boolean startsAtOrders) 
     return RowSelection.page(where.text.toString(), where.arguments, keyset);
   }
 
+  /**
+   * A missing or unknown payment status meets both conditions, so that the page names its order.
+   */
   private String sql(Condition condition) {
     String payment =
-        "(SELECT y.status FROM %s AS y WHERE y.order_id = t.id)"
+        "COALESCE((SELECT y.status FROM %s AS y WHERE y.order_id = t.id), '')"
             .formatted(names.apply(Table.PAYMENTS));
     return switch (condition) {
       case SHIPPED -> "t.shipped_at IS NOT NULL";
@@ -196,7 +210,7 @@ record OrderFilterSql(Function<Table<?>, String> names, boolean startsAtOrders) 
       case EXPIRED -> "t.is_expired = TRUE";
       case NOT_EXPIRED -> "t.is_expired = FALSE";
       case HAS_OUTSIDE_AMOUNT -> "t.outside_amount IS NOT NULL";
-      case HAS_REFUNDS -> payment + " IN ('PARTLY_REFUNDED', 'REFUNDED')";
+      case HAS_REFUNDS -> payment + " NOT IN ('PENDING', 'PAID', 'CANCELLED')";
       case NOT_REFUNDED -> payment + " <> 'REFUNDED'";
     };
   }

@@ -30,6 +30,7 @@ public record TableCatalog(SortedMap<String, String> entries) {
   private static final String VALUE_SEPARATOR = " = ";
   private static final String COLUMN = TABLE_SEPARATOR + "column ";
   private static final String FOREIGN_KEY = TABLE_SEPARATOR + "foreign key ";
+  private static final String NOT_UNIQUE = "not unique";
   private static final String DATETIME = "2026-03-01 12:00:00.";
 
   /**
@@ -53,7 +54,7 @@ public record TableCatalog(SortedMap<String, String> entries) {
     for (String name : List.copyOf(entries.keySet())) {
       if (name.contains(FOREIGN_KEY)) {
         entries.remove(name);
-        entries.remove(name.replace(FOREIGN_KEY, TABLE_SEPARATOR + "index (") + ")", "not unique");
+        entries.remove(name.replace(FOREIGN_KEY, TABLE_SEPARATOR + "index (") + ")", NOT_UNIQUE);
       }
     }
   }
@@ -107,6 +108,8 @@ public record TableCatalog(SortedMap<String, String> entries) {
           String found = actual.entries.get(name);
           if (!tables.contains(table(name))) {
             differences.add(table(name) + TABLE_SEPARATOR + "the table is missing");
+          } else if (expected.equals(NOT_UNIQUE) && actual.hasIndexStartingLike(name)) {
+            return;
           } else if (found == null) {
             differences.add(name + " is missing; it should be " + expected);
           } else if (!found.equals(expected)) {
@@ -114,6 +117,16 @@ public record TableCatalog(SortedMap<String, String> entries) {
           }
         });
     return List.copyOf(differences);
+  }
+
+  /**
+   * An application's index can take the place of a plain one: it may be unique, and InnoDB drops a
+   * foreign key's own index once a longer one exists.
+   */
+  private boolean hasIndexStartingLike(String index) {
+    String longer = index.substring(0, index.length() - 1) + ",";
+    return entries.containsKey(index)
+        || entries.keySet().stream().anyMatch(name -> name.startsWith(longer));
   }
 
   /** Returns a copy without the tables that the store does not use. */
@@ -286,7 +299,7 @@ public record TableCatalog(SortedMap<String, String> entries) {
           (index, names) ->
               entries.merge(
                   name(table) + TABLE_SEPARATOR + "index " + list(names),
-                  unique.contains(index) ? "unique" : "not unique",
+                  unique.contains(index) ? "unique" : NOT_UNIQUE,
                   (one, other) -> one.equals("unique") ? one : other));
     }
 

@@ -18,6 +18,7 @@ import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
@@ -217,5 +218,33 @@ class DamagedOrdersTest {
     assertThat(report.failures()).hasSize(1);
     assertThat(report.failures().get(0).cause()).hasMessageContaining("order " + orders.get(0));
     assertAuditLists(orders.get(0));
+  }
+
+  @OnEachDatabase
+  void listsByStateNameAnOrderThatLacksItsPayment(DatabaseKind kind) {
+    open(kind);
+    pay();
+    OrderId damaged = pay();
+    execute("DELETE FROM $payment WHERE order_id = %s", damaged);
+
+    for (OrderState state : List.of(OrderState.AWAITING_SHIPMENT, OrderState.REFUNDED)) {
+      OrderQuery query = OrderQuery.all().inState(state);
+      assertNames(damaged, () -> engine.orders().page(query, PageRequest.oldestFirst(9)));
+      assertNames(damaged, () -> engine.orders().count(query.withOption(mug), 9));
+    }
+  }
+
+  @OnEachDatabase(DatabaseKind.H2)
+  void queriesNameAnOrderWithAnUnknownRefundReason(DatabaseKind kind) {
+    open(kind);
+    OrderId damaged = payAndReturnAMug();
+    execute("UPDATE $repayment SET reason = 'GIFT' WHERE order_id = %s", damaged);
+
+    assertNames(damaged, () -> engine.orders().accounts(List.of(damaged)));
+    assertNames(damaged, () -> engine.orders().history(damaged));
+    assertNames(damaged, () -> engine.payments().pendingRefunds(damaged));
+    assertNames(damaged, () -> engine.payments().pendingRefunds(PageRequest.oldestFirst(9)));
+    assertNames(damaged, () -> engine.reports().paymentEvents(List.of(damaged)));
+    assertNames(damaged, () -> engine.orders().cancel(damaged).orElseThrow());
   }
 }

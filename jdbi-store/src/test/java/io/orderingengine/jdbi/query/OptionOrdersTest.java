@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
@@ -78,6 +79,33 @@ class OptionOrdersTest {
           "UPDATE %sorder_item SET created_at = created_at - INTERVAL '9' DAY WHERE order_id = %s"
               .formatted(database.prefix(), newestFirst.get(3)));
       assertThat(paged.get()).containsExactlyElementsOf(newestFirst);
+    }
+  }
+
+  /** An import keeps the source's times, and its oldest items say nothing about the later ones. */
+  @OnEachDatabase
+  void pagesIncludeEarlyItemsThatFollowManyOrdinaryOnes(DatabaseKind kind) {
+    var clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
+    try (TestDatabase database = kind.take();
+        OrderingEngine engine =
+            OrderingEngine.builder().store(database.open()).clock(clock).build()) {
+      var shop = ShopFixtures.over(engine);
+      ProductOptionId mug = shop.product("Mug", 1, 99).id();
+      Checkout cart = Checkout.by(shop.user("Ada", 99).id()).item(mug, 1);
+      List<OrderId> newestFirst = new ArrayList<>();
+      for (int i = 0; i < 60; i++) {
+        clock.advance(Duration.ofDays(1));
+        newestFirst.add(0, engine.orders().checkout(cart).orElseThrow().id());
+      }
+      TestSql.execute(
+          database.dataSource(),
+          "UPDATE %sorder_item SET created_at = created_at - INTERVAL '30' DAY WHERE order_id = %s"
+              .formatted(database.prefix(), newestFirst.get(1)));
+
+      OrderQuery query = OrderQuery.all().withOption(mug);
+      assertThat(Page.stream(PageRequest.newestFirst(2), page -> engine.orders().page(query, page)))
+          .map(Order::id)
+          .containsExactlyElementsOf(newestFirst);
     }
   }
 }

@@ -58,8 +58,8 @@ public record AddOption(
 
   @Override
   public Decision<ProductOption> decide(DecisionContext context) {
-    ProductRow product = context.find(Table.PRODUCTS, productId.value());
-    if (product == null || productId.equals(ProductId.TOP_UP)) {
+    ProductRow product = SellableRows.find(Table.PRODUCTS, productId.value(), context);
+    if (product == null) {
       return Decision.reject(new ProductNotFound(productId));
     }
     Rejection taken = NewOptionWriter.assignedIds(option).checkUnused(context);

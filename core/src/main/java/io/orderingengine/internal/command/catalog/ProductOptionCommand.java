@@ -28,7 +28,7 @@ interface ProductOptionCommand extends IdempotentCommand<ProductOption> {
 
   @Override
   default Decision<ProductOption> decide(DecisionContext context) {
-    ProductOptionRow row = context.find(Table.PRODUCT_OPTIONS, id().value());
+    ProductOptionRow row = SellableRows.find(Table.PRODUCT_OPTIONS, id().value(), context);
     return row == null ? Decision.reject(new ProductOptionNotFound(id())) : decide(row, context);
   }
 

@@ -2,7 +2,6 @@ package io.orderingengine.internal.command.catalog;
 
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
@@ -23,9 +22,6 @@ public record SetForSale(ProductOptionId id, boolean forSale) implements Product
 
   @Override
   public Decision<ProductOption> decide(ProductOptionRow row, DecisionContext context) {
-    if (id.equals(ProductOptionId.TOP_UP)) {
-      return Decision.reject(new ProductOptionNotFound(id));
-    }
     EventType type = forSale ? EventType.SALE_OPENED : EventType.SALE_CLOSED;
     return row.onSale() == forSale
         ? unchanged(row, context)

@@ -49,7 +49,7 @@ public record SetPurchaseLimit(List<ProductOptionId> ids, @Nullable Long units)
     long first = ids.get(0).value();
     Long shared = units == null || ids.size() == 1 ? null : (Long) first;
     for (ProductOptionId id : ids) {
-      ProductOptionRow row = context.find(Table.PRODUCT_OPTIONS, id.value());
+      ProductOptionRow row = SellableRows.find(Table.PRODUCT_OPTIONS, id.value(), context);
       if (row == null) {
         return Decision.reject(new ProductOptionNotFound(id));
       }

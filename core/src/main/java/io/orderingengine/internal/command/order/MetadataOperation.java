@@ -35,8 +35,9 @@ public final class MetadataOperation {
 
   /** Returns the operation that sets these values, and removes the keys whose value is null. */
   public static OrderOperation<Order> of(Map<String, @Nullable String> changes, boolean hasEvent) {
-    return OrderOperation.deciding(
-        KIND, OrderKeys::addNone, new MetadataOperation(changes, hasEvent)::readRows);
+    return OrderOperation.<Order>deciding(
+            KIND, OrderKeys::addNone, new MetadataOperation(changes, hasEvent)::readRows)
+        .forTopUps(TopUpGate.ALWAYS);
   }
 
   private Decision<Order> readRows(OrderUpdate update) {

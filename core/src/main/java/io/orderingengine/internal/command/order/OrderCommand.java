@@ -15,6 +15,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
 import java.time.Instant;
 
 /**
@@ -71,7 +72,9 @@ public record OrderCommand<T>(
       return Decision.needsRows();
     }
     try {
-      return operation.body().apply(new OrderUpdate(prefetched, tracking, options, context));
+      var update = new OrderUpdate(prefetched, tracking, options, context);
+      Rejection unsuitable = operation.topUps().check(update.order().facts());
+      return unsuitable == null ? operation.body().apply(update) : Decision.reject(unsuitable);
     } catch (ArithmeticException beyond64Bits) {
       return Decision.reject(new AmountOutOfRange("money of the order", Money.of(Long.MAX_VALUE)));
     }

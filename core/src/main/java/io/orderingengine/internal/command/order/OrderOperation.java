@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
  * @param parts the parts that only this operation needs, or that its orders usually have
  * @param prepare runs before the order is loaded, and returns false if it has asked for later reads
  * @param rows adds the keys of the rows that the operation needs besides the order's own rows
+ * @param topUps when the operation may run on a top-up
  * @param idempotency the support for idempotency keys, or null if the operation takes no key
  */
 public record OrderOperation<T>(
@@ -64,6 +65,7 @@ public record OrderOperation<T>(
     BiPredicate<PrefetchedOrder, DecisionContext> prepare,
     BiConsumer<OrderRows, RowKeys.Builder> rows,
     Function<OrderUpdate, Decision<T>> body,
+    TopUpGate topUps,
     @Nullable Idempotency<T> idempotency) {
 
   static final String CANCEL = "cancel";
@@ -113,14 +115,16 @@ public record OrderOperation<T>(
             CANCEL,
             OrderKeys::addCancellationKeys,
             (order, update) -> order.cancel(update.disposal()))
+        .forTopUps(TopUpGate.UNTIL_PAID)
         .keyed(fingerprint -> {}, OrderResults::readOrder);
   }
 
   public static OrderOperation<Order> cancelUnpaid() {
     return of(
-        CANCEL,
-        OrderKeys::addCancellationKeys,
-        (order, update) -> order.cancelUnpaid(update.disposal()));
+            CANCEL,
+            OrderKeys::addCancellationKeys,
+            (order, update) -> order.cancelUnpaid(update.disposal()))
+        .forTopUps(TopUpGate.UNTIL_PAID);
   }
 
   public static OrderOperation<Order> replace(boolean evenIfPaid) {
@@ -140,22 +144,23 @@ public record OrderOperation<T>(
   /** Only the history tells what has paid an invoice. That never changes, so it needs no guard. */
   private static OrderOperation<Order> endInvoice(
       PaidByQuery history, Function<PaidBy, Verb> verb) {
-    return deciding(
-        CANCEL,
-        OrderKeys::addCancellationKeys,
-        update -> {
-          OrderFacts order = update.order().facts();
-          PaidBy paidBy =
-              order.status() == OrderStatus.PAID && order.refunds().deducted() > 0
-                  ? update
-                      .context()
-                      .later()
-                      .lookUp("paid by", queries -> history.read(order.id(), queries))
-                  : PaidBy.CUSTOMER;
-          return paidBy == null
-              ? Decision.needsRows()
-              : update.decide(verb.apply(paidBy).apply(update.order(), update));
-        });
+    return OrderOperation.<Order>deciding(
+            CANCEL,
+            OrderKeys::addCancellationKeys,
+            update -> {
+              OrderFacts order = update.order().facts();
+              PaidBy paidBy =
+                  order.status() == OrderStatus.PAID && order.refunds().deducted() > 0
+                      ? update
+                          .context()
+                          .later()
+                          .lookUp("paid by", queries -> history.read(order.id(), queries))
+                      : PaidBy.CUSTOMER;
+              return paidBy == null
+                  ? Decision.needsRows()
+                  : update.decide(verb.apply(paidBy).apply(update.order(), update));
+            })
+        .forTopUps(TopUpGate.UNTIL_PAID);
   }
 
   public static OrderOperation<Order> removeCoupon() {
@@ -172,7 +177,10 @@ public record OrderOperation<T>(
 
   public static OrderOperation<Order> changeDeadline(Instant deadline) {
     return of(
-        "change deadline", OrderKeys::addNone, (order, update) -> order.changeDeadline(deadline));
+            "change deadline",
+            OrderKeys::addNone,
+            (order, update) -> order.changeDeadline(deadline))
+        .forTopUps(TopUpGate.ALWAYS);
   }
 
   public static OrderOperation<Order> acceptUnpaid() {
@@ -304,13 +312,16 @@ public record OrderOperation<T>(
   /** Returns the operation that collects an amount, or all that is due if it is null. */
   public static OrderOperation<Order> collect(@Nullable Money amount) {
     return of("collect", OrderKeys::addBalanceKey, (order, update) -> order.collect(amount))
+        .forTopUps(TopUpGate.ONCE_PAID)
         .keyed(
             fingerprint -> fingerprint.number(amount == null ? 0 : amount.amount()),
             OrderResults::readOrder);
   }
 
   public static OrderOperation<Order> writeOff() {
-    return of("write off", OrderKeys::addNone, (order, update) -> order.writeOff()).withLedger();
+    return of("write off", OrderKeys::addNone, (order, update) -> order.writeOff())
+        .withLedger()
+        .forTopUps(TopUpGate.ALWAYS);
   }
 
   private static OrderOperation<Order> of(
@@ -328,6 +339,7 @@ public record OrderOperation<T>(
         RefundSequence::append,
         rows,
         update -> update.decideRefund(verb.apply(update.order(), update)),
+        TopUpGate.NEVER,
         null);
   }
 
@@ -336,20 +348,31 @@ public record OrderOperation<T>(
       BiConsumer<OrderRows, RowKeys.Builder> rows,
       Function<OrderUpdate, Decision<T>> body) {
     return new OrderOperation<>(
-        kind, false, OrderParts.NONE, (order, context) -> true, rows, body, null);
+        kind, false, OrderParts.NONE, (order, context) -> true, rows, body, TopUpGate.NEVER, null);
   }
 
   OrderOperation<T> withLedger() {
-    return new OrderOperation<>(kind, true, parts, prepare, rows, body, idempotency);
+    return new OrderOperation<>(kind, true, parts, prepare, rows, body, topUps, idempotency);
+  }
+
+  OrderOperation<T> forTopUps(TopUpGate gate) {
+    return new OrderOperation<>(kind, needsLedger, parts, prepare, rows, body, gate, idempotency);
   }
 
   OrderOperation<T> reading(OrderParts more) {
-    return new OrderOperation<>(kind, needsLedger, more, prepare, rows, body, idempotency);
+    return new OrderOperation<>(kind, needsLedger, more, prepare, rows, body, topUps, idempotency);
   }
 
   OrderOperation<T> keyed(Consumer<Fingerprint> arguments, Reader<T> reader) {
     return new OrderOperation<>(
-        kind, needsLedger, parts, prepare, rows, body, new Idempotency<>(arguments, reader));
+        kind,
+        needsLedger,
+        parts,
+        prepare,
+        rows,
+        body,
+        topUps,
+        new Idempotency<>(arguments, reader));
   }
 
   Idempotency<T> requireIdempotency() {

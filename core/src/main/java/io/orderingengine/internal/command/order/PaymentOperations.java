@@ -12,10 +12,13 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.payment.RefundNotPending;
 import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -29,7 +32,7 @@ public final class PaymentOperations {
   private PaymentOperations() {}
 
   public static OrderOperation<Order> open(String paymentId) {
-    return OrderOperation.<Order>deciding(
+    return PaymentOperations.<Order>deciding(
             "open payment",
             (order, keys) ->
                 keys.row(Table.OPEN_PAYMENTS.key(paymentId))
@@ -56,7 +59,7 @@ public final class PaymentOperations {
 
   public static OrderOperation<Optional<OpenPayments.Check>> beginCheck(
       String paymentId, GracePeriod grace) {
-    return OrderOperation.deciding(
+    return deciding(
         "claim open payment",
         OrderKeys::addNone,
         update -> update.accept(update.order().openPayments().claim(paymentId, grace)));
@@ -79,7 +82,7 @@ public final class PaymentOperations {
   }
 
   private static OrderOperation<Order> change(String kind, Consumer<OrderUpdate> change) {
-    return OrderOperation.deciding(
+    return deciding(
         kind,
         OrderKeys::addNone,
         update -> {
@@ -144,7 +147,7 @@ public final class PaymentOperations {
   }
 
   public static OrderOperation<Order> settleAsStoreCredit(long refundId) {
-    return OrderOperation.<Order>deciding(
+    return PaymentOperations.<Order>deciding(
             "settle as credit",
             OrderKeys::addBalanceKey,
             update -> update.decide(update.order().settleAsCredit(refundId)))
@@ -153,7 +156,7 @@ public final class PaymentOperations {
   }
 
   public static OrderOperation<Order> refundStoreCredit(long most) {
-    return OrderOperation.<Order>deciding(
+    return PaymentOperations.<Order>deciding(
             "refund store credit",
             OrderKeys::addBalanceKey,
             update ->
@@ -181,11 +184,19 @@ public final class PaymentOperations {
    */
   public static <T> OrderOperation<T> onLedger(
       String kind, @Nullable String paymentId, Function<OrderUpdate, Decision<T>> body) {
-    return OrderOperation.deciding(
+    return deciding(
             kind,
             (order, keys) ->
                 Stream.ofNullable(paymentId).map(Table.OUTSIDE_PAYMENTS::key).forEach(keys::row),
             body)
         .withLedger();
+  }
+
+  /** A provider pays and refunds a top-up like any other order. */
+  private static <T> OrderOperation<T> deciding(
+      String kind,
+      BiConsumer<OrderRows, RowKeys.Builder> rows,
+      Function<OrderUpdate, Decision<T>> body) {
+    return OrderOperation.deciding(kind, rows, body).forTopUps(TopUpGate.ALWAYS);
   }
 }

@@ -1,12 +1,14 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.order.model.Effects;
 import io.orderingengine.internal.rows.BalanceLimits;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.StoreCreditRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.CanIgnoreReturnValue;
@@ -89,16 +91,30 @@ record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) 
 
   /** Credits a payment of a top-up, or returns why the balance cannot take it. */
   @Nullable Rejection topUp(long amount, @Nullable String reason) {
-    context.emit(EventType.BALANCE_TOPPED_UP, balance.id(), balance.id(), amount);
+    emit(EventType.BALANCE_TOPPED_UP, EventSubtype.THROUGH_PROVIDER, amount);
     return moveForCard(amount, BalanceEntryType.TOP_UP, reason);
   }
 
   /** Takes a payout, or gives one back if the amount is negative. Returns why that is refused. */
   @Nullable Rejection payOut(long amount, @Nullable String reason) {
     if (amount > 0) {
-      context.emit(EventType.BALANCE_WITHDRAWN, balance.id(), balance.id(), amount);
+      emit(EventType.BALANCE_WITHDRAWN, EventSubtype.THROUGH_PROVIDER, amount);
+    } else {
+      emit(EventType.PAYOUT_RETURNED, null, -amount);
     }
     return moveForCard(-amount, BalanceEntryType.WITHDRAWAL, reason);
+  }
+
+  /**
+   * Call this directly before writing the entry, which {@code Events.topUpOf} finds by its higher
+   * id.
+   */
+  private void emit(EventType type, @Nullable EventSubtype subtype, long amount) {
+    long user = balance.id();
+    context.insert(
+        Table.EVENTS,
+        EventRow.about(context.nextId(), type, user, user, amount, 0, context.now())
+            .withSubtype(subtype));
   }
 
   private @Nullable Rejection moveForCard(

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.internal.order.ledger.LedgerEntry;
 import io.orderingengine.internal.order.ledger.LedgerEntryId;
 import io.orderingengine.internal.order.ledger.ProviderPayment;
@@ -131,7 +132,7 @@ public final class LedgerEntryEncoding {
         idOf(row),
         paymentId,
         row.amount(),
-        RepaymentReason.valueOf(row.reason()),
+        reason(row),
         new Progress(state(row), row.movement(), row.doneAt(), row.failedAt()),
         new RefundRetryState(
             Objects.requireNonNullElse(row.attempts(), 0L),
@@ -141,6 +142,15 @@ public final class LedgerEntryEncoding {
             row.lastError()),
         new RefundMatch(
             Objects.requireNonNullElse(row.matchedAmount(), 0L), isUntyped, row.modifiedAt()));
+  }
+
+  public static RepaymentReason reason(RepaymentRow row) {
+    try {
+      return RepaymentReason.valueOf(row.reason());
+    } catch (IllegalArgumentException unknown) {
+      throw DamagedRowException.ofOrder(
+          row.orderId(), "a refund has the unknown reason " + row.reason(), unknown);
+    }
   }
 
   private static State state(RepaymentRow row) {

@@ -184,7 +184,8 @@ public final class OpenPayments {
    * has an amount due but no deadline: after it was accepted unpaid, or after a chargeback.
    */
   private Instant checkAt(OrderFacts facts) {
-    if (facts.status() == OrderStatus.CANCELLED || facts.amountDue() == 0) {
+    if ((facts.status() == OrderStatus.CANCELLED && !facts.isToppedUp())
+        || facts.amountDue() == 0) {
       return now;
     }
     return facts.lifecycle().awaitsPayment()

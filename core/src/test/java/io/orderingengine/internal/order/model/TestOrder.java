@@ -67,6 +67,7 @@ final class TestOrder {
   private SalesOrder last;
   private long heldBeforeLast;
   private int events;
+  private long balance;
 
   private TestOrder(OrderFacts facts, long fee) {
     parts = new RefundParts(fee, List.of());
@@ -116,6 +117,11 @@ final class TestOrder {
   /** Replaces facts without a verb. */
   TestOrder given(UnaryOperator<OrderFacts> change) {
     facts = change.apply(facts);
+    return this;
+  }
+
+  TestOrder withBalance(long amount) {
+    balance = amount;
     return this;
   }
 
@@ -254,7 +260,7 @@ final class TestOrder {
 
   void end(SalesOrder order) {
     heldBeforeLast = ledger.held();
-    order.settle(route, () -> 0);
+    order.settle(route, () -> balance);
     last = order;
     facts = order.facts();
     parts = parts.plus(order.effects().refundParts());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.examples.shop.HttpBrowser.Tab;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,23 @@ final class StoreCreditTest extends StorefrontFixture {
     engine.payments().refundStoreCredit(id, Money.of(4_00), id + "/back").orElseThrow();
     assertThat(browser.get("/store/orders/" + order).text())
         .contains("To your store credit $10.04 To your card or bank account $4.00");
+  }
+
+  @Test
+  void paidTopUpIsAmongTheCurrentOrders() {
+    UserId user = find(buy(plate)).userId();
+    OrderId topUp =
+        engine.balances().placeTopUp(user, Money.of(50_00), "top-up").orElseThrow().id();
+    engine
+        .payments()
+        .record(topUp, PaymentEvent.received("pi_top_up_" + topUp, Money.of(50_00)))
+        .orElseThrow();
+
+    assertThat(browser.get("/store/orders").text())
+        .contains("Order " + topUp + " $50.00 Topped up");
+    assertThat(browser.get("/store/orders/" + topUp).text())
+        .contains("added this payment to your store credit")
+        .doesNotContain("cancelled", "Delivery", "Refunded");
   }
 
   @Test

@@ -1,33 +1,33 @@
 package io.orderingengine.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.audit.AuditReport;
+import io.orderingengine.balance.Balances;
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.NewCoupon;
-import io.orderingengine.memory.InMemoryStore;
-import io.orderingengine.order.Checkout;
-import io.orderingengine.order.NewShipment;
+import io.orderingengine.event.Events;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderId;
-import io.orderingengine.order.TaxRates;
-import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.report.Reports;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
-import io.orderingengine.user.UserId;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.Users;
 import io.orderingengine.value.Money;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -35,10 +35,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.DoubleConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,11 +44,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.web.util.HtmlUtils;
 
-/**
- * Tests the whole console behind an application's dynamic proxies, which throw for the methods that
- * they refuse, and forward all others.
- */
-final class GuardingProxiesTest {
+/** Tests that the whole console respects an application's proxies and decorators. */
+final class GuardingProxiesTest extends ProxiedConsole {
   /** The newest jar whose API applications may have written their proxies for. */
   private static final Path RELEASED = Path.of("../../e2e/compatibility/released/v13/core.jar");
 
@@ -76,50 +71,6 @@ final class GuardingProxiesTest {
           "retry-events",
           "not-refunded");
 
-  private final InMemoryStore store = InMemoryStore.create();
-  private volatile Predicate<Method> isRefused = method -> false;
-  private final ConsoleFixture shop =
-      new ConsoleFixture(
-          store,
-          builder -> builder.repayments(true),
-          new MoneyFormat(null),
-          engine -> guarded(OrderingEngine.class, engine),
-          new ActionRules(Money.of(100), null, Set.of(), List.of()));
-  private final UserId ada = shop.customer("Ada", 0);
-  private final List<ProductOptionId> shirts = shop.shirt(1_000);
-  private final ProductOptionId mug = shop.mug(1_000);
-  private final Checkout cart = Checkout.by(ada).item(mug, 2).tax(TaxRates.percentIncluded(19));
-  private int payments;
-
-  /** Also guards the views that the methods return. */
-  private <T> T guarded(Class<T> type, Object target) {
-    InvocationHandler guard =
-        (proxy, method, arguments) -> {
-          if (isRefused.test(method)) {
-            throw new SecurityException("refused: " + method.getName());
-          }
-          try {
-            Object result = method.invoke(target, arguments);
-            Class<?> view = method.getReturnType();
-            return view.isInterface()
-                    && !view.isSealed()
-                    && view.getName().startsWith("io.orderingengine.")
-                ? guarded(view, result)
-                : result;
-          } catch (InvocationTargetException failure) {
-            throw failure.getCause();
-          }
-        };
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, guard));
-  }
-
-  private static String signature(Method method) {
-    return method.getName()
-        + Stream.of(method.getParameterTypes())
-            .map(Class::getSimpleName)
-            .collect(Collectors.joining(", ", "(", ")"));
-  }
-
   private static boolean isNewerThan(ClassLoader release, Method method) {
     try {
       return Stream.of(release.loadClass(method.getDeclaringClass().getName()).getMethods())
@@ -129,167 +80,85 @@ final class GuardingProxiesTest {
     }
   }
 
-  private Order paid() {
-    return shop.payByCard(cart, "pi_" + ++payments);
-  }
-
-  private Order placed() {
-    return shop.engine.orders().place(cart).orElseThrow();
-  }
-
-  private Order chargedBack() {
-    OrderId id = shop.engine.orders().ship(paid().id()).orElseThrow().id();
-    shop.engine.balances().topUp(ada, Money.of(50)).orElseThrow();
-    return shop.engine
-        .payments()
-        .record(id, PaymentEvent.reversed("pi_" + payments, "dp", Money.of(2_000)))
-        .orElseThrow();
-  }
-
-  private Order invoice(int parcels) {
-    OrderId id = shop.engine.orders().acceptUnpaid(placed().id()).orElseThrow().id();
-    for (int i = 0; i < parcels; i++) {
-      shop.engine.orders().ship(id, NewShipment.of(mug, 2 / parcels), id + "/" + i).orElseThrow();
-    }
-    return shop.engine.orders().find(id).orElseThrow();
-  }
-
-  private Order withCredit(long spent) {
-    Order order = paid();
-    shop.engine.orders().asStoreCredit().refund(order.id(), Money.of(2_000)).orElseThrow();
-    if (spent > 0) {
-      shop.engine.balances().withdraw(ada, Money.of(spent)).orElseThrow();
-    }
-    return order;
-  }
-
-  private List<String> pendingRefund() {
-    OrderId id = shop.engine.orders().cancel(paid().id()).orElseThrow().id();
-    return List.of(
-        "id=" + id + "&repayment=" + shop.engine.payments().pendingRefunds(id).get(0).id());
-  }
-
-  private List<String> pendingPayout() {
-    Money amount = Money.of(500);
-    String key = "pi_" + ++payments;
-    OrderingEngine engine = shop.engine;
-    OrderId id = engine.balances().placeTopUp(ada, amount, key).orElseThrow().id();
-    engine.payments().record(id, PaymentEvent.received(key, amount)).orElseThrow();
-    engine.balances().payOut(ada, amount, key + "/out").orElseThrow();
-    return List.of("id=" + id + "&repayment=" + engine.payments().pendingRefunds(id).get(0).id());
-  }
-
-  /**
-   * A form that moves money.
-   *
-   * @param guard the oldest call with that effect, which an application's proxy may refuse
-   * @param input prepares the shop, and returns the form's parameters and the typed fields
-   */
-  private record MoneyForm(
-      String action, String guard, Function<GuardingProxiesTest, List<String>> input) {
-    @Override
-    public String toString() {
-      return action + " behind " + guard;
-    }
-  }
-
-  private static List<String> on(Order order, String... typed) {
-    return Stream.concat(Stream.of("id=" + order.id()), Stream.of(typed)).toList();
-  }
-
-  private static List<String> onItem(Order order, String field, String value, String... more) {
-    String[] typed =
-        Stream.concat(Stream.of(field + order.items().get(0).id(), value), Stream.of(more))
-            .toArray(String[]::new);
-    return on(order, typed);
-  }
-
-  private List<String> exchange() {
-    Order order = shop.payByCard(Checkout.by(ada).item(shirts.get(0), 1), "shirt");
-    return onItem(
-        order,
-        "unshipped-",
-        "1",
-        "replacement-unshipped-" + order.items().get(0).id(),
-        "" + shirts.get(1));
-  }
-
-  private List<String> bulk() {
-    paid();
-    return List.of("option=" + mug);
-  }
-
-  private List<String> credit() {
-    shop.engine.balances().topUp(ada, Money.of(50)).orElseThrow();
-    return List.of("id=" + ada, "amount", "5");
-  }
-
-  static Stream<MoneyForm> moneyForms() {
-    String wholeCredit = "refundStoreCredit(OrderId, String)";
-    return Stream.of(
-        new MoneyForm("cancel", "cancel(", it -> on(it.paid())),
-        new MoneyForm("cancel-orders", "cancel(", GuardingProxiesTest::bulk),
-        new MoneyForm("take-back", "returnUnpaid(", it -> on(it.invoice(1))),
-        new MoneyForm("take-back-all", "returnAllUnpaid(", it -> on(it.invoice(2))),
-        new MoneyForm("refund", "refund(", it -> on(it.paid(), "amount", "5")),
-        new MoneyForm("refund-orders", "refund(", GuardingProxiesTest::bulk),
-        new MoneyForm("refund-items", "refundItems(", it -> onItem(it.paid(), "unshipped-", "1")),
-        new MoneyForm("refund-items", "refund(", it -> onItem(it.paid(), "reduction-", "1")),
-        new MoneyForm("refund-store-credit", wholeCredit, it -> on(it.withCredit(0))),
-        new MoneyForm("refund-store-credit", wholeCredit, it -> on(it.withCredit(500))),
-        new MoneyForm("exchange", "exchange(", GuardingProxiesTest::exchange),
-        new MoneyForm("waive", "waive(", it -> on(it.placed())),
-        new MoneyForm("collect", "collect(", it -> on(it.chargedBack())),
-        new MoneyForm("write-off", "writeOff(", it -> on(it.chargedBack())),
-        new MoneyForm("confirm", "record(", it -> on(it.placed(), "reference", "bank")),
-        new MoneyForm("returned", "recordManualRefund(", it -> it.pendingRefund()),
-        new MoneyForm("try-again", "retryRefund(", it -> it.pendingRefund()),
-        new MoneyForm("credit-refund", "settleAsStoreCredit(", it -> it.pendingRefund()),
-        new MoneyForm("return-payout", "settleAsStoreCredit(", GuardingProxiesTest::pendingPayout),
-        new MoneyForm("add-credit", "topUp(", GuardingProxiesTest::credit),
-        new MoneyForm("take-credit", "withdraw(", GuardingProxiesTest::credit));
-  }
-
-  private List<Object> rows() {
-    return Table.WITH_ID.stream()
-        .<Object>map(table -> store.queries().chunk(table, 0, 9_999))
-        .toList();
-  }
-
-  /** Submits a form and its reviews, and returns whether any row has changed. */
-  private boolean changesRows(MoneyForm form, List<String> input) throws Exception {
-    List<Object> before = rows();
-    String[] typed =
-        Stream.concat(input.stream().skip(1), Stream.of("note", "asked by phone"))
-            .toArray(String[]::new);
-    String page = shop.loadedPage("act?do=" + form.action + "&" + input.get(0));
-    for (int step = 0;
-        step < 3 && rows().equals(before) && page.indexOf("<form", page.indexOf("<main")) > 0;
-        step++) {
-      page = shop.submitForm(page, typed);
-    }
-    return !rows().equals(before);
-  }
-
   @ParameterizedTest
   @MethodSource("moneyForms")
   void noFormGetsAroundARefusedCall(MoneyForm form) throws Exception {
-    List<String> input = form.input.apply(this);
+    List<String> input = form.input().apply(this);
 
-    isRefused = method -> signature(method).startsWith(form.guard);
+    isRefused = method -> signature(method).startsWith(form.guard());
     assertThat(changesRows(form, input)).as("while the call is refused").isFalse();
 
     isRefused = method -> false;
     assertThat(changesRows(form, input)).as("while the call is permitted").isTrue();
   }
 
+  @ParameterizedTest
+  @MethodSource("moneyForms")
+  void noRefusalAfterTheCommitTurnsAnActionIntoAnError(MoneyForm form) throws Exception {
+    List<String> input = form.input().apply(this);
+    String[] typed =
+        Stream.concat(input.stream().skip(1), Stream.of("note", "asked by phone"))
+            .toArray(String[]::new);
+    String page = shop.loadedPage("act?do=" + form.action() + "&" + input.get(0));
+    List<Object> before = rows();
+    isRefused = method -> !rows().equals(before);
+
+    for (int step = 0; step < 3 && rows().equals(before); step++) {
+      MockHttpServletResponse response = shop.send(ConsoleFixture.form(page, typed));
+      assertThat(response.getStatus()).isIn(200, 303);
+      page = response.getContentAsString();
+    }
+
+    assertThat(rows()).isNotEqualTo(before);
+  }
+
+  @Test
+  void scriptsRefundSucceedsIfOrdersCannotBeListed() throws Exception {
+    Order order = paid();
+    isRefused = method -> signature(method).startsWith("page(");
+
+    MockHttpServletResponse response =
+        shop.send(
+            post("/ordering-engine/act")
+                .param("do", "refund")
+                .param("id", "" + order.id())
+                .param("amount", "500")
+                .param("refundTo", "credit"));
+
+    assertThat(response.getStatus()).isEqualTo(303);
+    assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(500));
+  }
+
+  @Test
+  void unspentCreditIsRefundedIfOnlyTheCallWithoutAnAmountIsPermitted() throws Exception {
+    isRefused = method -> signature(method).equals("refundStoreCredit(OrderId, Money, String)");
+    var form = new MoneyForm("refund-store-credit", "", it -> on(withCredit(0)));
+
+    assertThat(changesRows(form, form.input().apply(this))).isTrue();
+  }
+
+  @Test
+  void paymentExportOmitsTheOrdersThatTheListHides() throws Exception {
+    Order hidden = paid();
+    paid();
+    isHidden = order -> order.id().equals(hidden.id());
+
+    assertThat(shop.page("payments.csv")).contains("pi_2").doesNotContain("pi_1");
+  }
+
+  @Test
+  void searchByEmailShowsNobodyIfTheSearchIsRefused() throws Exception {
+    shop.engine.users().register(NewUser.named("Grace").email("hopper@example.org")).orElseThrow();
+    assertThat(shop.loadedPage("find?q=hopper@example.org")).contains("Grace");
+
+    isRefused = method -> signature(method).equals("search(String, int)");
+
+    assertThat(shop.loadedPage("find?q=hopper@example.org")).doesNotContain("Grace");
+  }
+
   @Test
   void everyActionIsAMoneyFormOrMovesNoMoney() {
-    var hidingNothingKnown = new ActionRules(Money.ZERO, null, Set.of("?"), List.of());
-    String message =
-        catchThrowable(() -> ConsoleFixture.withRules(store, hidingNothingKnown)).getMessage();
-
-    assertThat(message.replaceAll(".*\\[|]", "").split(", "))
+    assertThat(actionCodes())
         .containsOnly(
             Stream.concat(moneyForms().map(MoneyForm::action), ACTIONS_WITHOUT_MONEY.stream())
                 .toArray(String[]::new));
@@ -304,8 +173,8 @@ final class GuardingProxiesTest {
       isRefused = method -> isNewerThan(release, method);
       shop.engine.coupons().create(NewCoupon.percent(10, 9).named("Spring")).orElseThrow();
       for (MoneyForm form :
-          moneyForms().filter(each -> !each.action.equals("refund-store-credit")).toList()) {
-        assertThat(changesRows(form, form.input.apply(this))).as("%s", form).isTrue();
+          moneyForms().filter(each -> !each.action().equals("refund-store-credit")).toList()) {
+        assertThat(changesRows(form, form.input().apply(this))).as("%s", form).isTrue();
       }
       withCredit(0);
       paid();
@@ -347,5 +216,76 @@ final class GuardingProxiesTest {
           .doesNotContain("refused: ", Message.OUTCOME_UNKNOWN.in(Locale.ENGLISH));
     }
     return seen;
+  }
+
+  /** A decorator that is no proxy, and forbids the reports. */
+  private record WithoutReports(OrderingEngine engine) implements OrderingEngine {
+    @Override
+    public Reports reports() {
+      throw new SecurityException("refused: reports");
+    }
+
+    @Override
+    public Users users() {
+      return engine.users();
+    }
+
+    @Override
+    public Catalog catalog() {
+      return engine.catalog();
+    }
+
+    @Override
+    public Coupons coupons() {
+      return engine.coupons();
+    }
+
+    @Override
+    public Balances balances() {
+      return engine.balances();
+    }
+
+    @Override
+    public Orders orders() {
+      return engine.orders();
+    }
+
+    @Override
+    public Payments payments() {
+      return engine.payments();
+    }
+
+    @Override
+    public Events events() {
+      return engine.events();
+    }
+
+    @Override
+    public AuditReport audit(DoubleConsumer progress) {
+      return engine.audit(progress);
+    }
+
+    @Override
+    public int forgetKeys(Duration age, int max) {
+      return 0;
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  @Test
+  void ordersAreListedAndCancelledBehindADecoratorThatThrowsForReports() throws Exception {
+    Order order = paid();
+    var decorated =
+        new ConsoleFixture(
+            store, builder -> builder.repayments(true), new MoneyFormat(null), WithoutReports::new);
+
+    assertThat(decorated.loadedPage("orders"))
+        .contains(">" + order.id() + "<")
+        .doesNotContain("refused");
+    decorated.performAction("act?do=cancel-orders&option=" + mug);
+
+    assertThat(shop.find(order).state()).isEqualTo(OrderState.CANCELLED);
   }
 }

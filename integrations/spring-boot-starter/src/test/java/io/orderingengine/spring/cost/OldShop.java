@@ -27,7 +27,8 @@ import java.util.Random;
 
 /**
  * Sells through the API: for 35 months that leave no open work, and then for one month that ends at
- * {@link #NOW}. Most customers pay by card, and a few options have most of the sales.
+ * {@link #NOW}. Most customers pay by card, a fifth top up first, and a few options have most of
+ * the sales.
  */
 final class OldShop {
   static final Instant MONTH = Instant.parse("2026-12-01T08:00:00Z");
@@ -128,7 +129,13 @@ final class OldShop {
     cart = !isRegular && random.nextInt(12) == 0 ? cart.claimCoupon(coupon) : cart;
     int method = random.nextInt(100);
     if (method < 20) {
-      engine.balances().topUp(user, Money.of(60_000)).orElseThrow();
+      Money amount = Money.of(60_000);
+      OrderId topUp =
+          engine.balances().placeTopUp(user, amount, "top-up " + name).orElseThrow().id();
+      engine
+          .payments()
+          .record(topUp, PaymentEvent.received("pi_top_up_" + name, amount))
+          .orElseThrow();
       planEnd(engine.orders().checkout(cart, name).orElseThrow(), null);
     } else {
       Order order = engine.orders().place(cart, name).orElseThrow();

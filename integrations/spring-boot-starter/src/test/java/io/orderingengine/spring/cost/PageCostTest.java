@@ -39,6 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -78,15 +79,13 @@ final class PageCostTest {
           "act?do=cancel-orders&coupon={coupon}",
           "act?do=refund-orders&option={best}&" + DAY,
           "orders?option={best}",
-          "orders?option={second}",
-          "orders?option={slow}",
-          "orders?product={product}",
           "orders?coupon={coupon}",
           "orders?state=AWAITING_SHIPMENT",
           "orders?state=AWAITING_PAYMENT",
           "orders?state=SHIPPED",
           "orders?state=EXPIRED",
           "orders?state=CANCELLED&" + MONTH,
+          "orders?state=TOPPED_UP",
           "orders?state=REFUNDED&" + MONTH,
           "orders?state=PAYMENT_REVERSED&" + MONTH,
           "orders?state=SHIPPED_UNPAID",
@@ -244,6 +243,31 @@ final class PageCostTest {
 
     System.out.printf("%,10d %,10d  /%s%n", small, large, request);
     assertThat(large).as("the buffers of /%s", request).isLessThanOrEqualTo(2 * small + SLACK);
+  }
+
+  /** An option with fewer than 2,000 items is found through all of them, whatever their times. */
+  @ParameterizedTest
+  @CsvSource({
+    "option={second}, id, second",
+    "option={slow}, id, slow",
+    "product={product}, product_id, product"
+  })
+  void ordersOfRareOptionsCostAtMostTheirItems(String filter, String column, String key) {
+    long items =
+        old.sql.queryForObject(
+            """
+            SELECT SUM(n) FROM (SELECT COUNT(*) AS n FROM ordering_order_item i
+              JOIN ordering_product_details o ON o.id = i.product_detail_id
+              WHERE o.%s = ? GROUP BY o.id HAVING COUNT(*) < 2000) AS rare
+            """
+                .formatted(column),
+            Long.class,
+            old.ids.get(key));
+    long small = young.cost("orders?" + filter);
+    long large = old.cost("orders?" + filter);
+
+    System.out.printf("%,10d %,10d  /orders?%s, with %,d items%n", small, large, filter, items);
+    assertThat(large).isLessThanOrEqualTo(small + 10 * items);
   }
 
   @Test

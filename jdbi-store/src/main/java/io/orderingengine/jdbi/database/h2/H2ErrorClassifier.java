@@ -36,7 +36,10 @@ final class H2ErrorClassifier implements SqlErrorClassifier {
           Set.of(23_505, 22_003, 42_101, 42_111, 90_045),
           // A lock wait timed out, or the statement was cancelled.
           SqlErrorKind.TIMEOUT,
-          Set.of(LOCK_TIMEOUT, 57_014));
+          Set.of(LOCK_TIMEOUT, 57_014),
+          // A file cannot be written, or the database is read-only.
+          SqlErrorKind.WRITES_REFUSED,
+          Set.of(90_028, 90_031, 90_097));
 
   @Override
   public boolean isAccessDenied(SQLException e) {

@@ -15,6 +15,12 @@ import java.util.Set;
 record InnoDbErrorClassifier(
     Map<SqlErrorKind, Set<Integer>> errorKinds, Set<Integer> notCommittedCodes)
     implements SqlErrorClassifier {
+  /**
+   * A file cannot be written, the disk or a table is full, the storage engine has failed, or a
+   * table, the transaction or InnoDB is read-only.
+   */
+  private static final Set<Integer> NO_WRITES = Set.of(3, 1021, 1026, 1030, 1036, 1114, 1792, 1874);
+
   static final SqlErrorClassifier MARIADB =
       new InnoDbErrorClassifier(
           Map.of(
@@ -30,7 +36,9 @@ record InnoDbErrorClassifier(
               Set.of(1062, 1264, 1690),
               // A lock wait or a statement timed out.
               SqlErrorKind.TIMEOUT,
-              Set.of(1205, 1969)),
+              Set.of(1205, 1969),
+              SqlErrorKind.WRITES_REFUSED,
+              NO_WRITES),
           // Nothing was committed after a deadlock, a lock timeout, an out-of-range or overlong
           // value, a constraint violation, or a write to a read-only server or transaction.
           Set.of(1213, 1205, 1264, 1690, 1406, 1062, 4025, 1451, 1452, 1290, 1792));
@@ -51,7 +59,9 @@ record InnoDbErrorClassifier(
               Set.of(1062, 1264, 1690),
               // A lock wait or a statement timed out.
               SqlErrorKind.TIMEOUT,
-              Set.of(1205, 3024)),
+              Set.of(1205, 3024),
+              SqlErrorKind.WRITES_REFUSED,
+              NO_WRITES),
           // Nothing was committed after a deadlock, a lock timeout, a conflict with another node,
           // an out-of-range or overlong value, a constraint violation, a failed guard, or a write
           // to a read-only server or transaction.

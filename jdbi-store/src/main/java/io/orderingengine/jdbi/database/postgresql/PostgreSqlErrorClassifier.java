@@ -44,7 +44,10 @@ final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
           Set.of("23505", "22003"),
           // A lock wait timed out, or the statement was cancelled.
           SqlErrorKind.TIMEOUT,
-          Set.of(LOCK_TIMEOUT, "57014"));
+          Set.of(LOCK_TIMEOUT, "57014"),
+          // The server lacks resources, disk space or memory, or cannot write a file.
+          SqlErrorKind.WRITES_REFUSED,
+          Set.of("53000", "53100", "53200", "58030"));
 
   @Override
   public boolean isAccessDenied(SQLException e) {

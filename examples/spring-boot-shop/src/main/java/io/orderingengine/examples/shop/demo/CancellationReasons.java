@@ -45,7 +45,9 @@ class CancellationReasons {
   /** Returns the cancellation reason of each cancelled order in the list. */
   public Map<OrderId, Reason> reasons(List<Order> orders) {
     return orders.stream()
-        .filter(order -> order.status() == OrderStatus.CANCELLED)
+        .filter(
+            order ->
+                order.status() == OrderStatus.CANCELLED && order.state() != OrderState.TOPPED_UP)
         .collect(Collectors.toMap(Order::id, this::reason));
   }
 

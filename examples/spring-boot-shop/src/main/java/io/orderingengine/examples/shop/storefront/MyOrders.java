@@ -8,6 +8,7 @@ import static io.orderingengine.order.OrderState.PAYMENT_REVERSED;
 import static io.orderingengine.order.OrderState.REFUNDED;
 import static io.orderingengine.order.OrderState.SHIPPED;
 import static io.orderingengine.order.OrderState.SHIPPED_UNPAID;
+import static io.orderingengine.order.OrderState.TOPPED_UP;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
@@ -53,7 +54,8 @@ public final class MyOrders {
               SHIPPED_UNPAID,
               SHIPPED,
               PAYMENT_REVERSED,
-              REFUNDED);
+              REFUNDED,
+              TOPPED_UP);
 
   private static final OrderQuery ENDED = OrderQuery.all().inState(CANCELLED, EXPIRED);
 

@@ -3,6 +3,13 @@ package com.example.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.stripe.MockStripe;
+import jakarta.servlet.Filter;
+import jakarta.servlet.ReadListener;
+import jakarta.servlet.ServletInputStream;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -56,7 +63,18 @@ final class ApplicationWebhookEndpointTest {
       } else if (body.contains("invoice.created")) {
         throw new UnsupportedOperationException("acknowledged");
       }
-      return ResponseEntity.status(body.contains("invoice.voided") ? 500 : 204).build();
+      int status = body.contains("invoice.finalized") ? 403 : 204;
+      return ResponseEntity.status(body.contains("invoice.voided") ? 500 : status).build();
+    }
+
+    /** With the query string {@code cached}, reads the body first, as a logging filter does. */
+    @Bean
+    Filter bodyCache() {
+      return (request, response, chain) -> {
+        var http = (HttpServletRequest) request;
+        chain.doFilter(
+            "cached".equals(http.getQueryString()) ? new CachedRequest(http) : http, response);
+      };
     }
 
     @ExceptionHandler(IllegalStateException.class)
@@ -90,6 +108,41 @@ final class ApplicationWebhookEndpointTest {
                       .permitAll())
           .formLogin(login -> {})
           .build();
+    }
+  }
+
+  private static final class CachedRequest extends HttpServletRequestWrapper {
+    private final byte[] body;
+
+    CachedRequest(HttpServletRequest request) throws IOException {
+      super(request);
+      body = request.getInputStream().readAllBytes();
+    }
+
+    @Override
+    public ServletInputStream getInputStream() {
+      var bytes = new ByteArrayInputStream(body);
+      return new ServletInputStream() {
+        @Override
+        public int read() {
+          return bytes.read();
+        }
+
+        @Override
+        public boolean isFinished() {
+          return bytes.available() == 0;
+        }
+
+        @Override
+        public boolean isReady() {
+          return true;
+        }
+
+        @Override
+        public void setReadListener(ReadListener listener) {
+          throw new UnsupportedOperationException();
+        }
+      };
     }
   }
 
@@ -139,6 +192,14 @@ final class ApplicationWebhookEndpointTest {
     }
 
     assertThat(statuses).containsExactly(302, 500, 302, 200);
+  }
+
+  @Test
+  void refusalOfApplicationEndpointReachesStripeBehindAFilterThatReadsTheBody() throws Exception {
+    String refused = MockStripe.event("invoice.finalized", "pi_1");
+
+    assertThat(send("", refused, MockStripe.SECRET)).isEqualTo(403);
+    assertThat(send("?cached", refused, MockStripe.SECRET)).isEqualTo(403);
   }
 
   @Test

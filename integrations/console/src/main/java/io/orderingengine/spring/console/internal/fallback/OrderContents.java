@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console.internal.fallback;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.ItemizedRefund;
@@ -43,7 +44,7 @@ public record OrderContents(
 
   public static OrderContents read(TolerantReads reads, Order order) {
     Optional<OrderDetails> details = reads.details(order.id());
-    return details.isPresent() && !reads.isDecorated()
+    return details.isPresent() && !reads.isDecorated(OrderingEngine::orders)
         ? of(details.get())
         : readSeparately(reads, order, details.map(OrderDetails::creditNotes).orElse(List.of()));
   }

@@ -9,6 +9,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponProducts;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.NewRefund;
@@ -19,8 +20,6 @@ import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderTax;
-import io.orderingengine.order.Orders;
-import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.OpenWork;
@@ -32,6 +31,8 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collection;
@@ -40,7 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record TolerantReads(OrderingEngine engine) {
   private static final String ENGINE = "io.orderingengine.internal";
+  private static final String CONSOLE = "io.orderingengine.spring.console.internal.";
+  private static final Logger LOGGER = System.getLogger("io.orderingengine.console");
   private static final int MAX_CAUSES = 10;
   private static final int OPTIONS_PER_QUERY = 1_000;
   private static final int PRODUCTS_PER_QUERY = 200;
@@ -69,33 +72,46 @@ public record TolerantReads(OrderingEngine engine) {
   }
 
   /**
-   * A proxy may throw anything for a method that it does not know, before the engine sees the call.
+   * Runs a read whose command has already committed. Whatever it throws, the action has succeeded,
+   * and an error would invite a retry.
    */
+  public static <T> T afterCommit(Supplier<T> query, T fallback) {
+    try {
+      return query.get();
+    } catch (RuntimeException failure) {
+      LOGGER.log(Level.DEBUG, "a detail of an action's result cannot be read", failure);
+      return fallback;
+    }
+  }
+
+  /** A decorator or proxy may throw anything for a query, before the engine sees the call. */
   private static boolean isRefusal(RuntimeException failure) {
-    if (failure instanceof StoreException || failure instanceof InvalidInputException) {
+    if (failure instanceof StoreException
+        || failure instanceof InvalidInputException
+        || failure instanceof InvalidArgumentException) {
       return false;
     }
     return failure instanceof UnsupportedOperationException
-        || (hasFrame(failure, type -> type.contains("$Proxy") || type.contains("$$"))
-            && !hasFrame(failure, type -> type.startsWith(ENGINE + ".")));
+        || (classes(failure).noneMatch(type -> type.startsWith(ENGINE + "."))
+            && classes(failure)
+                .filter(type -> !type.startsWith("java."))
+                .limit(1)
+                .noneMatch(type -> type.startsWith(CONSOLE)));
   }
 
-  private static boolean hasFrame(Throwable failure, Predicate<String> className) {
+  private static Stream<String> classes(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .limit(MAX_CAUSES)
         .flatMap(cause -> Stream.of(cause.getStackTrace()))
-        .map(StackTraceElement::getClassName)
-        .anyMatch(className);
+        .map(StackTraceElement::getClassName);
   }
 
-  /** Returns whether the application has wrapped {@link Orders}. */
-  public boolean isDecorated() {
-    return !engine.orders().getClass().getPackageName().equals(ENGINE);
-  }
-
-  /** Returns whether the application has wrapped {@link Payments}. */
-  public boolean hasDecoratedPayments() {
-    return !engine.payments().getClass().getPackageName().equals(ENGINE);
+  /**
+   * Returns whether the application has wrapped a part of the engine, such as its orders. It may
+   * then hide rows from an older query, so a faster query must not replace that one.
+   */
+  public boolean isDecorated(Function<OrderingEngine, Object> part) {
+    return orElse(() -> !part.apply(engine).getClass().getPackageName().equals(ENGINE), () -> true);
   }
 
   public Optional<OrderDetails> details(OrderId id) {
@@ -155,8 +171,11 @@ public record TolerantReads(OrderingEngine engine) {
     return orElse(() -> engine.orders().forUser(user).successors(ids), Map::of);
   }
 
+  /** Finds nobody behind a decorator, whose filters the search by name then applies. */
   public List<User> byEmail(String address, int limit) {
-    return orElse(() -> engine.users().searchByEmail(address, limit), List::of);
+    return isDecorated(OrderingEngine::users)
+        ? List.of()
+        : engine.users().searchByEmail(address, limit);
   }
 
   public List<Order> byTrackingNumber(String number, int limit) {

@@ -3,7 +3,6 @@ package io.orderingengine.spring.console.internal.order;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -135,28 +134,24 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
 
   /** Adds what the customer owes to the result of an action that has credited her balance. */
   public ActionResult withDebts(ActionResult result) {
-    try {
-      return result.creditsBalance()
-          ? result.withNotice(
-              Message.CUSTOMER_OWES,
-              CustomerDebts.read(engine, order.userId()).lostApartFrom(order.id()))
-          : result;
-    } catch (StoreException failure) {
-      return result; // The command has succeeded, so this read must not fail the action.
-    }
+    return result.creditsBalance()
+        ? result.withNotice(
+            Message.CUSTOMER_OWES,
+            TolerantReads.afterCommit(
+                () -> CustomerDebts.read(engine, order.userId()).lostApartFrom(order.id()),
+                Money.ZERO))
+        : result;
   }
 
   /** Adds to a result how much of a refund through the provider has not been sent yet. */
   public ActionResult withPending(ActionResult result, Money throughProvider) {
-    Money pending = throughProvider;
-    try {
-      pending =
-          reads().pendingRefunds(order).stream()
-              .map(PendingRefund::amount)
-              .reduce(Money.ZERO, Money::plus);
-    } catch (StoreException failure) {
-      // The command has succeeded, so this read must not fail the action.
-    }
+    Money pending =
+        TolerantReads.afterCommit(
+            () ->
+                reads().pendingRefunds(order).stream()
+                    .map(PendingRefund::amount)
+                    .reduce(Money.ZERO, Money::plus),
+            throughProvider);
     return result.withNotice(
         Message.REFUND_STILL_PENDING, Collections.min(List.of(pending, throughProvider)));
   }

@@ -5,6 +5,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.spring.console.internal.action.ActionLog;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.ReplacedOrders;
 import io.orderingengine.spring.console.internal.order.RestockField;
@@ -27,7 +28,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -281,12 +281,18 @@ public record BulkAction(
   private Html skipped(LocalizedHtml html, BulkActionProgress run) {
     List<List<Object>> rows = new ArrayList<>();
     for (DisplayedOrder order : run.skipped) {
-      Optional<Order> now =
+      Object state =
           run.remaining.isEmpty() && rows.size() < MAX_LOOKUPS
-              ? engine.orders().find(order.id())
-              : Optional.empty();
-      rows.add(
-          List.of(Links.to(order.id()), now.map(found -> state(found, html.context())).orElse("")));
+              ? TolerantReads.afterCommit(
+                  () ->
+                      engine
+                          .orders()
+                          .find(order.id())
+                          .map(found -> state(found, html.context()))
+                          .orElse(""),
+                  "")
+              : "";
+      rows.add(List.of(Links.to(order.id()), state));
     }
     return html.section(
         Message.SKIPPED,

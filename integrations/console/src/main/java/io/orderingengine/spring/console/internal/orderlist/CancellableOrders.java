@@ -30,6 +30,9 @@ record CancellableOrders(OrderingEngine engine) {
 
   /** Returns queries that find at least those orders of the given queries that reserve units. */
   List<OrderQuery> narrow(List<OrderQuery> queries) {
+    if (new TolerantReads(engine).isDecorated(OrderingEngine::reports)) {
+      return queries;
+    }
     return TolerantReads.orElse(
         () -> {
           Page<Order> refunded = engine.reports().refundedUnshippedOrders(OLDEST);

@@ -4,7 +4,6 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.InvalidArgumentException;
-import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
@@ -16,6 +15,7 @@ import io.orderingengine.spring.console.internal.action.FormCodes;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.action.Review;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.RefundDestination;
@@ -158,11 +158,10 @@ public record RefundActions(OrderingEngine engine) {
   }
 
   private boolean isCancelled(Order order) {
-    try {
-      return engine.orders().find(order.id()).orElse(order).status() == OrderStatus.CANCELLED;
-    } catch (StoreException failure) {
-      return false; // The command has succeeded, so this read must not fail the action.
-    }
+    return TolerantReads.afterCommit(
+            () -> engine.orders().find(order.id()), Optional.<Order>empty())
+        .filter(after -> after.status() == OrderStatus.CANCELLED)
+        .isPresent();
   }
 
   private static Money throughProvider(Refund refund) {

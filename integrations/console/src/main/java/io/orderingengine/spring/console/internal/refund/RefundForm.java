@@ -2,6 +2,7 @@ package io.orderingengine.spring.console.internal.refund;
 
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.NewRefund;
@@ -160,7 +161,9 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
     Orders own = form.engine().orders();
 
     boolean isReplay = form.version() < form.order().version();
-    if (!form.reads().isDecorated() || isReplay || !amounts.total().isPositive()) {
+    if (!form.reads().isDecorated(OrderingEngine::orders)
+        || isReplay
+        || !amounts.total().isPositive()) {
       return run(orders);
     }
     Orders probe = form.refundingAsChosen(own.withReason(form.reason())).ifVersion(Long.MAX_VALUE);

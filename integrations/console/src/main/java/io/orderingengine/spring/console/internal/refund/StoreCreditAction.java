@@ -3,6 +3,7 @@ package io.orderingengine.spring.console.internal.refund;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 import static java.util.Objects.requireNonNull;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
@@ -21,6 +22,7 @@ import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.Collections;
@@ -158,7 +160,7 @@ public record StoreCreditAction(OrderForm form, Money credit) {
     Money most = hasAmount() ? form.context().positiveAmount(AMOUNT) : null;
     Money taken = taken(most);
     return ActionResult.from(
-        refundIfPermitted(most),
+        refund(most),
         after ->
             form.withPending(
                 ActionResult.of(ActionResultType.CREDIT_WITHDRAWN)
@@ -167,12 +169,27 @@ public record StoreCreditAction(OrderForm form, Money credit) {
   }
 
   /**
+   * Uses the call without an amount for all of the credit, because a proxy may permit only that
+   * one. A repeated form can find less credit than it did, and then needs the call that it first
+   * made.
+   */
+  private Outcome<Order> refund(@Nullable Money most) {
+    if (most != null && most.compareTo(credit) < 0) {
+      return refundPart(most);
+    }
+    Outcome<Order> whole = refund(form.payments(), null, form.context().keyOrNew());
+    return most != null && whole.rejection().orElse(null) instanceof KeyReused
+        ? refundPart(most)
+        : whole;
+  }
+
+  /**
    * A proxy that guards the refund of all credit forwards the one with an amount unchecked. So it
    * first gets the older call for a version that no order has, which the engine rejects.
    */
-  private Outcome<Order> refundIfPermitted(@Nullable Money most) {
+  private Outcome<Order> refundPart(Money most) {
     boolean isReplay = form.version() < form.order().version();
-    if (most != null && form.reads().hasDecoratedPayments() && !isReplay) {
+    if (form.reads().isDecorated(OrderingEngine::payments) && !isReplay) {
       Payments probe = form.engine().payments().withReason(form.reason()).ifVersion(Long.MAX_VALUE);
       Outcome<Order> check = refund(probe, null, UUID.randomUUID().toString());
       if (!(check.rejection().orElse(null) instanceof OrderChanged)) {

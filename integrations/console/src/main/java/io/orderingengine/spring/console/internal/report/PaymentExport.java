@@ -51,7 +51,9 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
     return new CsvFile(
         "payments-" + period.first() + "-" + period.last() + ".csv",
         titles,
-        TolerantReads.orElse(this::ofPeriod, this::ofAllOrders));
+        new TolerantReads(engine).isDecorated(OrderingEngine::orders)
+            ? ofAllOrders()
+            : TolerantReads.orElse(this::ofPeriod, this::ofAllOrders));
   }
 
   /** Returns the rows of the newest order first. */
@@ -67,7 +69,7 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
         .flatMap(batch -> rows(batch, id -> engine.orders().find(id)).stream());
   }
 
-  /** Behind an older decorator, reads all orders, because one of any age can be refunded. */
+  /** Behind a decorator, reads all orders, and exports those that both of its queries show. */
   private Stream<List<@Nullable Object>> ofAllOrders() {
     return Page.stream(
         PageRequest.newestFirst(BATCH_SIZE),
@@ -76,7 +78,12 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
           Map<OrderId, Order> orders =
               page.items().stream().collect(Collectors.toMap(Order::id, order -> order));
           return new Page<>(
-              rows(page.map(Order::id).items(), id -> Optional.ofNullable(orders.get(id))),
+              rows(
+                  page.map(Order::id).items(),
+                  id ->
+                      TolerantReads.orElse(
+                          () -> engine.orders().find(id),
+                          () -> Optional.ofNullable(orders.get(id)))),
               page.next());
         });
   }

@@ -305,15 +305,11 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     };
   }
 
-  /** Reads each match again with {@code find}, which an application's proxy may filter. */
   private Stream<Html> byEmail(String address, Views views) {
     List<User> users =
         address.indexOf('@') < 1
             ? List.of()
-            : new TolerantReads(engine)
-                .byEmail(address, DEFAULT_LIMIT).stream()
-                    .flatMap(user -> engine.users().find(user.id()).stream())
-                    .toList();
+            : new TolerantReads(engine).byEmail(address, DEFAULT_LIMIT);
     return users.size() < 2
         ? users.stream().map(views::of)
         : Stream.of(customers(users, DEFAULT_LIMIT, address, views.html));
