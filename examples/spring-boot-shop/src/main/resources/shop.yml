@@ -7,7 +7,7 @@ shop:
   tax-percent: 8
   # true if your prices include the tax, false if it is added in the cart.
   tax-included: false
-  # Where you deliver. Without a list, customers can enter any country.
+  # Where you deliver. Without a list, customers choose among all countries.
 #  countries: [United States, Canada]
 
 # At startup, the shop adds what its catalog lacks. It recognises a product by its id or a sku, and takes the names and

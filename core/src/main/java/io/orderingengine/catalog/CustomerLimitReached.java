@@ -3,7 +3,7 @@ package io.orderingengine.catalog;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order would exceed the per-customer purchase limit.
+ * The order would exceed the per-customer purchase limit, towards which unpaid orders count too.
  *
  * @param optionId the limited option; if several options share the limit, one of those options
  * @param requested the total units that the order requests under this limit
@@ -23,7 +23,7 @@ public record CustomerLimitReached(ProductOptionId optionId, long requested, lon
 
   @Override
   public String message() {
-    return "This customer can buy only %d more units of option %s, but %d were requested; request fewer."
+    return "This customer can buy only %d more units of option %s, but %d were requested. Unpaid orders count, so request fewer, or cancel or replace such an order."
         .formatted(left, optionId, requested);
   }
 }

@@ -221,7 +221,7 @@ function orderLine({ id, status, items, paymentAmount, balanceAmount, payment, s
   }));
   const retry = button('Pay with the card ending in 4242', `Pay order ${id} with the card ending in 4242`, () =>
     act(async () => result(await call(`customers/${customer}/orders/${id}/pay?card=4242`, 'POST'))));
-  const buttons = { PLACED: [retry, ' ', cancel], PAID: shippedAt ? [] : [cancel], CANCELLED: [] };
+  const buttons = { PLACED: [retry, ' ', cancel], PAID: shippedAt || !items.some(item => item.toShip) ? [] : [cancel], CANCELLED: [] };
   const state = {
     PLACED: 'Not paid yet.',
     PAID: `Paid ${paid}.${shippedAt ? ' Shipped.' : ''}`,

@@ -16,7 +16,9 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -113,6 +115,50 @@ final class BulkCancellationBenchmark {
   }
 
   /** Times the pages of a card order with a return, and of its customer, who has a million more. */
+  @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void refundsOneOptionOfTheMostOrders() throws Exception {
+    List<String> settings =
+        List.of(
+            "--spring.datasource.url=" + System.getProperty("postgresql.url"),
+            "--ordering-engine.schema=migrate");
+    try (var visit = new ConsoleVisit("/ordering-engine", settings)) {
+      OrderingEngine engine = visit.engine();
+      var shop = ShopFixtures.over(engine);
+      ProductOptionId lp = shop.product("LP", 2_800, 25_000).id();
+      Checkout cart =
+          Checkout.by(shop.user("Bob", 0).id())
+              .item(lp, 1)
+              .addFee(Money.of(490))
+              .tax(TaxRates.percentIncluded(19));
+      inParallel(
+          25_000,
+          () -> {
+            Order order = engine.orders().place(cart).orElseThrow();
+            return engine
+                .payments()
+                .record(order.id(), PaymentEvent.received("pi_" + order.id(), order.toPay()))
+                .orElseThrow();
+          });
+
+      long start = System.nanoTime();
+      visit.open("/ordering-engine/act?do=refund-units&option=" + lp);
+      long shown = System.nanoTime();
+      visit.press("Refund 25,000 orders: $822,500.00");
+      visit.awaitText("Finished.");
+      System.out.printf(
+          "review: %.1f s, refunds: %.1f s%n",
+          (shown - start) / 1e9, (System.nanoTime() - shown) / 1e9);
+
+      assertThat(visit.text()).contains("$822,500.00");
+      assertThat(
+              engine
+                  .orders()
+                  .count(OrderQuery.all().withOption(lp).inState(OrderState.REFUNDED), 30_000))
+          .isEqualTo(25_000);
+    }
+  }
+
   private static void timePages(ConsoleVisit visit, UserId customer) throws Exception {
     OrderingEngine engine = visit.engine();
     Orders orders = engine.orders();
@@ -158,9 +204,13 @@ final class BulkCancellationBenchmark {
               .checkout(Checkout.by(user).item(mug, 1).coupon(issued))
               .orElseThrow();
         };
+    inParallel(ORDERS, buyer);
+  }
+
+  private static void inParallel(int count, Callable<Order> buyer) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(64);
     try {
-      for (Future<Order> order : threads.invokeAll(Collections.nCopies(ORDERS, buyer))) {
+      for (Future<Order> order : threads.invokeAll(Collections.nCopies(count, buyer))) {
         order.get();
       }
     } finally {

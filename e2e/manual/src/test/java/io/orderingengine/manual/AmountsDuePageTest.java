@@ -164,4 +164,42 @@ final class AmountsDuePageTest {
     assertThat(shop.stock(mug)).isOne();
     assertEnd(0, 1_000);
   }
+
+  @Test
+  void wronglyRecordedTransferMovesToItsOrder() {
+    OrderId wrong = orders.place(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow().id();
+    OrderId right = orders.place(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow().id();
+    Money amount = PRICE;
+    receive(wrong, "manual-SEPA-7", 1_000);
+    assertThat(
+            payments
+                .record(right, PaymentEvent.received("manual-SEPA-7", amount))
+                .rejection()
+                .orElseThrow()
+                .message())
+        .contains("debts.md#a-payment-that-was-recorded-wrongly");
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      // tag::correction[]
+      var mistake = PaymentEvent.reversed("manual-SEPA-7", "correction-1", amount);
+      payments.withReason("belongs to order " + right).record(wrong, mistake).orElseThrow();
+      payments.record(right, PaymentEvent.received("manual-SEPA-7/" + right, amount)).orElseThrow();
+      // end::correction[]
+    }
+
+    assertThat(orders.ship(wrong).isAccepted()).isFalse();
+    orders.cancel(wrong).orElseThrow();
+    assertThat(payments.pendingRefunds(wrong)).isEmpty();
+    assertThat(orders.ship(right).isAccepted()).isTrue();
+    LocalDate today = LocalDate.ofInstant(shop.clock().instant(), ZoneOffset.UTC);
+    Totals totals = engine.reports().totals(today, today, ZoneOffset.UTC).total();
+    assertThat(List.of(totals.chargebacks(), totals.net().total())).containsOnly(PRICE);
+    assertThat(
+            engine
+                .reports()
+                .journal(today, today, ZoneOffset.UTC)
+                .mapToLong(line -> line.manual().amount())
+                .sum())
+        .isEqualTo(1_000);
+  }
 }

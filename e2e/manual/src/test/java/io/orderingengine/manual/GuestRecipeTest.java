@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.NewCoupon;
@@ -19,6 +22,8 @@ import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Rejection;
 import io.orderingengine.value.SearchText;
 import java.time.Duration;
 import java.util.List;
@@ -32,26 +37,41 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class GuestRecipeTest {
   private static final String ADA = "ada@example.com";
 
+  private static final NewCoupon WELCOME = NewCoupon.percent(10, 1);
+
   private final TestShop shop;
   private final OrderingEngine engine;
   private final Orders orders;
   private final Checkout cart;
+  private final CouponId sample;
 
   GuestRecipeTest(TestShop shop) {
     this.shop = shop;
     engine = shop.engine();
     orders = engine.orders();
+    sample = engine.coupons().create(WELCOME).orElseThrow().id();
     ProductOptionId mug = shop.product("Mug", 1_000, 20).id();
     cart = Checkout.byVisitor().item(mug, 1).metadata("address", "12 Mill Road");
   }
 
   // tag::welcome[]
-  /** Returns the welcome coupon of an email address, and creates it on the first call. */
-  CouponId welcomeCouponOf(String email) {
+  String welcomeId(String email) {
     byte[] address = SearchText.trim(email).toLowerCase(Locale.ROOT).getBytes(UTF_8);
-    String id = "welcome-" + UUID.nameUUIDFromBytes(address);
-    var unused = engine.coupons().create(NewCoupon.percent(10, 1).externalId(id)); // may exist
-    return engine.coupons().findByExternalId(id).orElseThrow().id();
+    return "welcome-" + UUID.nameUUIDFromBytes(address);
+  }
+
+  /** Returns the coupon to quote: the address's own after its first order, and else the sample. */
+  CouponId welcomeCouponOf(String email) {
+    return engine.coupons().findByExternalId(welcomeId(email)).map(Coupon::id).orElse(sample);
+  }
+
+  Outcome<Order> placeWithWelcome(Checkout cart, String email, String key) {
+    List<Rejection> problems = orders.quotePlace(cart.claimCoupon(sample)).problems();
+    if (!problems.isEmpty() && welcomeCouponOf(email).equals(sample)) {
+      return Outcome.rejected(problems.get(0));
+    }
+    var unused = engine.coupons().create(WELCOME.externalId(welcomeId(email))); // may exist
+    return orders.place(cart.claimCoupon(welcomeCouponOf(email)), key);
   }
 
   // end::welcome[]
@@ -73,7 +93,7 @@ final class GuestRecipeTest {
   }
 
   private Outcome<Order> welcome(String email) {
-    return orders.place(inNewSession(email).claimCoupon(welcomeCouponOf(email)));
+    return placeWithWelcome(inNewSession(email), email, UUID.randomUUID().toString());
   }
 
   @Test
@@ -95,16 +115,17 @@ final class GuestRecipeTest {
 
   @Test
   void rejectedExpiredAndReplacedOrdersLeaveTheCouponUsable() {
-    Checkout welcomed = inNewSession(ADA).claimCoupon(welcomeCouponOf(ADA));
-    assertThat(orders.place(welcomed.expectPayment(Money.ZERO)).isAccepted()).isFalse();
-    orders.place(welcomed).orElseThrow();
+    Checkout welcomed = inNewSession(ADA);
+    assertThat(placeWithWelcome(welcomed.expectPayment(Money.ZERO), ADA, "a").isAccepted())
+        .isFalse();
+    placeWithWelcome(welcomed, ADA, "b").orElseThrow();
     shop.clock().advance(Duration.ofHours(1));
     shop.runMaintenance();
 
     Order asGuest = welcome(ADA).orElseThrow();
     Checkout loggedIn =
         welcomed.user(shop.user("Ada", 0).id()).replacingOrderOf(asGuest.userId(), asGuest.id());
-    assertThat(orders.place(loggedIn).orElseThrow().toPay()).isEqualTo(Money.of(900));
+    assertThat(placeWithWelcome(loggedIn, ADA, "c").orElseThrow().toPay()).isEqualTo(Money.of(900));
   }
 
   @Test
@@ -121,5 +142,28 @@ final class GuestRecipeTest {
     assertThat(orders.metadata(asGuest)).isEmpty();
     assertThat(orders.metadata(ofNada)).containsKey("address");
     assertThat(usersWith(ADA)).isEmpty();
+  }
+
+  @Test
+  void quotesAndRejectedOrdersCreateNoCoupon() {
+    assertThat(orders.quotePlace(cart.claimCoupon(welcomeCouponOf(ADA))).couponDiscount())
+        .isEqualTo(Money.of(100));
+    ProductOptionId soldOut = shop.product("Cup", 1_000, 0).id();
+    assertThat(placeWithWelcome(inNewSession(ADA).item(soldOut, 1), ADA, "k").rejection())
+        .containsInstanceOf(OutOfStock.class);
+
+    assertThat(engine.coupons().page(PageRequest.newestFirst(9)).items())
+        .map(Coupon::id)
+        .containsExactly(sample);
+  }
+
+  @Test
+  void doubleClickIsOneOrderAndTheSameUsersSecondOrderIsRejected() {
+    Checkout own = inNewSession(ADA);
+    Order first = placeWithWelcome(own, ADA, "k").orElseThrow();
+
+    assertThat(placeWithWelcome(own, ADA, "k").orElseThrow().id()).isEqualTo(first.id());
+    assertThat(placeWithWelcome(own, ADA, "next").rejection())
+        .containsInstanceOf(CouponAlreadyUsed.class);
   }
 }

@@ -144,4 +144,15 @@ final class StorefrontPageTest {
     assertThat(order.canCancel()).isFalse();
     assertThat(order.items()).map(OrderItem::shipped).containsExactly(0L, 1L);
   }
+
+  @Test
+  void abandonedOrderCountsTowardsALimitUntilTheCartReplacesIt() {
+    shop.engine().catalog().limitPerCustomer(List.of(plate.id()), 2).orElseThrow();
+    Checkout cart = Checkout.by(ada.id()).item(plate.id(), 2);
+    OrderId abandoned = orders.place(cart).orElseThrow().id();
+
+    assertThat(orders.place(cart).rejection().orElseThrow().message())
+        .contains("Unpaid orders count");
+    assertThat(orders.place(cart.replacing(abandoned)).isAccepted()).isTrue();
+  }
 }

@@ -8,7 +8,6 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.Product;
-import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
@@ -81,14 +80,12 @@ final class TimedSaleRecipeTest {
   // tag::timedSale[]
   /** Opens or closes the sale if that is due. Call it every second, in every process. */
   void update(OrderingEngine engine, ProductOptionId id, Instant now) {
-    ProductOption option = engine.catalog().findOption(id).orElseThrow();
-    boolean isUntouched = option.modifiedAt().isBefore(opens);
     if (!now.isBefore(closes)) {
-      if (option.forSale()) {
+      if (engine.catalog().findOption(id).orElseThrow().forSale()) {
         engine.catalog().setForSale(id, false).orElseThrow();
       }
-    } else if (!now.isBefore(opens) && isUntouched) {
-      engine.catalog().setForSale(id, true).orElseThrow();
+    } else if (!now.isBefore(opens)) {
+      engine.catalog().setForSale(id, true, id + "/opens/" + opens).orElseThrow();
     }
   }
 
@@ -146,5 +143,15 @@ final class TimedSaleRecipeTest {
     tickAt(opens.plusSeconds(60));
 
     assertClosed();
+  }
+
+  @Test
+  void saleOpensAlthoughAnotherJobHasJustChangedTheOption() {
+    time = opens.plusMillis(100);
+    fast.engine.catalog().changePrice(option, Money.of(39_900)).orElseThrow();
+
+    tickAt(opens.plusMillis(500));
+
+    assertThat(fast.buy("first").isAccepted()).isTrue();
   }
 }

@@ -1,10 +1,11 @@
 const main = document.querySelector('main');
 let shownAt = new Date().toISOString();
 
-/** Shows the server's UTC times in the browser's time zone. */
+/** Shows UTC times in the browser's time zone, with the month as a word. */
 function localize() {
   for (const time of document.querySelectorAll('time[datetime]')) {
-    time.textContent = new Date(time.dateTime).toLocaleString(document.documentElement.lang);
+    time.textContent = new Date(time.dateTime).toLocaleString(document.documentElement.lang,
+      { dateStyle: 'medium', timeStyle: 'medium' });
   }
 }
 

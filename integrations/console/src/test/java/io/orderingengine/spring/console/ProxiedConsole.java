@@ -188,6 +188,11 @@ abstract class ProxiedConsole {
     return List.of("option=" + mug);
   }
 
+  private List<String> bulkWithDelivery() {
+    shop.payByCard(cart.addFee(Money.of(490)), "pi_" + ++payments);
+    return List.of("option=" + mug);
+  }
+
   private List<String> credit() {
     shop.engine.balances().topUp(ada, Money.of(50)).orElseThrow();
     return List.of("id=" + ada, "amount", "5");
@@ -202,6 +207,16 @@ abstract class ProxiedConsole {
         new MoneyForm("take-back-all", "returnAllUnpaid(", it -> on(it.invoice(2))),
         new MoneyForm("refund", "refund(", it -> on(it.paid(), "amount", "5")),
         new MoneyForm("refund-orders", "refund(", ProxiedConsole::bulk),
+        new MoneyForm("refund-units", "refundItems(", ProxiedConsole::bulk),
+        new MoneyForm("refund-units", "refundItems(", ProxiedConsole::bulkWithDelivery),
+        new MoneyForm("refund-units", "refund(", ProxiedConsole::bulkWithDelivery),
+        new MoneyForm(
+            "take-back-payment",
+            "record(",
+            it ->
+                on(
+                    it.shop.payByCard(
+                        it.cart.user(it.shop.customer("Bob", 0)), "manual-" + ++it.payments))),
         new MoneyForm("refund-items", "refundItems(", it -> onItem(it.paid(), "unshipped-", "1")),
         new MoneyForm("refund-items", "refund(", it -> onItem(it.paid(), "reduction-", "1")),
         new MoneyForm("refund-store-credit", wholeCredit, it -> on(it.withCredit(0))),
@@ -245,6 +260,8 @@ abstract class ProxiedConsole {
     var hidingNothingKnown = new ActionRules(Money.ZERO, null, Set.of("?"), List.of());
     String message =
         catchThrowable(() -> ConsoleFixture.withRules(store, hidingNothingKnown)).getMessage();
-    return List.of(message.replaceAll(".*\\[|]", "").split(", "));
+    return Stream.of(message.replaceAll(".*\\[|]", "").split(", "))
+        .filter(code -> !code.equals(ActionRules.STORE_CREDIT))
+        .toList();
   }
 }

@@ -6,12 +6,14 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.examples.shop.demo.CancellationReasons.Reason;
+import io.orderingengine.examples.shop.storefront.MyOrders;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.order.UserOrders;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
@@ -196,7 +198,13 @@ final class CustomerController {
    */
   @PostMapping("/{user}/orders/{order}/cancel")
   Order cancel(@PathVariable UserId user, @PathVariable OrderId order) {
-    return cancellations.because(
-        Reason.CUSTOMER, () -> engine.orders().forUser(user).cancel(order));
+    UserOrders own = engine.orders().forUser(user);
+    if (own.find(order)
+        .filter(found -> found.canCancel() && !MyOrders.mayCancel(found))
+        .isPresent()) {
+      throw new ResponseStatusException(
+          HttpStatus.CONFLICT, "This order has nothing left to cancel.");
+    }
+    return cancellations.because(Reason.CUSTOMER, () -> own.cancel(order));
   }
 }

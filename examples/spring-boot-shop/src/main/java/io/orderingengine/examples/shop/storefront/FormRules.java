@@ -18,15 +18,16 @@ public final class FormRules {
   /** The limit of bcrypt. */
   private static final int MAX_PASSWORD_BYTES = 72;
 
+  /** The countries that {@code shop.yml} lists; empty if the shop delivers everywhere. */
   private final List<String> countries;
 
   FormRules(ShopSettings settings) {
     countries = settings.countries();
   }
 
-  /** Returns the countries to which the shop delivers, or an empty list for all. */
+  /** Returns the countries to which the shop delivers. */
   public List<String> countries() {
-    return countries;
+    return countries.isEmpty() ? Countries.NAMES : countries;
   }
 
   /** Throws a {@link CustomerException} that names every wrong field. */
@@ -53,6 +54,9 @@ public final class FormRules {
     }
     if (name.equals("email") && !text.matches("[^@\\s]+@[^@\\s]+")) {
       return "Enter your email address.";
+    }
+    if (name.equals("country") && countries.isEmpty() && !Countries.exists(text)) {
+      return "Choose a country from the list.";
     }
     if (name.equals("country")
         && !countries.isEmpty()

@@ -131,10 +131,23 @@ public final class MyOrders {
 
   /** Cancels the order. The key makes the second request of a double click a replay. */
   void cancel(Order order) {
-    if (order.status() != OrderStatus.CANCELLED) {
-      own(order).cancel(order.id(), order.id() + "/cancel").orElseThrow();
+    if (order.status() == OrderStatus.CANCELLED) {
+      return;
     }
+    if (!mayCancel(order)) {
+      throw new CustomerException("This order can no longer be cancelled.");
+    }
+    UserOrders unchanged = engine.orders().ifVersion(order.version()).forUser(order.userId());
+    unchanged.cancel(order.id(), order.id() + "/cancel").orElseThrow();
   }
+
+  // tag::mayCancel[]
+  /** Without units, a cancellation would only refund what the shop has chosen to keep. */
+  public static boolean mayCancel(Order order) {
+    return order.canCancel() && order.items().stream().anyMatch(item -> item.toShip() > 0);
+  }
+
+  // end::mayCancel[]
 
   /** Changes only the address, and only if nothing has shipped by the time of the commit. */
   void changeAddress(Order order, Contact contact) {

@@ -59,7 +59,8 @@ final class Problems {
       case "COUPON_ALREADY_USED" -> "You have used this code already. Remove it to go on.";
       case "COUPON_NOT_APPLICABLE" ->
           "Your code is for other products. Add one of them, or remove the code.";
-      case "CUSTOMER_LIMIT_REACHED" -> "An item has a limit per customer. Order fewer.";
+      case "CUSTOMER_LIMIT_REACHED" ->
+          "An item has a limit per customer. Order fewer, or cancel an unpaid order in My orders.";
       case "INSUFFICIENT_BALANCE" -> "You do not have enough store credit.";
       case "PAYMENT_AMOUNT_CHANGED" -> "Your cart has changed. Check its total.";
       case "NOT_REPLACEABLE", "ALREADY_REPLACED" -> "This order can no longer be changed.";

@@ -10,6 +10,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
@@ -110,5 +111,16 @@ final class MyOrdersTest {
 
   private Order current(Order order) {
     return mine.find(List.of(ada), order.id());
+  }
+
+  @Test
+  void customerCannotCancelToGetADepositBack() {
+    Order order = orders.checkout(cart).orElseThrow();
+    ReturnedItem unit = ReturnedItem.toStock(order.items().get(0).optionId(), 1);
+    orders.refundItems(order.id(), List.of(unit.keep(Money.of(3_00)))).orElseThrow();
+
+    assertThatThrownBy(() -> mine.cancel(current(order))).isInstanceOf(CustomerException.class);
+    assertThatThrownBy(() -> mine.cancel(order)).isInstanceOf(RejectedException.class);
+    assertThat(current(order).heldFromBalance()).isEqualTo(Money.of(3_00));
   }
 }

@@ -45,6 +45,7 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
 
   public Html of(User user) {
     String here = EntityType.CUSTOMER.url(user.id().value());
+    Html statement = statement(user, here + "&history=");
     return tag(
         "div",
         html.section(
@@ -54,12 +55,12 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
                 Message.NAME, user.name(),
                 Message.EMAIL, user.email(),
                 Message.EXTERNAL_ID, user.externalId(),
-                Message.BALANCE, balance(user),
+                Message.BALANCE, statement.equals(Html.NOTHING) ? null : balance(user),
                 Message.CREATED, user.createdAt()),
             new CreditActions(engine).links(html, user)),
         debts(user),
         orders(user, here + "&orders="),
-        statement(user, here + "&history="),
+        statement,
         coupons(user, here + "&coupons="));
   }
 
@@ -126,11 +127,17 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
         order.createdAt());
   }
 
+  /** Renders the history of the balance, or nothing if it was never used. */
   Html statement(User user, String more) {
     Page<StatementLine> lines =
         engine
             .balances()
             .statement(user.id(), html.pageRequest("history", PageRequest.newestFirst(20)));
+    List<StatementLine> shown =
+        lines.items().stream().filter(line -> !isEmptyOpening(line.entry())).toList();
+    if (shown.isEmpty()) {
+      return Html.NOTHING;
+    }
     return html.section(
         Message.HISTORY,
         html.table(
@@ -140,8 +147,12 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
                 Message.AMOUNT,
                 Message.BALANCE_AFTER,
                 Message.REASON),
-            lines.items().stream().map(this::lineRow).toList()),
+            shown.stream().map(this::lineRow).toList()),
         html.nextPageLink(more, lines));
+  }
+
+  private static boolean isEmptyOpening(BalanceEntry entry) {
+    return entry.type() == BalanceEntryType.TOP_UP && entry.amount().equals(Money.ZERO);
   }
 
   /** A top-up or a withdrawal whose reason the console has written is an operator's credit. */

@@ -11,6 +11,7 @@ import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.PreparedAction.ActionTarget;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.Names;
@@ -117,12 +118,15 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
   }
 
   public boolean offersStoreCredit() {
-    return preview().supportsStoreCredit() && !isCustomerErased();
+    return !context.rules().isHidden(ActionRules.STORE_CREDIT)
+        && preview().supportsStoreCredit()
+        && !isCustomerErased();
   }
 
   /** Returns a view that sends refunds where the form says. */
   public Orders refundingAsChosen(Orders orders) {
     if (RefundDestination.isCredit(context)) {
+      context.requireNotHidden(ActionRules.STORE_CREDIT);
       requireCustomerForCredit();
     }
     return RefundDestination.chosen(context).apply(orders);

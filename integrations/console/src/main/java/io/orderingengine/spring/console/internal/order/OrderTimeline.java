@@ -175,7 +175,10 @@ final class OrderTimeline {
               amount);
       case STORE_CREDIT_WITHDRAWN -> context.translate(Message.STEP_CREDIT_WITHDRAWN, amount);
       case REFUND_FAILED -> withReference(Message.STEP_FAILED, amount, entry.reference());
-      case CHARGED_BACK -> withReference(Message.STEP_CHARGED_BACK, amount, entry.reference());
+      case CHARGED_BACK ->
+          ManualPayments.isCorrection(entry)
+              ? withReference(Message.STEP_TAKEN_BACK, amount, entry.paymentId())
+              : withReference(Message.STEP_CHARGED_BACK, amount, entry.reference());
       case REINSTATED -> withReference(Message.STEP_REINSTATED, amount, entry.reference());
       case WRITTEN_OFF -> context.translate(Message.STEP_WRITTEN_OFF, amount);
       case EXCHANGED -> exchange(entry);

@@ -40,9 +40,13 @@ public final class RestockField {
   }
 
   public static Html dropDown(LocalizedHtml html, Message label) {
+    return dropDown(html, label, !html.context().parameter(FIELD).equals("false"));
+  }
+
+  public static Html dropDown(LocalizedHtml html, Message label, boolean isChosen) {
     Map<String, Enum<?>> options = new LinkedHashMap<>();
     options.put("true", Message.RESTOCK);
     options.put("false", Message.DO_NOT_RESTOCK);
-    return html.dropDown(FIELD, label, options, html.context().parameter(FIELD));
+    return html.dropDown(FIELD, label, options, "" + isChosen);
   }
 }

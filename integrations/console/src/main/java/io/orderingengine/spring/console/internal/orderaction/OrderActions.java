@@ -19,8 +19,6 @@ import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** Prepares the actions that cancel an order, or accept it unpaid. */
@@ -83,7 +81,7 @@ public record OrderActions(OrderingEngine engine) {
             "div",
             form.items(),
             warning,
-            refundInputs(form, preview),
+            refundInputs(form, refund),
             OrderStates.canRecordLeft(form.order())
                 ? Html.note("review", context.translate(Message.REVERSED_ADVICE))
                 : null,
@@ -112,21 +110,13 @@ public record OrderActions(OrderingEngine engine) {
         .orElse(OrderStates.heldForRefund(form.order()));
   }
 
-  /** Renders a cancellation's refund, and where each destination sends the money. */
-  private static Html refundInputs(OrderForm form, Preview<Order> preview) {
+  /** Renders a cancellation's refund. The button says where the chosen destination sends it. */
+  private static Html refundInputs(OrderForm form, Money refund) {
     PageContext context = form.context();
-    Money refund = refund(form, preview);
-    Html total =
-        Html.note("review", context.translate(Message.CANCEL_HINT, context.format(refund)));
-    if (!form.offersStoreCredit()) {
-      return total;
-    }
-    List<Html> splits = new ArrayList<>();
-    for (RefundDestination destination : RefundDestination.values()) {
-      Money credited = credited(form, preview, destination);
-      splits.add(tag("p", destination.describe(context, credited, refund.minus(credited))));
-    }
-    return tag("div", total, splits, RefundDestination.render(form.html()));
+    return tag(
+        "div",
+        Html.note("review", context.translate(Message.CANCEL_HINT, context.format(refund))),
+        form.offersStoreCredit() ? RefundDestination.render(form.html()) : null);
   }
 
   private static Money credited(

@@ -5,6 +5,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
@@ -15,6 +16,8 @@ import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.action.Review;
 import io.orderingengine.spring.console.internal.fallback.DeprecatedPayments;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.order.ManualPayments;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -32,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Prepares the action that records a provider payment. */
 public record PaymentActions(OrderingEngine engine) {
@@ -55,6 +59,12 @@ public record PaymentActions(OrderingEngine engine) {
             .filter(amount -> isTracked && amount.compareTo(alreadyRecorded) > 0)
             .map(amount -> review(form, reference, alreadyRecorded, amount))
             .orElse("");
+    String entered = context.parameter("reference");
+    if (!entered.isEmpty() && !entered.equals(reference) && !earlier.containsKey(reference)) {
+      difference =
+          (context.translate(Message.REFERENCE_MOVED, entered, reference) + " " + difference)
+              .strip();
+    }
     ActionResult repeat = ActionResult.of(ActionResultType.PAYMENT_KNOWN, alreadyRecorded.amount());
     return new PreparedAction(
             form.target(),
@@ -80,7 +90,39 @@ public record PaymentActions(OrderingEngine engine) {
     String entered = context.parameter("reference");
     boolean hasOnlyKey = context.parameter(PageContext.SEEN).isEmpty() && !context.key().isEmpty();
     Object suffix = hasOnlyKey ? SubmissionCache.digest(context.key(), Map.of()) : version;
-    return entered.isEmpty() ? "manual-" + form.order().id() + "-" + suffix : entered;
+    return entered.isEmpty()
+        ? ManualPayments.MANUAL + form.order().id() + "-" + suffix
+        : unusedForm(entered, form);
+  }
+
+  /**
+   * A payment belongs to one order forever. So a reference that was taken back from another order
+   * gets this order's id appended.
+   */
+  private static String unusedForm(String reference, OrderForm form) {
+    OrderId id = form.order().id();
+    OrderId holder = form.engine().payments().tracksRefunds() ? holderOf(reference, form) : null;
+    return holder != null && !holder.equals(id) && wasTakenBack(reference, holder, form)
+        ? reference + "/" + id
+        : reference;
+  }
+
+  private static @Nullable OrderId holderOf(String reference, OrderForm form) {
+    try {
+      Outcome<Order> trial =
+          form.preview().receive(PaymentEvent.received(reference, Money.of(1))).outcome();
+      return trial != null && trial.rejection().orElse(null) instanceof PaymentOfAnotherOrder other
+          ? other.orderId()
+          : null;
+    } catch (InvalidArgumentException reportedOnSubmit) {
+      return null;
+    }
+  }
+
+  private static boolean wasTakenBack(String reference, OrderId order, OrderForm form) {
+    return TolerantReads.orElse(
+        () -> new ManualPayments(form.engine().orders().history(order)).wasTakenBack(reference),
+        () -> false);
   }
 
   /** Returns what a form shows that the operator has edited back to the amount due. */
@@ -194,6 +236,10 @@ public record PaymentActions(OrderingEngine engine) {
     }
     if (!isTracked && (order.status() != OrderStatus.PLACED || !amount.equals(order.toPay()))) {
       throw new InvalidInputException(context.translate(Message.EXACT_PAYMENT_ONLY));
+    }
+    if (repeat.value() > 0 && wasTakenBack(reference, order.id(), form)) {
+      throw new InvalidInputException(
+          "reference", context.translate(Message.REFERENCE_TAKEN_BACK, reference));
     }
     PaymentEvent payment = PaymentEvent.received(reference, amount);
     Outcome<Order> outcome =

@@ -7,6 +7,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.spring.console.internal.action.ActionLog;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
+import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.ReplacedOrders;
 import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
@@ -22,10 +23,12 @@ import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /**
- * Cancels, refunds or ships exactly the orders that the confirmation page showed.
+ * Cancels, refunds or ships exactly the orders or units that the confirmation page showed.
  *
  * <p>The order filter is used only to build the confirmation page. The page's form carries each
  * order's id, version and refund amount, and an order that has changed since then is skipped. Each
@@ -56,9 +59,9 @@ public record BulkAction(
    */
   public static final int MAX_ORDERS = 25_000;
 
-  private static final int MAX_LISTED = 50;
   private static final int MAX_LOOKUPS = 200;
   private static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(20);
+  private static final Duration QUOTE_TIME_LIMIT = Duration.ofSeconds(25);
 
   /**
    * The time limit for one batch of orders when console.js sends the request. It is short so that
@@ -74,55 +77,107 @@ public record BulkAction(
     return reads.read(
         () -> confirmation(context),
         UnaryOperator.identity(),
-        SEARCH_TIME_LIMIT.multipliedBy(2),
+        SEARCH_TIME_LIMIT.plus(QUOTE_TIME_LIMIT).plusSeconds(10),
         context);
   }
 
   private Html confirmation(PageContext context) {
     var html = new LocalizedHtml(context);
-    OrderSearchResult found = find(context);
-    List<DisplayedOrder> shown = found.orders().stream().map(command::toDisplayed).toList();
-    Html rest =
-        found.next() == null
+    var filter = new OrderListFilter(engine, context, clock);
+    var units = new UnitRefundReview(engine, html, filter);
+    boolean isOfUnits = command == BulkCommand.REFUND_UNITS;
+    BulkReview review =
+        isOfUnits
+            ? units.read(MAX_ORDERS, SEARCH_TIME_LIMIT, QUOTE_TIME_LIMIT)
+            : review(filter, html);
+    List<DisplayedOrder> shown = review.shown();
+    Html alternative =
+        isOfUnits || !filter.hasGoods() || command == BulkCommand.SHIP
             ? null
-            : tag(
-                "p",
-                Map.of("class", "review"),
-                context.translate(Message.MORE_ORDERS),
-                " ",
-                html.link(
-                    Addresses.of(
-                            "act", context.parameters(OrderListFilter.FIELDS), "do", command.code)
-                        + "&from="
-                        + found.next().token(),
-                    Message.MORE));
-    if (shown.isEmpty()) {
-      return html.section(
-          command.title, tag("p", context.translate(Message.NO_ORDERS)), rest, back(html));
-    }
+            : html.actionLink(
+                BulkCommand.REFUND_UNITS.code,
+                Message.REFUND_UNITS,
+                context.parameters(OrderListFilter.FIELDS));
     return html.section(
         command.title,
         OrdersPage.filterEntity(engine, html),
-        html.definitionList(
-            Message.ORDERS, shown.size(), Message.TOTAL_REFUND, refund(DisplayedOrder.sum(shown))),
-        html.hint(command.hint),
-        rest,
-        form(command, html, shown, back(html)),
-        table(html, found.orders().stream().limit(MAX_LISTED)),
-        shown.size() > MAX_LISTED ? html.hint(Message.AND_MORE, shown.size() - MAX_LISTED) : null);
+        isOfUnits ? units.choice() : null,
+        shown.isEmpty()
+            ? tag("p", context.translate(Message.NO_ORDERS))
+            : List.of(
+                html.definitionList(
+                    Message.ORDERS, shown.size(),
+                    Message.TOTAL_REFUND, refund(DisplayedOrder.sum(shown)),
+                    Message.SKIPPED, review.leftOut().isEmpty() ? null : review.leftOut().size()),
+                html.hint(command.hint)),
+        alternative == null ? null : tag("p", alternative),
+        rest(review.next(), html),
+        shown.isEmpty()
+            ? back(html)
+            : form(command, html, review.state(), command.button, shown, back(html)),
+        review.leftOut(html),
+        shown.isEmpty()
+            ? null
+            : List.of(
+                review.leftOut().isEmpty()
+                    ? Html.NOTHING
+                    : tag("h3", context.translate(Message.ORDERS)),
+                review.table()));
   }
 
-  private OrderSearchResult find(PageContext context) {
+  private @Nullable Html rest(@Nullable PageRequest next, LocalizedHtml html) {
+    PageContext context = html.context();
+    Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
+    parameters.putAll(context.parameters(UnitRefund.SCOPE));
+    return next == null
+        ? null
+        : tag(
+            "p",
+            Map.of("class", "review"),
+            context.translate(Message.MORE_ORDERS),
+            " ",
+            html.link(
+                Addresses.of("act", parameters, "do", command.code) + "&from=" + next.token(),
+                Message.MORE));
+  }
+
+  private BulkReview review(OrderListFilter filter, LocalizedHtml html) {
+    OrderSearchResult found = find(filter, html.context());
+    List<Order> orders = found.orders().stream().filter(command::appliesTo).toList();
+    Map<Order, Message> leftOut = new LinkedHashMap<>();
+    found.orders().stream()
+        .filter(this::isPartlyShipped)
+        .forEach(order -> leftOut.put(order, Message.LEFT_OUT_PARTLY_SHIPPED));
+    int unlisted = orders.size() - BulkReview.MAX_LISTED;
+    return new BulkReview(
+        orders.stream().map(command::toDisplayed).toList(),
+        tag(
+            "div",
+            table(html, orders.stream().limit(BulkReview.MAX_LISTED)),
+            unlisted > 0 ? html.hint(Message.AND_MORE, unlisted) : null),
+        leftOut,
+        found.next(),
+        Map.of());
+  }
+
+  private boolean isPartlyShipped(Order order) {
+    return command == BulkCommand.CANCEL
+        && OrderStates.hasShippedUnits(order)
+        && OrderStates.hasUnitsToShip(order);
+  }
+
+  private OrderSearchResult find(OrderListFilter filter, PageContext context) {
     if (command == BulkCommand.SHIP) {
-      return new OrderSearchResult(
-          ShippingList.selected(engine, context).stream().filter(command::appliesTo).toList(),
-          null);
+      return new OrderSearchResult(ShippingList.selected(engine, context), null);
     }
-    var filter = new OrderListFilter(engine, context, clock);
     if (!filter.isNarrow()) {
       throw new InvalidInputException(context.translate(Message.NO_SUBJECT));
     }
-    return filter.find(command.states(), command::appliesTo, MAX_ORDERS, SEARCH_TIME_LIMIT);
+    return filter.find(
+        command.states(),
+        order -> command.appliesTo(order) || isPartlyShipped(order),
+        MAX_ORDERS,
+        SEARCH_TIME_LIMIT);
   }
 
   private @Nullable Money refund(Money total) {
@@ -185,11 +240,20 @@ public record BulkAction(
         "act",
         fields,
         Map.of("data-interrupted", context.translate(Message.INTERRUPTED)),
-        button == Message.CANCEL_COUNT ? RestockField.render(html) : Html.NOTHING,
+        button == Message.CONTINUE ? Html.NOTHING : restockField(command, html),
         button == Message.CANCEL_COUNT || button == Message.REFUND_COUNT
             ? html.note()
             : Html.NOTHING,
         html.buttons(command.title, context.translate(button, count) + payout, back));
+  }
+
+  private static Html restockField(BulkCommand command, LocalizedHtml html) {
+    return switch (command) {
+      case CANCEL -> RestockField.render(html);
+      case REFUND_UNITS ->
+          RestockField.dropDown(html, Message.STOCK, UnitRefund.restocks(html.context()));
+      case REFUND, SHIP -> Html.NOTHING;
+    };
   }
 
   private Html back(LocalizedHtml html) {

@@ -14,12 +14,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +25,6 @@ import org.jspecify.annotations.Nullable;
  * one batch, and writes the new progress into the next form. An instance serves one request.
  */
 final class BulkActionProgress {
-  private static final int THREADS = 8;
-
-  /** The number of orders that are processed between checks of the batch's time limit. */
-  private static final int CHUNK_SIZE = 64;
-
   final Deque<DisplayedOrder> remaining;
   final List<DisplayedOrder> skipped;
 
@@ -76,73 +68,60 @@ final class BulkActionProgress {
     doneBefore = context.number("doneBefore");
     refunded = Money.of(context.number("refunded"));
     alreadyReturned = Money.of(context.number("alreadyReturned"));
+    if (command == BulkCommand.REFUND_UNITS) {
+      // A damaged form must fail before its first order, not interrupt every batch.
+      remaining.forEach(order -> UnitRefund.submitted(context).decode(order, context));
+    }
   }
 
   /** Returns the hidden form fields that carry the progress to the next request. */
   Map<String, Object> fields() {
-    return Map.of(
-        PageContext.KEY,
-        key,
-        RestockField.FIELD,
-        RestockField.isChosen(context),
-        "note",
-        context.note(),
-        "orders",
-        DisplayedOrder.encode(List.copyOf(remaining)),
-        "skipped",
-        DisplayedOrder.encode(skipped),
-        "untracked",
-        DisplayedOrder.encode(untracked),
-        "done",
-        done,
-        "doneBefore",
-        doneBefore,
-        "refunded",
-        refunded.amount(),
-        "alreadyReturned",
-        alreadyReturned.amount());
+    Map<String, Object> fields =
+        new HashMap<>(context.parameters(RestockField.FIELD, UnitRefund.OPTIONS, UnitRefund.SCOPE));
+    fields.putAll(
+        Map.of(
+            PageContext.KEY,
+            key,
+            "note",
+            context.note(),
+            "orders",
+            DisplayedOrder.encode(List.copyOf(remaining)),
+            "skipped",
+            DisplayedOrder.encode(skipped),
+            "untracked",
+            DisplayedOrder.encode(untracked),
+            "done",
+            done,
+            "doneBefore",
+            doneBefore,
+            "refunded",
+            refunded.amount(),
+            "alreadyReturned",
+            alreadyReturned.amount()));
+    return fields;
   }
 
   long processed() {
     return done + doneBefore + skipped.size();
   }
 
-  /**
-   * Processes orders until the time limit is reached or a command throws. Uses several threads, so
-   * that the commands benefit from group commit.
-   */
+  /** Processes orders until the time limit is reached or a command throws. */
   void runBatch(Duration time) {
     long start = System.nanoTime();
     String reason =
         context.reason(", bulk action of " + (processed() + remaining.size()), context.note());
     Orders orders = RestockField.apply(context, engine.orders()).withReason(reason);
-    ExecutorService threads =
-        Executors.newFixedThreadPool(
-            THREADS, task -> new Thread(task, "ordering-engine-console-bulk"));
-    try {
+    try (var threads = new BulkThreads()) {
       while (!remaining.isEmpty()
           && failure == null
           && System.nanoTime() - start < time.toNanos()) {
         List<DisplayedOrder> chunk =
             Stream.generate(remaining::remove)
-                .limit(Math.min(CHUNK_SIZE, remaining.size()))
+                .limit(Math.min(BulkThreads.CHUNK_SIZE, remaining.size()))
                 .toList();
-        awaitAll(
-            chunk.stream()
-                .map(order -> CompletableFuture.runAsync(() -> process(order, orders), threads)));
+        threads.forEach(chunk, order -> process(order, orders));
       }
-    } finally {
-      threads.shutdown();
     }
-  }
-
-  /** Waits without {@code join}, which could run other tasks on this thread. */
-  private static void awaitAll(Stream<CompletableFuture<?>> tasks) {
-    var done = new Semaphore(0);
-    var all = CompletableFuture.allOf(tasks.toArray(CompletableFuture<?>[]::new));
-    var unused = all.whenComplete((result, thrown) -> done.release());
-    done.acquireUninterruptibly();
-    all.getNow(null); // throws a task's failure
   }
 
   private void process(DisplayedOrder order, Orders orders) {
@@ -156,10 +135,14 @@ final class BulkActionProgress {
         return;
       }
       Outcome<ActionResult> outcome =
-          command.run(orders, order, key + ":" + order.id(), tracksRefunds);
+          command.run(orders, order, key + ":" + order.id(), tracksRefunds, engine, context);
       boolean wasDone =
           !outcome.isAccepted()
-              && engine.orders().find(order.id()).filter(command::isAlreadyApplied).isPresent();
+              && engine
+                  .orders()
+                  .find(order.id())
+                  .filter(now -> command.isAlreadyApplied(now, context))
+                  .isPresent();
       count(order, outcome, wasDone);
     } catch (RuntimeException e) {
       requeue(order, e);
@@ -168,7 +151,10 @@ final class BulkActionProgress {
 
   /** The confirmation page lists no debts, but a script can name any order. */
   private boolean isRestrictedWaiver(DisplayedOrder order) {
-    return command == BulkCommand.REFUND
+    boolean mayWaive =
+        command == BulkCommand.REFUND
+            || (command == BulkCommand.REFUND_UNITS && order.units().contains("f"));
+    return mayWaive
         && context.rules().restrictsWaivers()
         && engine.orders().find(order.id()).filter(OrderStates::wouldWaive).isPresent();
   }

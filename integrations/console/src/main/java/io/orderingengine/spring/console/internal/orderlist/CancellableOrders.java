@@ -52,7 +52,10 @@ record CancellableOrders(OrderingEngine engine) {
             .collect(Collectors.partitioningBy(MOSTLY_SHIPPED::contains, Collectors.toSet()));
     Optional<Instant> oldest =
         open.stream()
-            .filter(order -> OrderStates.canCancel(order) && matches(query, order))
+            .filter(
+                order ->
+                    (OrderStates.canCancel(order) || OrderStates.hasUnitsToShip(order))
+                        && matches(query, order))
             .map(Order::createdAt)
             .min(Comparator.naturalOrder());
     return Stream.concat(

@@ -16,15 +16,27 @@ import java.util.stream.Stream;
  * encoding.
  *
  * @param refund the amount that the action refunds to the customer
+ * @param units what a {@link UnitRefund} takes off the order; empty for other actions
  */
-public record DisplayedOrder(OrderId id, long version, Money refund) {
+public record DisplayedOrder(OrderId id, long version, Money refund, String units) {
+  public DisplayedOrder(OrderId id, long version, Money refund) {
+    this(id, version, refund, "");
+  }
+
   static Money sum(Collection<DisplayedOrder> orders) {
     return orders.stream().map(DisplayedOrder::refund).reduce(Money.ZERO, Money::plus);
   }
 
   public static String encode(List<DisplayedOrder> orders) {
     return orders.stream()
-        .map(order -> order.id + "." + order.version + "." + order.refund.amount())
+        .map(
+            order ->
+                order.id
+                    + "."
+                    + order.version
+                    + "."
+                    + order.refund.amount()
+                    + (order.units.isEmpty() ? "" : "." + order.units))
         .collect(Collectors.joining("_"));
   }
 
@@ -37,9 +49,14 @@ public record DisplayedOrder(OrderId id, long version, Money refund) {
 
   private static DisplayedOrder entry(PageContext context, String text) {
     try {
-      long[] numbers = Stream.of(text.split("\\.", 3)).mapToLong(Long::parseLong).toArray();
+      String[] parts = text.split("\\.", 4);
+      long[] numbers = Stream.of(parts).limit(3).mapToLong(Long::parseLong).toArray();
       if (numbers.length == 3 && numbers[0] > 0 && numbers[1] > 0 && numbers[2] >= 0) {
-        return new DisplayedOrder(OrderId.of(numbers[0]), numbers[1], Money.of(numbers[2]));
+        return new DisplayedOrder(
+            OrderId.of(numbers[0]),
+            numbers[1],
+            Money.of(numbers[2]),
+            parts.length > 3 ? parts[3] : "");
       }
     } catch (NumberFormatException damaged) {
       // Falls through to the InvalidInputException below.

@@ -82,13 +82,13 @@ final class OrderListFilter {
     return !context.parameter(field).isEmpty();
   }
 
-  private boolean hasSubject() {
-    return has("option") || has("product") || has("coupon");
+  boolean hasGoods() {
+    return has("option") || has("product");
   }
 
   /** Returns whether the filter restricts the orders enough to allow a bulk action. */
   boolean isNarrow() {
-    return hasSubject() || state().equals(OrderState.AWAITING_PAYMENT.name());
+    return hasGoods() || has("coupon") || state().equals(OrderState.AWAITING_PAYMENT.name());
   }
 
   boolean isToShip() {
@@ -144,7 +144,7 @@ final class OrderListFilter {
       return List.of();
     }
     var query = new OrderQuery(states, null, null, coupon, since, before);
-    if (!has("product") && !has("option")) {
+    if (!hasGoods()) {
       return List.of(query);
     }
     List<OrderQuery> ofOptions = options().stream().map(query::withOption).toList();
@@ -153,7 +153,7 @@ final class OrderListFilter {
         : ofOptions;
   }
 
-  private List<ProductOptionId> options() {
+  List<ProductOptionId> options() {
     return has("product")
         ? engine.catalog().find(ProductId.of(context.id("product"))).stream()
             .flatMap(product -> product.options().stream())
@@ -266,7 +266,7 @@ final class OrderListFilter {
     return merged.stream().limit(request.size()).toList();
   }
 
-  private PageRequest after(Order order) {
+  PageRequest after(Order order) {
     return new PageRequest(
         PageRequest.MAX_SIZE, !isToShip(), new Position(order.createdAt(), order.id().value()));
   }

@@ -67,7 +67,7 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
         Message.ORDERS,
         filters(filter, parameters, html),
         filterEntity(engine, html),
-        filter.isNarrow() ? bulkActions(parameters, html) : null,
+        filter.isNarrow() ? bulkActions(filter, parameters, html) : null,
         filter.isToShip()
             ? new ShippingList(engine, html).of(found.orders(), all(context, found))
             : html.table(
@@ -108,11 +108,13 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
                 : null));
   }
 
-  private static Html bulkActions(Map<String, String> parameters, LocalizedHtml html) {
+  private static Html bulkActions(
+      OrderListFilter filter, Map<String, String> parameters, LocalizedHtml html) {
     return tag(
         "p",
         Map.of("class", "links count"),
-        Stream.of(BulkCommand.CANCEL, BulkCommand.REFUND)
+        Stream.of(BulkCommand.REFUND_UNITS, BulkCommand.CANCEL, BulkCommand.REFUND)
+            .filter(command -> command != BulkCommand.REFUND_UNITS || filter.hasGoods())
             .map(command -> html.actionLink(command.code, command.title, parameters))
             .toList());
   }

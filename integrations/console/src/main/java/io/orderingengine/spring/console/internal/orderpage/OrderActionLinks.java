@@ -3,6 +3,7 @@ package io.orderingengine.spring.console.internal.orderpage;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spring.console.internal.action.Preview;
@@ -12,6 +13,7 @@ import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.OrderWithAccount;
 import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
 import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
+import io.orderingengine.spring.console.internal.orderaction.TakeBackPaymentAction;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.refund.RefundForm;
 import io.orderingengine.spring.console.internal.refund.StoreCreditAction;
@@ -26,7 +28,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Renders the actions that an order's state allows, and highlights the usual next step. */
-record OrderActionLinks(OrderForm form, OrderWithAccount books) {
+record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistoryEntry> history) {
   /** The number of actions that are not folded away. */
   private static final int MAX_SHOWN = 3;
 
@@ -121,6 +123,11 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books) {
         !canCancel && !canReturn && preview.returnAllUnpaid().isOffered(),
         "take-back-all",
         Message.RETURN_ALL);
+    add(
+        all,
+        !new TakeBackPaymentAction(form).correctable(history).isEmpty(),
+        TakeBackPaymentAction.CODE,
+        Message.TAKE_BACK_PAYMENT);
     return all;
   }
 

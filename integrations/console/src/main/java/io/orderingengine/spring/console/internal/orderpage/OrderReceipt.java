@@ -11,6 +11,7 @@ import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.spring.console.internal.order.ManualPayments;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.Links;
@@ -22,6 +23,7 @@ import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -140,7 +142,11 @@ record OrderReceipt(
     lines.add(minus(OrderHistoryType.REFUND_PAID_MANUALLY, null, manual));
     pending.forEach(
         refund -> lines.add(minus(Message.REFUND_PENDING, details(refund), refund.amount())));
-    lines.add(minus(Message.CHARGEBACKS, null, chargebacks));
+    Money corrections =
+        sum(history.stream().filter(ManualPayments::isCorrection).map(OrderHistoryEntry::amount));
+    Money takenBack = Collections.min(List.of(corrections, chargebacks));
+    lines.add(minus(Message.TAKEN_BACK, null, takenBack));
+    lines.add(minus(Message.CHARGEBACKS, null, chargebacks.minus(takenBack)));
     if (lines.stream().filter(Objects::nonNull).count() > 1) {
       lines.add(line("sum", Message.NET_PAID, null, OrderStates.held(order)));
     }
@@ -169,11 +175,7 @@ record OrderReceipt(
   private Map<String, Money> received() {
     Map<String, Money> received = new LinkedHashMap<>();
     for (OrderHistoryEntry entry : history) {
-      boolean isPayment =
-          entry.type() == OrderHistoryType.PAID
-              || entry.type() == OrderHistoryType.PAYMENT_RECEIVED
-              || entry.type() == OrderHistoryType.TOPPED_UP;
-      if (isPayment && entry.paymentId() != null) {
+      if (ManualPayments.isReceipt(entry)) {
         received.merge(entry.paymentId(), entry.amount(), Money::plus);
       }
     }

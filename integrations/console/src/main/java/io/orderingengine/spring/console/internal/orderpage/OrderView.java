@@ -55,7 +55,7 @@ public record OrderView(
             subtitle(),
             summary.successor(),
             summary.openPaymentWarning(),
-            new OrderActionLinks(form, summary.books()).render()),
+            new OrderActionLinks(form, summary.books(), summary.steps()).render()),
         new OrderItemsSection(form, summary.items(), tax).render(contents.shipments()),
         new MetadataAction(form).section(contents.metadata()),
         new OrderReceipt(form, summary.books().account(), summary.steps(), tax)

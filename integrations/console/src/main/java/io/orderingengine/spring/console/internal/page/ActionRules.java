@@ -16,19 +16,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record ActionRules(
     Money creditLimit, @Nullable Money waiveLimit, Set<String> hidden, List<String> addressKeys) {
-  /** The actions that repeat or rename another action, each with that action. */
-  private static final Map<String, String> REPEATED =
+  /** The code that is no action of its own, but hides every way to grant store credit. */
+  public static final String STORE_CREDIT = "store-credit";
+
+  /** The actions that repeat, rename or undo others, each with the codes that also hide it. */
+  private static final Map<String, Set<String>> HIDDEN_WITH =
       Map.of(
-          "cancel-orders",
-          "cancel",
-          "refund-orders",
-          "refund",
-          "ship-orders",
-          "ship",
-          "retry-events",
-          "retry-event",
-          "return-payout",
-          "credit-refund");
+          "cancel-orders", Set.of("cancel"),
+          "refund-orders", Set.of("refund"),
+          "refund-units", Set.of("refund", "refund-items", "refund-orders"),
+          "ship-orders", Set.of("ship"),
+          "retry-events", Set.of("retry-event"),
+          "return-payout", Set.of("credit-refund"),
+          "credit-refund", Set.of(STORE_CREDIT),
+          "add-credit", Set.of(STORE_CREDIT),
+          "take-back-payment", Set.of("confirm"));
 
   private static final Set<String> REFUND_FORMS = Set.of("refund", "refund-items");
 
@@ -40,7 +42,7 @@ public record ActionRules(
    */
   public boolean isHidden(String code) {
     return hidden.contains(code)
-        || hidden.contains(REPEATED.getOrDefault(code, code))
+        || HIDDEN_WITH.getOrDefault(code, Set.of()).stream().anyMatch(hidden::contains)
         || (code.equals("refund-store-credit") && hidden.containsAll(REFUND_FORMS));
   }
 

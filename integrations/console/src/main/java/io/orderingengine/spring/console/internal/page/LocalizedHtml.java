@@ -38,6 +38,8 @@ public record LocalizedHtml(PageContext context) {
           Message.CANCEL_ORDERS,
           Message.REFUND_ORDER,
           Message.REFUND_ORDERS,
+          Message.REFUND_UNITS,
+          Message.TAKE_BACK_PAYMENT,
           Message.REFUND_ITEMS,
           Message.REFUND_CREDIT,
           Message.VOID_SHIPMENT,

@@ -2,11 +2,9 @@ package io.orderingengine.spring.console.internal.refund;
 
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.NewRefund;
-import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
@@ -14,6 +12,7 @@ import io.orderingengine.order.RefundPartTooLarge;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
+import io.orderingengine.spring.console.internal.order.GuardedRefund;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.RestockField;
@@ -28,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -138,46 +136,26 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
     return refund;
   }
 
-  /** Units alone go through {@code refundItems}, so that an application's decorator sees them. */
   Outcome<Refund> run(Orders orders) {
-    NewRefund refund = entered();
-    String key = form.context().keyOrNew();
-    Outcome<Refund> outcome =
-        amounts.entered().equals(NewRefund.empty())
-            ? orders.refundItems(form.order().id(), refund.items(), key)
-            : orders.grantRefund(form.order().id(), refund, key);
+    return explained(refund().run(orders, form.context().keyOrNew()));
+  }
+
+  Outcome<Refund> runIfPermitted(Orders orders) {
+    boolean isReplay = form.version() < form.order().version();
+    return isReplay
+        ? run(orders)
+        : explained(refund().runIfPermitted(orders, amounts.total(), form.context().keyOrNew()));
+  }
+
+  private GuardedRefund refund() {
+    return new GuardedRefund(form.engine(), form.order().id(), entered());
+  }
+
+  private Outcome<Refund> explained(Outcome<Refund> outcome) {
     if (outcome.rejection().orElse(null) instanceof RefundPartTooLarge part) {
       throw amounts.explain(part);
     }
     return outcome;
-  }
-
-  /**
-   * Runs the command unless the application refuses its parts. A proxy that guards {@code refund}
-   * or {@code refundItems} forwards {@code grantRefund} unchecked, and sees no preview. So it first
-   * gets those calls for a version that no order has, which the engine rejects.
-   */
-  Outcome<Refund> runIfPermitted(Orders orders) {
-    Orders own = form.engine().orders();
-
-    boolean isReplay = form.version() < form.order().version();
-    if (!form.reads().isDecorated(OrderingEngine::orders)
-        || isReplay
-        || !amounts.total().isPositive()) {
-      return run(orders);
-    }
-    Orders probe = form.refundingAsChosen(own.withReason(form.reason())).ifVersion(Long.MAX_VALUE);
-    String key = UUID.randomUUID().toString();
-    List<ReturnedItem> units = entered().items();
-    Outcome<Refund> check = probe.refund(form.order().id(), amounts.total(), key);
-    if (isPermitted(check) && !units.isEmpty()) {
-      check = probe.refundItems(form.order().id(), units, key);
-    }
-    return isPermitted(check) ? run(orders) : check;
-  }
-
-  private static boolean isPermitted(Outcome<Refund> check) {
-    return check.rejection().orElse(null) instanceof OrderChanged;
   }
 
   /** Returns the credit note that the entered refund would get, if the application can tell. */

@@ -186,9 +186,15 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
 
   /**
    * Renders a table that splits each figure into the amount paid through customer balances and the
-   * amount paid through payment providers. Chargebacks apply only to provider payments.
+   * amount paid through payment providers. Chargebacks apply only to provider payments. Returns
+   * null if no balance took part, as in a shop that takes only cards.
    */
-  private static Html split(Totals totals, LocalizedHtml html) {
+  private static @Nullable Html split(Totals totals, LocalizedHtml html) {
+    if (FIGURES.stream()
+        .filter(TotalsColumn::isSplit)
+        .allMatch(figure -> figure.parts(totals).get(0).equals(Money.ZERO))) {
+      return null;
+    }
     List<List<Object>> rows = new ArrayList<>();
     for (TotalsColumn figure : FIGURES) {
       if (figure.isSplit()) {

@@ -17,8 +17,10 @@ import io.orderingengine.spring.console.internal.orderaction.MetadataAction;
 import io.orderingengine.spring.console.internal.orderaction.OrderActions;
 import io.orderingengine.spring.console.internal.orderaction.PaymentActions;
 import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
+import io.orderingengine.spring.console.internal.orderaction.TakeBackPaymentAction;
 import io.orderingengine.spring.console.internal.orderlist.BulkAction;
 import io.orderingengine.spring.console.internal.orderlist.BulkCommand;
+import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.spring.console.internal.page.FormPage;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.PageReadLimiter;
@@ -99,6 +101,10 @@ final class ActionDispatcher implements FormPage {
     add("void-shipment", Message.VOID_SHIPMENT, shipments::voidShipment);
     add("tracking", Message.CHANGE_TRACKING, shipments::changeTracking);
     add("confirm", Message.RECORD_PAYMENT, new PaymentActions(engine)::recordPayment);
+    add(
+        TakeBackPaymentAction.CODE,
+        Message.TAKE_BACK_PAYMENT,
+        form.andThen(order -> new TakeBackPaymentAction(order).prepare()));
     Function<PageContext, PendingRefundActions> pending =
         context -> PendingRefundActions.read(engine, context, attempts);
     add("returned", Message.MARK_REFUNDED, pending.andThen(PendingRefundActions::markRefunded));
@@ -121,11 +127,13 @@ final class ActionDispatcher implements FormPage {
     for (BulkCommand command : BulkCommand.values()) {
       actions.put(command.code, new BulkAction(command, engine, reads, actionLog, clock));
     }
+    Set<String> known = new TreeSet<>(actions.keySet());
+    known.add(ActionRules.STORE_CREDIT);
     for (String code : hidden) {
-      if (!actions.containsKey(code)) {
+      if (!known.contains(code)) {
         throw new IllegalArgumentException(
             "ordering-engine.console-hidden-actions names the unknown action '%s'; the actions are %s"
-                .formatted(code, new TreeSet<>(actions.keySet())));
+                .formatted(code, known));
       }
     }
   }

@@ -1,0 +1,86 @@
+package io.orderingengine.spring.console.internal.order;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.value.Money;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * An order's payments that were recorded by hand, and the corrections that have taken them back. A
+ * correction is an ordinary reversal, whose id begins with {@code correction-}.
+ */
+public record ManualPayments(List<OrderHistoryEntry> history) {
+  public static final String MANUAL = "manual-";
+  public static final String CORRECTION = "correction-";
+
+  /** Staff also type in a payment of Stripe whose webhook has not arrived. */
+  private static final String STRIPE = "pi_";
+
+  public static boolean isCorrection(OrderHistoryEntry entry) {
+    return entry.type() == OrderHistoryType.CHARGED_BACK
+        && entry.reference() != null
+        && entry.reference().startsWith(CORRECTION);
+  }
+
+  public static boolean isReceipt(OrderHistoryEntry entry) {
+    return entry.paymentId() != null
+        && (entry.type() == OrderHistoryType.PAID
+            || entry.type() == OrderHistoryType.PAYMENT_RECEIVED
+            || entry.type() == OrderHistoryType.TOPPED_UP);
+  }
+
+  public boolean wasTakenBack(String paymentId) {
+    return entriesOf(paymentId).anyMatch(ManualPayments::isCorrection);
+  }
+
+  /** Returns what can still be taken back, by payment. */
+  public Map<String, Money> correctable(OrderingEngine engine) {
+    Map<String, Money> left = new LinkedHashMap<>();
+    history.stream()
+        .filter(ManualPayments::isReceipt)
+        .map(entry -> Objects.requireNonNull(entry.paymentId()))
+        .distinct()
+        .filter(id -> id.startsWith(MANUAL) || (isOnlyKnownFromStaff(id) && !wasOpened(id, engine)))
+        .forEach(
+            id ->
+                left.put(
+                    id, entriesOf(id).map(ManualPayments::change).reduce(Money.ZERO, Money::plus)));
+    left.values().removeIf(amount -> !amount.isPositive());
+    return left;
+  }
+
+  /** Returns false if an application's code has recorded any event of the payment. */
+  private boolean isOnlyKnownFromStaff(String paymentId) {
+    return !paymentId.startsWith(STRIPE)
+        && entriesOf(paymentId).noneMatch(entry -> entry.type() == OrderHistoryType.REFUND_SENT)
+        && entriesOf(paymentId)
+            .filter(entry -> !change(entry).equals(Money.ZERO) && !isCorrection(entry))
+            .allMatch(
+                entry -> entry.reason() != null && entry.reason().contains(PageContext.BY_CONSOLE));
+  }
+
+  private static boolean wasOpened(String paymentId, OrderingEngine engine) {
+    return TolerantReads.orElse(
+        () -> engine.payments().findByOpenedPayment(paymentId).isPresent(), () -> true);
+  }
+
+  private static Money change(OrderHistoryEntry entry) {
+    if (isReceipt(entry) || entry.type() == OrderHistoryType.REINSTATED) {
+      return entry.amount();
+    }
+    return entry.type() == OrderHistoryType.CHARGED_BACK
+        ? Money.ZERO.minus(entry.amount())
+        : Money.ZERO;
+  }
+
+  private Stream<OrderHistoryEntry> entriesOf(String paymentId) {
+    return history.stream().filter(entry -> paymentId.equals(entry.paymentId()));
+  }
+}

@@ -1,0 +1,89 @@
+package io.orderingengine.spring.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RefundRefusedException;
+import io.orderingengine.spring.console.internal.page.ActionRules;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the console of a shop without prepaid balances neither shows nor fills one. */
+final class CardShopTest {
+  private final InMemoryStore store = InMemoryStore.create();
+  private final ConsoleFixture shop = ConsoleFixture.inDollars(store);
+  private final UserId guest = shop.customer("Guest", 0);
+  private final Order order = shop.payByCard(Checkout.by(guest).item(shop.mug(37_90), 1), "pi_1");
+
+  private ConsoleFixture withoutCredit() {
+    return ConsoleFixture.withRules(
+        store, new ActionRules(Money.of(100), null, Set.of("store-credit"), List.of()));
+  }
+
+  @Test
+  void hiddenStoreCreditIsNeitherOfferedNorGranted() throws Exception {
+    ConsoleFixture cards = withoutCredit();
+    shop.engine.orders().refund(order.id(), Money.of(1)).orElseThrow();
+    shop.engine
+        .payments()
+        .sendRefunds(
+            request -> {
+              throw new RefundRefusedException("too old");
+            },
+            1);
+    String ofOrder = "&refundTo=credit&id=" + order.id();
+
+    for (String action :
+        List.of(
+            "cancel" + ofOrder,
+            "refund&amount=1" + ofOrder,
+            "refund-items&unshipped-" + order.items().get(0).id() + "=1" + ofOrder,
+            "credit-refund&repayment="
+                + shop.engine.payments().pendingRefunds(order.id()).get(0).id()
+                + ofOrder,
+            "add-credit&amount=1&note=x&id=" + guest)) {
+      assertThat(cards.send(post("/ordering-engine/act?do=" + action)).getStatus())
+          .as(action)
+          .isEqualTo(400);
+    }
+
+    assertThat(shop.engine.balances().find(guest).orElseThrow().amount()).isEqualTo(Money.ZERO);
+    assertThat(cards.orderPage(order.id())).contains("try-again").doesNotContain("credit-refund");
+    assertThat(cards.loadedPage("act?do=cancel&id=" + order.id())).doesNotContain("refundTo");
+    assertThat(cards.loadedPage("find?of=customer&q=" + guest)).doesNotContain("add-credit");
+  }
+
+  @Test
+  void earlierCreditCanStillGoBackToTheCard() throws Exception {
+    shop.engine.orders().asStoreCredit().cancel(order.id()).orElseThrow();
+    ConsoleFixture cards = withoutCredit();
+
+    cards.reviewAndSubmit(cards.loadedPage("act?do=refund-store-credit&id=" + order.id()));
+
+    assertThat(shop.engine.payments().pendingRefunds(order.id()))
+        .map(PendingRefund::amount)
+        .containsExactly(Money.of(37_90));
+  }
+
+  @Test
+  void cancellationFormNamesOneDestination() {
+    assertThat(shop.loadedPage("act?do=cancel&id=" + order.id()))
+        .contains("$37.90 through the provider")
+        .doesNotContain("to the balance");
+  }
+
+  @Test
+  void pagesLeaveTheBalanceOutButTheExportKeepsItsColumns() throws Exception {
+    assertThat(ConsoleFixture.textOf(shop.loadedPage("find?of=customer&q=" + guest)))
+        .doesNotContain("Top-up", "Balance");
+    assertThat(shop.text("reports")).contains("$37.90").doesNotContain("|Balance|");
+    assertThat(shop.page("reports.csv")).contains("Sales (Balance)");
+  }
+}
