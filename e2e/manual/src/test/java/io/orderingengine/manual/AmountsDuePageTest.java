@@ -183,7 +183,7 @@ final class AmountsDuePageTest {
       // tag::correction[]
       var mistake = PaymentEvent.reversed("manual-SEPA-7", "correction-1", amount);
       payments.withReason("belongs to order " + right).record(wrong, mistake).orElseThrow();
-      payments.record(right, PaymentEvent.received("manual-SEPA-7/" + right, amount)).orElseThrow();
+      payments.record(right, PaymentEvent.received("manual-SEPA-7/2", amount)).orElseThrow();
       // end::correction[]
     }
 

@@ -230,6 +230,15 @@ final class EverydayRecipesTest {
       assertThat(wallet.balances().history(bob, PageRequest.newestFirst(1)).items())
           .map(BalanceEntry::reason)
           .containsExactly("bonus for top-up " + topUp);
+
+      wallet.balances().withdraw(bob, Money.of(6_500)).orElseThrow();
+      wallet
+          .payments()
+          .record(topUp, PaymentEvent.reversed("pi", "dp", Money.of(5_000)))
+          .orElseThrow();
+      wallet.payments().record(topUp, PaymentEvent.received("debt", Money.of(5_000))).orElseThrow();
+      wallet.maintenance().runOnce().orElseThrow();
+      assertThat(wallet.balances().find(bob).orElseThrow().amount()).isEqualTo(Money.ZERO);
     }
   }
 
@@ -239,9 +248,12 @@ final class EverydayRecipesTest {
         && event.subtype() == EventSubtype.THROUGH_PROVIDER
         && event.amount() >= 10) {
       OrderId topUp = engine.events().topUpOf(event).orElseThrow();
-      Balances bonuses = engine.balances().withReason("bonus for top-up " + topUp);
-      Money bonus = Money.of(event.amount() / 10);
-      bonuses.topUp(event.userId(), bonus, "bonus-" + event.id()).orElseThrow();
+      if (engine.payments().history(topUp).stream() // after a chargeback, she only pays a debt
+          .allMatch(each -> each.event().type() == PaymentEvent.Type.RECEIVED)) {
+        Balances bonuses = engine.balances().withReason("bonus for top-up " + topUp);
+        Money bonus = Money.of(event.amount() / 10);
+        bonuses.topUp(event.userId(), bonus, "bonus-" + event.id()).orElseThrow();
+      }
     }
     // end::bonus[]
   }

@@ -57,14 +57,17 @@ final class TakeBackPaymentTest {
         .contains("$30.00 of the payment “SEPA-7”", "amount due will be $30.00", "cannot ship");
     assertThat(done)
         .contains("|Taken back|-$30.00|", "recorded wrongly (SEPA-7)", "wrong order")
-        .doesNotContain("Take back payment");
+        .doesNotContain("Take back payment", "balance|$0.00");
     assertThat(shop.engine.orders().ship(wrong.id()).isAccepted()).isFalse();
     assertThat(record(wrong, "SEPA-7", "30")).contains("was taken back from this order");
     shop.engine.orders().cancel(wrong.id()).orElseThrow();
     assertThat(shop.engine.payments().pendingRefunds(wrong.id())).isEmpty();
     record(right, "SEPA-7", "30");
     record(right, "SEPA-7", "30");
-    assertThat(shop.find(right).payment().reference()).isEqualTo("SEPA-7/" + right.id());
+    assertThat(shop.find(right).payment().reference()).isEqualTo("SEPA-7/2");
+    Order third = shop.engine.orders().place(cart).orElseThrow();
+    assertThat(record(third, "SEPA-7", "30")).contains("order " + right.id());
+    assertThat(shop.engine.payments().history(third.id())).isEmpty();
     assertThat(shop.engine.payments().history(right.id())).hasSize(1);
     assertThat(shop.page("journal.csv?first=2026-03-01&last=2026-03-01")).isEqualTo(closedDay);
     assertThat(shop.engine.audit().drifts()).isEmpty();
@@ -111,7 +114,9 @@ final class TakeBackPaymentTest {
   @Test
   void providersOwnPaymentsAreNeitherOfferedNorAccepted() throws Exception {
     Order byWebhook = shop.payByCard(cart, "tr_1");
-    record(wrong, "pi_typed", "30");
+    record(wrong, "pi_typed", "10");
+    record(wrong, "ch_typed", "10");
+    record(wrong, "cs_typed", "10");
     shop.engine.payments().open(right.id(), "tr_2").orElseThrow();
     record(right, "tr_2", "30");
 
@@ -123,5 +128,15 @@ final class TakeBackPaymentTest {
       shop.send(post("/ordering-engine/act?" + fields));
       assertThat(shop.find(order)).isEqualTo(order);
     }
+  }
+
+  @Test
+  void reviewDoesNotPromiseToRaiseAPaymentThatWasTakenBack() throws Exception {
+    record(wrong, "SEPA-7", "3");
+    shop.submitForm(review(""));
+    String form = shop.loadedPage("act?do=confirm&id=" + wrong.id());
+
+    assertThat(textOf(shop.submitForm(form, "reference", "SEPA-7", "amount", "30")))
+        .contains("was taken back from this order");
   }
 }

@@ -243,4 +243,13 @@ final class UnitRefundTest {
     assertThat(textOf(shop.submitForm(cancel)))
         .contains("|Cancelled|1|", "|Skipped|1|", "|" + partlyShipped.id() + "|");
   }
+
+  @Test
+  void orderThatShipsAfterTheReviewIsListedAsSkipped() throws Exception {
+    Order order = paid(onlyLp);
+    String form = shop.loadedPage(unshipped);
+    orders.ship(order.id()).orElseThrow();
+
+    assertThat(textOf(shop.submitForm(form))).contains("|Skipped|1|", "|" + order.id() + "|");
+  }
 }

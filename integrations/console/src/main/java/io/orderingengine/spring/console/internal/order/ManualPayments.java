@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +22,7 @@ public record ManualPayments(List<OrderHistoryEntry> history) {
   public static final String CORRECTION = "correction-";
 
   /** Staff also type in a payment of Stripe whose webhook has not arrived. */
-  private static final String STRIPE = "pi_";
+  private static final Pattern STRIPE = Pattern.compile("(pi|ch|py|cs|in)_.*");
 
   public static boolean isCorrection(OrderHistoryEntry entry) {
     return entry.type() == OrderHistoryType.CHARGED_BACK
@@ -58,7 +59,7 @@ public record ManualPayments(List<OrderHistoryEntry> history) {
 
   /** Returns false if an application's code has recorded any event of the payment. */
   private boolean isOnlyKnownFromStaff(String paymentId) {
-    return !paymentId.startsWith(STRIPE)
+    return !STRIPE.matcher(paymentId).matches()
         && entriesOf(paymentId).noneMatch(entry -> entry.type() == OrderHistoryType.REFUND_SENT)
         && entriesOf(paymentId)
             .filter(entry -> !change(entry).equals(Money.ZERO) && !isCorrection(entry))

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Prepares the action that records a provider payment. */
 public record PaymentActions(OrderingEngine engine) {
+  private static final int MAX_MOVES = 10;
 
   /**
    * Prepares the action that records a provider payment. If the amount differs from the amount due,
@@ -57,6 +58,9 @@ public record PaymentActions(OrderingEngine engine) {
     String difference =
         typed
             .filter(amount -> isTracked && amount.compareTo(alreadyRecorded) > 0)
+            .filter(
+                amount ->
+                    !alreadyRecorded.isPositive() || !wasTakenBack(reference, order.id(), form))
             .map(amount -> review(form, reference, alreadyRecorded, amount))
             .orElse("");
     String entered = context.parameter("reference");
@@ -97,14 +101,18 @@ public record PaymentActions(OrderingEngine engine) {
 
   /**
    * A payment belongs to one order forever. So a reference that was taken back from another order
-   * gets this order's id appended.
+   * gets the next number. It is the same for every order, so only one of them can take it.
    */
   private static String unusedForm(String reference, OrderForm form) {
-    OrderId id = form.order().id();
-    OrderId holder = form.engine().payments().tracksRefunds() ? holderOf(reference, form) : null;
-    return holder != null && !holder.equals(id) && wasTakenBack(reference, holder, form)
-        ? reference + "/" + id
-        : reference;
+    String next = reference;
+    for (int number = 2; number < MAX_MOVES && form.engine().payments().tracksRefunds(); number++) {
+      OrderId holder = holderOf(next, form);
+      if (holder == null || holder.equals(form.order().id()) || !wasTakenBack(next, holder, form)) {
+        break;
+      }
+      next = reference + "/" + number;
+    }
+    return next;
   }
 
   private static @Nullable OrderId holderOf(String reference, OrderForm form) {

@@ -97,7 +97,10 @@ public enum BulkCommand {
     return switch (this) {
       case CANCEL -> isCancelled;
       case REFUND -> isCancelled || order.refundedAmount().equals(order.paymentAmount());
-      case REFUND_UNITS -> UnitRefund.submitted(context).unitsOf(order).isEmpty();
+      case REFUND_UNITS ->
+          new UnitRefund(UnitRefund.submitted(context).options(), /* includesShipped= */ true)
+              .unitsOf(order)
+              .isEmpty();
       case SHIP -> order.shippedAt() != null;
     };
   }

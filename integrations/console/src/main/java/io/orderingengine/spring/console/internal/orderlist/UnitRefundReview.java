@@ -181,9 +181,7 @@ record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilt
 
   private Html link(Map<String, String> parameters, Message text, boolean isChosen) {
     String address = Addresses.of("act", parameters, "do", BulkCommand.REFUND_UNITS.code);
-    return tag(
-        "a",
-        Map.of("class", isChosen ? "act main" : "act", "href", address, "aria-current", isChosen),
-        html.context().translate(text));
+    String label = html.context().translate(text);
+    return isChosen ? tag("b", label) : tag("a", Map.of("href", address), label);
   }
 }

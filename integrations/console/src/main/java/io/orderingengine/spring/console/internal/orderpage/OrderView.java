@@ -82,6 +82,11 @@ public record OrderView(
   }
 
   private @Nullable Money balance() {
-    return engine.balances().find(order.userId()).map(Balance::amount).orElse(null);
+    return engine
+        .balances()
+        .find(order.userId())
+        .map(Balance::amount)
+        .filter(Money::isPositive)
+        .orElse(null);
   }
 }
