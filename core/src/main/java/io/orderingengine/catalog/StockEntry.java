@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param units the change in stock: positive if units were added, negative if they were ordered or
  *     removed
  * @param orderId the id of the order that caused the change, or null if no order was involved
- * @param reason the text passed to {@link Catalog#withReason}, or null. The engine also writes two
+ * @param reason the text passed to {@link Catalog#withReason}, or null. The engine also writes
  *     reasons itself: {@code shortage} if the entry changes a {@linkplain StockLevel#shortage
- *     shortage}, and {@code not restocked} if the entry writes off the units of a cancelled order
- *     and the caller gave no reason
+ *     shortage}, {@code incoming} if {@linkplain Catalog#adjustIncoming incoming} units arrive, or
+ *     change without a given reason, and {@code not restocked} if the entry writes off the units of
+ *     a cancelled order and the caller gave no reason
  * @param createdAt when the stock changed
  */
 public record StockEntry(

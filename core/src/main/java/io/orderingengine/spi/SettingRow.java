@@ -16,4 +16,7 @@ public record SettingRow(long id, String name, Instant createdAt) implements Row
 
   /** The id of the row that exists once the shop has a {@link RefundPartRow}. */
   public static final long REFUND_PARTS = 2;
+
+  /** The id of the row that exists once the shop has an {@link IncomingStockRow}. */
+  public static final long INCOMING_STOCK = 3;
 }

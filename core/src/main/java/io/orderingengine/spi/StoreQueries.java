@@ -187,6 +187,21 @@ public interface StoreQueries {
             .filter(row -> row.productDetailId() == optionId));
   }
 
+  /**
+   * Returns the units of these orders that wait for stock, in any order. Only options with an
+   * {@link IncomingStockRow} have any. An option's {@linkplain IncomingStockRow#lack lack} falls on
+   * its {@linkplain OrderRows#reserved reserved} units, starting with the newest item by {@code
+   * created_at} and id.
+   *
+   * <p>Each option's lack and items must come from one snapshot. The default implementation loads
+   * the orders of all newer items, and checks that the option has not changed meanwhile.
+   *
+   * @throws StoreConflictException if the engine should retry the query
+   */
+  default List<WaitingUnits> waitingUnits(RowIds orderIds) {
+    return new WaitingUnitScan(this).of(orderIds);
+  }
+
   /** Returns the sales rows from {@code from}, inclusive, to {@code before}, exclusive. */
   List<SalesRow> sales(Instant from, Instant before, int limit);
 

@@ -276,6 +276,7 @@ public abstract class CommitContract extends StoreContract {
     replaceOrder(ada);
     placeWithTwoRates(ada);
     refundFeeAndReduce(ada);
+    engine.catalog().adjustIncoming(option, 1, "incoming").orElseThrow();
     insertPendingRefund(order);
     delayEvents();
     return ada;

@@ -46,9 +46,9 @@ public abstract class GuardsContract extends StoreContract {
   final void addRows() {
     UserId ada = user(FIVE);
     CouponId coupon = coupon(1, FIVE + 1);
-    NewProductOption limited =
-        NewProductOption.of("red", Money.of(10), FIVE + 1).perCustomer(FIVE + 1);
+    NewProductOption limited = NewProductOption.of("red", Money.of(10), FIVE).perCustomer(FIVE + 1);
     Product mug = engine.catalog().add(NewProduct.of("Acme", "Mug").option(limited)).orElseThrow();
+    engine.catalog().adjustIncoming(mug.onlyOption().id(), 1, "incoming").orElseThrow();
     Checkout cart = cart(ada, mug.onlyOption().id(), 1).claimCoupon(coupon).metadata("a", "b");
     OrderId order =
         engine.orders().place(cart.tax(TaxRates.percentIncluded(19))).orElseThrow().id();

@@ -109,7 +109,7 @@ function showProducts() {
     row.classList.toggle('low', part <= 1 / 4);
     row.querySelector('.bar i').style.width = 100 * part + '%';
     row.querySelector('.price').textContent = price(option.price);
-    const left = option.stock ? option.stock + ' left' : 'sold out';
+    const left = option.stock ? option.stock + (shop.later.includes(option.id) ? ' left, ships later' : ' left') : 'sold out';
     row.querySelector('.stock').textContent = shop.unlimited.includes(option.id) ? 'Unlimited' : left;
     row.querySelector('button').disabled = !option.stock;
   }

@@ -38,6 +38,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.spi.WaitingUnits;
 import io.orderingengine.spi.WriteOffRow;
 import java.time.Instant;
 import java.util.Comparator;
@@ -265,6 +266,15 @@ final class InMemoryQueries implements StoreQueries {
   public @Nullable StockMovements stockSince(long optionId, Instant since) {
     return isolation.<@Nullable StockMovements>read(
         () -> new InMemoryQueries(tables, Supplier::get).stockSinceByScan(optionId, since));
+  }
+
+  @Override
+  public List<WaitingUnits> waitingUnits(RowIds orderIds) {
+    return isolation.read(() -> new InMemoryQueries(tables, Supplier::get).waitingByScan(orderIds));
+  }
+
+  private List<WaitingUnits> waitingByScan(RowIds orderIds) {
+    return StoreQueries.super.waitingUnits(orderIds);
   }
 
   private @Nullable StockMovements stockSinceByScan(long optionId, Instant since) {

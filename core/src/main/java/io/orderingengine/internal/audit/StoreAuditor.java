@@ -12,6 +12,7 @@ import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.RefundPartEncoding;
+import io.orderingengine.internal.rows.IncomingStock;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.OptionalTables;
@@ -50,7 +51,7 @@ public final class StoreAuditor {
   private static final int MAX_ATTEMPTS = 5;
 
   /** The number of table scans per pass. Order items and payments are read with their orders. */
-  private static final int SCANS_PER_PASS = 23;
+  private static final int SCANS_PER_PASS = 24;
 
   private final StoreQueries queries;
   private final long lastId;
@@ -58,6 +59,8 @@ public final class StoreAuditor {
   private final SumComparisons comparisons = new SumComparisons();
   private final AuditRules rules = new AuditRules(comparisons);
   private final SumComparison shortage = comparisons.of("shortage of option");
+  private final SumComparison invalidIncoming =
+      comparisons.of("number of invalid incoming_stock rows of option");
   private final ShipmentAuditRules shipments = new ShipmentAuditRules(comparisons);
   private final LedgerAuditRules ledgers;
   private final ReturnAuditRules returns;
@@ -78,7 +81,7 @@ public final class StoreAuditor {
     this.queries = queries;
     this.lastId = lastId;
     this.progress = progress;
-    hasRefundParts = RefundPartEncoding.areInUse(queries);
+    hasRefundParts = RefundPartEncoding.TABLE.isInUse(queries);
     ledgers = new LedgerAuditRules(comparisons, queries);
     credits = new StoreCreditAuditRules(comparisons, queries);
     returns = new ReturnAuditRules(comparisons, queries);
@@ -143,9 +146,14 @@ public final class StoreAuditor {
         Table.ORDER_REPLACEMENTS,
         ORDER_CHUNK_SIZE,
         chunk -> skippingDamaged(chunk, replacements::replacements));
-    var shortages = new ShortageAuditRules(shortage);
+    var shortages = new ShortageAuditRules(shortage, invalidIncoming);
     each(Table.STOCK_ADJUSTMENTS, ORDER_CHUNK_SIZE, chunk -> adjustments(chunk, shortages));
     each(Table.ORDERS, ORDER_CHUNK_SIZE, chunk -> orders(chunk, shortages));
+    if (IncomingStock.FEATURE.isInUse(queries)) {
+      each(Table.INCOMING_STOCK, ORDER_CHUNK_SIZE, chunk -> shortages.incoming(chunk, queries));
+    } else {
+      completedScans++;
+    }
     eachRow(Table.PRODUCT_OPTIONS, row -> option(row, shortages));
   }
 

@@ -49,6 +49,11 @@ sealed interface Call {
 
   record AdjustStock(long option, long units, String key) implements Call {}
 
+  record AdjustIncoming(long option, long units, String key) implements Call {}
+
+  /** Asks for an option's stock level, and for the units of that option that an order waits for. */
+  record FindWaiting(long order, long option) implements Call {}
+
   /** Sets an option's stock to an absolute number of units. */
   record SetStock(long option, long units, String key) implements Call {}
 

@@ -51,6 +51,9 @@ final class CallDependencies {
         || call instanceof FindPendingRefunds
         || call instanceof FindAmounts
         || call instanceof Call.FindDebt
+        || call instanceof Call.FindWaiting
+        || call instanceof Call.AdjustIncoming
+        || (numbers.hasIncoming && (call instanceof AdjustStock || call instanceof Refund))
         || call instanceof MarkRefundsSent
         || call instanceof Call.OnSending
         || call instanceof Call.OnUnpaid

@@ -77,11 +77,14 @@ final class CallSequenceGenerator {
     SENDING,
     UNPAID,
     TRADE,
-    CHECKOUT;
+    CHECKOUT,
+    PRE_ORDERS;
 
     static Topic of(long seed) {
       if (seed % 16 == 10) {
         return CHECKOUT;
+      } else if (seed % 16 == 6) {
+        return PRE_ORDERS;
       }
       return seed % 8 == 0 ? SENDING : seed % 8 == 4 ? UNPAID : seed % 16 == 2 ? TRADE : ANYTHING;
     }
@@ -93,6 +96,7 @@ final class CallSequenceGenerator {
     List<Call> calls =
         switch (Topic.of(seed)) {
           case ANYTHING -> random.sequence();
+          case PRE_ORDERS -> new PreOrderSequenceGenerator(random.random).sequence();
           case SENDING -> RefundSequenceGenerator.of(random.random);
           case TRADE -> new TradeSequenceGenerator(random.random).sequence();
           case CHECKOUT ->

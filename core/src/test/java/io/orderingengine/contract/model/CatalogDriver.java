@@ -8,7 +8,9 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.List;
@@ -79,6 +81,19 @@ final class CatalogDriver {
         c.key(),
         () -> catalog.adjustStock(option, c.units()),
         key -> catalog.adjustStock(option, c.units(), key));
+  }
+
+  Outcome<ProductOption> adjustIncoming(Call.AdjustIncoming c) {
+    numbers.hasIncoming = true;
+    return engine.catalog().adjustIncoming(option(c.option()), c.units(), c.key());
+  }
+
+  String findWaiting(Call.FindWaiting c) {
+    var order = OrderId.of(numbers.id(Kind.ORDER, c.order()));
+    return ResultFormat.line(
+        "waiting",
+        engine.orders().waitingUnits(order).getOrDefault(option(c.option()), 0L),
+        engine.catalog().stockLevel(option(c.option())).map(StockLevel::onHand).orElse(null));
   }
 
   Outcome<ProductOption> setStock(Call.SetStock c) {

@@ -183,9 +183,25 @@ final class CatalogRules {
     if (option.stock + units < 0) {
       return ResultFormat.rejection("OUT_OF_STOCK", option.id, -units, option.stock);
     }
-    option.stock += units;
-    touch(option, "STOCK_ADJUSTED", units);
-    model.write("adjustment", option.id, units, null, model.now);
+    var stock = new IncomingRules(model);
+    touch(option, "STOCK_ADJUSTED", stock.add(option, units - stock.receive(option, units), null));
+    return null;
+  }
+
+  String adjustIncoming(Call.AdjustIncoming c) {
+    return c.units() == 0
+        ? ResultFormat.INVALID_ARGUMENT
+        : onOption(
+            "incoming", c.option(), c.units(), c.key(), option -> announce(option, c.units()));
+  }
+
+  private String announce(Option option, long units) {
+    long before = option.incoming == null ? 0 : option.incoming;
+    long after = Math.max(0, before + units);
+    if (after != before) {
+      option.incoming = after;
+      touch(option, "STOCK_ADJUSTED", new IncomingRules(model).add(option, after - before, null));
+    }
     return null;
   }
 

@@ -104,6 +104,10 @@ final class EngineDriver {
       return format(catalog.changePrice(c), this::option);
     } else if (call instanceof Call.AdjustStock c) {
       return format(catalog.adjustStock(c), this::option);
+    } else if (call instanceof Call.AdjustIncoming c) {
+      return format(catalog.adjustIncoming(c), this::option);
+    } else if (call instanceof Call.FindWaiting c) {
+      return format(catalog.findWaiting(c));
     } else if (call instanceof Call.SetStock c) {
       return format(catalog.setStock(c), this::option);
     } else if (call instanceof Call.SetOnSale c) {

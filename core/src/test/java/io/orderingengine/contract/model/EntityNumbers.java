@@ -11,6 +11,9 @@ import java.util.Set;
  * from 1 in creation order.
  */
 final class EntityNumbers {
+  /** Whether incoming units were announced. Arrivals and write-offs then take a later read. */
+  volatile boolean hasIncoming;
+
   /** The kinds of entity that are numbered. */
   enum Kind {
     USER,

@@ -76,6 +76,11 @@ final class ModelState {
     String externalId;
     long price;
     long stock;
+    long shortage;
+
+    /** The incoming units, or null if the option has never had any. */
+    Long incoming;
+
     boolean onSale = true;
     Long perCustomer;
 
@@ -427,6 +432,10 @@ final class ModelState {
                     ResultFormat.line(
                         "product", p.id, p.name, p.externalId, p.created, p.modified)));
     for (Option o : options.values()) {
+      if (o.incoming != null) {
+        lines.add(ResultFormat.line("incoming", o.id, o.incoming));
+      }
+
       lines.add(
           ResultFormat.line(
               "option",
@@ -434,6 +443,7 @@ final class ModelState {
               o.product.id,
               o.price,
               o.stock,
+              o.shortage,
               o.onSale,
               o.perCustomer,
               o.counter == null ? null : o.counter.id,

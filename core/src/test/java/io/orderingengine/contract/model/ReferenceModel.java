@@ -95,6 +95,10 @@ class ReferenceModel {
       return catalogRules.changePrice(c);
     } else if (call instanceof Call.AdjustStock c) {
       return catalogRules.adjustStock(c);
+    } else if (call instanceof Call.AdjustIncoming c) {
+      return catalogRules.adjustIncoming(c);
+    } else if (call instanceof Call.FindWaiting c) {
+      return new IncomingRules(this).find(c);
     } else if (call instanceof Call.SetStock c) {
       return catalogRules.setStock(c);
     } else if (call instanceof Call.SetOnSale c) {
@@ -359,8 +363,7 @@ class ReferenceModel {
   /** Restocks units of an order. */
   final void restock(Order order, Option option, long units) {
     if (units > 0) {
-      move(option, units);
-      write("adjustment", option.id, units, order.id, now);
+      new IncomingRules(this).add(option, units, order.id);
     }
   }
 

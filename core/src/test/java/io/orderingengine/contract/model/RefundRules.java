@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,10 @@ final class RefundRules {
     long owed = payments.surplus(order);
     long deductible = deductible(order);
     Map<Long, ReturnedCount> known = Map.copyOf(order.returned);
+    var stock = new IncomingRules(model);
+    Map<Item, Long> ready = new HashMap<>();
+    order.items.forEach(item -> ready.put(item, stock.ready(order, item.option())));
+    boolean isShipped = order.shippedAt != null;
     Runnable undo = undoRefund(order);
     List<List<Part>> parts = new ArrayList<>();
     c.items().forEach(line -> parts.add(ExchangeRules.take(model, order, line)));
@@ -82,8 +87,13 @@ final class RefundRules {
           : ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
     for (Item item : order.items) {
-      long earlier = known.getOrDefault(item.key(), ReturnedCount.NONE).restocked();
-      model.restock(order, item.option(), order.returned(item).restocked() - earlier);
+      ReturnedCount earlier = known.getOrDefault(item.key(), ReturnedCount.NONE);
+      long restocked = order.returned(item).restocked() - earlier.restocked();
+      if (!isShipped) {
+        long discarded = order.returned(item).refunded() - earlier.refunded() - restocked;
+        stock.discard(item.option(), discarded, ready.get(item));
+      }
+      model.restock(order, item.option(), restocked);
     }
     if (order.tax != null) {
       List<Part> all = parts.stream().flatMap(List::stream).toList();

@@ -133,6 +133,9 @@ final class StoreRowFormatter {
                 p.modifiedAt()));
     add(Table.PRODUCT_OPTIONS, this::option);
     add(
+        Table.INCOMING_STOCK,
+        i -> ResultFormat.line("incoming", number(Kind.OPTION, i.productDetailId()), i.units()));
+    add(
         Table.STOCK_ADJUSTMENTS,
         a ->
             ResultFormat.line(
@@ -150,6 +153,7 @@ final class StoreRowFormatter {
         number(Kind.PRODUCT, o.productId()),
         o.price(),
         o.stock(),
+        orZero(o.shortage()),
         o.onSale(),
         o.perCustomer(),
         number(Kind.OPTION, o.limitCounterId()),

@@ -14,7 +14,8 @@ enum CompatibleRelease {
   VERSION_10("v10", 10, PaymentsApiShopDriver.class),
   VERSION_11("v11", 11, PaymentsApiShopDriver.class),
   VERSION_12("v12", 12, PaymentsApiShopDriver.class),
-  VERSION_13("v13", 13, PaymentsApiShopDriver.class);
+  VERSION_13("v13", 13, PaymentsApiShopDriver.class),
+  VERSION_14("v14", 14, PaymentsApiShopDriver.class);
 
   /** The folder in {@code released} that holds the jars. */
   final String folder;

@@ -90,7 +90,7 @@ class ReleasedDataTest {
     }
     try (Stream<Path> folders = Files.list(RELEASED)) {
       List<Path> versions = folders.filter(each -> Files.exists(dump(each, kind))).toList();
-      assertThat(versions).contains(RELEASED.resolve("v1"), RELEASED.resolve("v13"));
+      assertThat(versions).contains(RELEASED.resolve("v1"), RELEASED.resolve("v14"));
       for (Path version : versions) {
         DataSource database = kind.newDatabase();
         SqlDump.load(database, Files.readString(dump(version, kind)));

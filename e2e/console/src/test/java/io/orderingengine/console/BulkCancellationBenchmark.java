@@ -114,7 +114,6 @@ final class BulkCancellationBenchmark {
     }
   }
 
-  /** Times the pages of a card order with a return, and of its customer, who has a million more. */
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void refundsOneOptionOfTheMostOrders() throws Exception {
@@ -131,16 +130,7 @@ final class BulkCancellationBenchmark {
               .item(lp, 1)
               .addFee(Money.of(490))
               .tax(TaxRates.percentIncluded(19));
-      inParallel(
-          25_000,
-          () -> {
-            Order order = engine.orders().place(cart).orElseThrow();
-            return engine
-                .payments()
-                .record(order.id(), PaymentEvent.received("pi_" + order.id(), order.toPay()))
-                .orElseThrow();
-          });
-
+      inParallel(25_000, () -> payByCard(engine, cart));
       long start = System.nanoTime();
       visit.open("/ordering-engine/act?do=refund-units&option=" + lp);
       long shown = System.nanoTime();
@@ -159,6 +149,36 @@ final class BulkCancellationBenchmark {
     }
   }
 
+  /** Times the first page of the orders to ship. */
+  @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void listsOrdersToShipBehindWaitingOrders() throws Exception {
+    List<String> settings =
+        List.of(
+            "--spring.datasource.url=" + System.getProperty("postgresql.url"),
+            "--ordering-engine.schema=migrate");
+    try (var visit = new ConsoleVisit("/ordering-engine", settings)) {
+      OrderingEngine engine = visit.engine();
+      var shop = ShopFixtures.over(engine);
+      UserId ada = shop.user("Ada", 0).id();
+      ProductOptionId lp = shop.product("LP", 2_800, 0).id();
+      ProductOptionId shirt = shop.product("Shirt", 2_500, 100).id();
+      engine.catalog().adjustIncoming(lp, 6_000, "po").orElseThrow();
+      inParallel(5_000, () -> payByCard(engine, Checkout.by(ada).item(lp, 1)));
+      inParallel(100, () -> payByCard(engine, Checkout.by(ada).item(shirt, 1)));
+      time(visit, "orders?state=AWAITING_SHIPMENT", "Orders to ship: 100<");
+    }
+  }
+
+  private static Order payByCard(OrderingEngine engine, Checkout cart) {
+    Order order = engine.orders().place(cart).orElseThrow();
+    return engine
+        .payments()
+        .record(order.id(), PaymentEvent.received("pi_" + order.id(), order.toPay()))
+        .orElseThrow();
+  }
+
+  /** Times the pages of a card order with a return, and of its customer, who has a million more. */
   private static void timePages(ConsoleVisit visit, UserId customer) throws Exception {
     OrderingEngine engine = visit.engine();
     Orders orders = engine.orders();
@@ -172,20 +192,23 @@ final class BulkCancellationBenchmark {
     var returned = List.of(ReturnedItem.toStock(option, 1).fromCustomer());
     orders.asStoreCredit().refundItems(id, returned).orElseThrow();
 
-    for (String page : List.of("of=order&q=" + id, "of=customer&q=" + customer)) {
-      URI address =
-          URI.create("http://localhost:" + visit.port() + "/ordering-engine/find?" + page);
-      long[] nanos = new long[300];
-      for (int i = 0; i < nanos.length; i++) {
-        long start = System.nanoTime();
-        try (InputStream body = address.toURL().openStream()) {
-          assertThat(new String(body.readAllBytes(), StandardCharsets.UTF_8)).contains("Ada");
-        }
-        nanos[i] = System.nanoTime() - start;
+    time(visit, "find?of=order&q=" + id, "Ada");
+    time(visit, "find?of=customer&q=" + customer, "Ada");
+  }
+
+  private static void time(ConsoleVisit visit, String page, String expected) throws Exception {
+    URI address = URI.create("http://localhost:" + visit.port() + "/ordering-engine/" + page);
+    long[] nanos = new long[300];
+    for (int i = 0; i < nanos.length; i++) {
+      long start = System.nanoTime();
+      try (InputStream body = address.toURL().openStream()) {
+        String text = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(i < 200 || text.contains(expected)).as(text).isTrue();
       }
-      Arrays.sort(nanos, 200, 300);
-      System.out.printf("%s: median %.0f ms after 200 requests%n", page, nanos[250] / 1e6);
+      nanos[i] = System.nanoTime() - start;
     }
+    Arrays.sort(nanos, 200, 300);
+    System.out.printf("%s: median %.0f ms after 200 requests%n", page, nanos[250] / 1e6);
   }
 
   private static void buy(OrderingEngine engine, ProductOptionId mug, CouponId coupon)

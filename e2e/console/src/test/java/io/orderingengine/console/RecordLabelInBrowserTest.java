@@ -150,4 +150,33 @@ final class RecordLabelInBrowserTest {
       assertFitsBothWidths(page.replaceAll("\\?.*", ""));
     }
   }
+
+  @Test
+  void preOrdersWaitUntilTheirDeliveryIsCounted() throws IOException {
+    visit.open("/ordering-engine/act?do=incoming&id=" + lp);
+    visit.fill("incoming", "10");
+    visit.follow("Change incoming units");
+    assertFitsBothWidths("incoming");
+    visit.follow("Change incoming units");
+    OrderId first = pay(cart);
+    OrderId second = pay(cart.item(shirt, 1));
+    pay(Checkout.by(cart.userId()).item(shirt, 1));
+
+    visit.open("/ordering-engine/");
+    assertFitsBothWidths("overview");
+    visit.open("/ordering-engine/orders?state=AWAITING_SHIPMENT");
+    assertFitsBothWidths("to-ship");
+    visit.follow("Waiting for stock");
+    assertFitsBothWidths("waiting");
+    visit.follow("" + second);
+    assertFitsBothWidths("waiting-order");
+    visit.open("/ordering-engine/act?do=stock&id=" + lp);
+    visit.fill("onHand", "1");
+    visit.follow("Change stock");
+    assertFitsBothWidths("arrival");
+    visit.follow("Change stock");
+    assertFitsBothWidths("arrived");
+
+    assertThat(engine.orders().waitingForStock(List.of(first, second))).containsOnly(second);
+  }
 }

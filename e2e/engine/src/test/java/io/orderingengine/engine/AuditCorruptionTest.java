@@ -15,6 +15,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CouponProductRow;
+import io.orderingengine.spi.IncomingStockRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReplacementRow;
 import io.orderingengine.spi.OrderRow;
@@ -67,6 +68,7 @@ class AuditCorruptionTest {
           entry("product_details.per_customer", SETTING),
           entry("product_details.count_version", NO_AMOUNT),
           entry("stock_adjustment.shelf_units", "stored once, and used only by later counts"),
+          entry("incoming_stock.units", "like a count, no other row can confirm it"),
           entry("write_off.amount", NO_AMOUNT),
           entry("write_off.reversals", NO_AMOUNT),
           entry("order_replacement.replacements", NO_AMOUNT),
@@ -483,5 +485,19 @@ class AuditCorruptionTest {
         .filteredOn(column -> Set.of(names).contains(column.name()))
         .hasSize(names.length)
         .allMatch(column -> isReported(new ColumnCorruption<>(table, column, row, 987_654L)));
+  }
+
+  @Test
+  void incomingUnitsThatTheEngineWouldIgnoreAreReported() {
+    IncomingStockRow incoming = rows(Table.INCOMING_STOCK).get(0);
+    var negative =
+        new IncomingStockRow(incoming.id(), incoming.productDetailId(), -1, incoming.createdAt());
+    var unknown = new IncomingStockRow(incoming.id(), 999_999, 1, incoming.createdAt());
+
+    for (IncomingStockRow damaged : List.of(negative, unknown)) {
+      assertThat(drifts(row -> row.equals(incoming) ? damaged : row))
+          .extracting(Drift::subject)
+          .contains("number of invalid incoming_stock rows of option", "shortage of option");
+    }
   }
 }

@@ -211,6 +211,13 @@ final class AuditFixture {
     orders.withoutRestocking().cancel(writtenOff).orElseThrow();
 
     engine.catalog().withReason("shortage").setStockOnHand(option(10), 7).orElseThrow();
+
+    ProductOptionId withdrawn = option(10);
+    engine.catalog().adjustIncoming(withdrawn, 9, "announced").orElseThrow();
+    place(
+        Checkout.by(ada)
+            .item(withdrawn, engine.catalog().findOption(withdrawn).orElseThrow().stock()));
+    engine.catalog().adjustIncoming(withdrawn, -4, "withdrawn").orElseThrow();
   }
 
   private void creditExchangeAndClaim() {

@@ -20,7 +20,9 @@ enum Cart {
   /** Prices that include 25% tax, and delivery that includes 20%. */
   TAX_INCLUDED(300, 10, 0),
   /** Net prices, which reach the same amounts after tax. */
-  TAX_ADDED(300, 0, 0);
+  TAX_ADDED(300, 0, 0),
+  /** One unit is on the shelf, and two are incoming. */
+  PRE_ORDER(0, 0, 0);
 
   static final long UNITS = 2;
   static final long UNIT_PRICE = 500;
@@ -42,7 +44,7 @@ enum Cart {
 
   /** Returns whether only the current schema can store the order. */
   boolean needsAllTables() {
-    return this == CLAIMED_COUPON || this == OFTEN_CHANGED || isTaxed();
+    return this == CLAIMED_COUPON || this == OFTEN_CHANGED || this == PRE_ORDER || isTaxed();
   }
 
   /**

@@ -91,6 +91,21 @@ final class Clerk {
     shop.engine.catalog().setStockOnHand(shop.mug, shop.warehouse.shelf).orElseThrow();
   }
 
+  void announce(long units) {
+    shop.warehouse.expected += units;
+    shop.engine.catalog().adjustIncoming(shop.mug, units, shop.newId()).orElseThrow();
+  }
+
+  void receiveOneUnit(boolean isCounted) {
+    shop.warehouse.expected--;
+    shop.warehouse.shelf++;
+    if (isCounted) {
+      count();
+    } else {
+      shop.engine.catalog().adjustStock(shop.mug, 1, shop.newId()).orElseThrow();
+    }
+  }
+
   void recordLateCount() {
     Warehouse.Count count = shop.warehouse.lateCount;
     var level = shop.engine.catalog().setStockOnHand(shop.mug, count.units(), count.time());

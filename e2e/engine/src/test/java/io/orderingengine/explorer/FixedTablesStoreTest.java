@@ -8,7 +8,9 @@ import static io.orderingengine.explorer.ShopAction.SHIP_REST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponProducts;
 import io.orderingengine.coupon.Coupons;
@@ -455,5 +457,24 @@ class FixedTablesStoreTest {
 
   private static List<OrderHistoryType> history(SmallShop shop) {
     return shop.orders.history(shop.id).stream().map(OrderHistoryEntry::type).toList();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void olderStoreRefusesOnlyIncomingUnits(Declaration declaration) {
+    var shop = new SmallShop(Cart.CARD_ONLY, declaration.store());
+    Catalog catalog = shop.engine.catalog();
+    shop.perform(PAY_BY_CARD);
+
+    catalog.setStockOnHand(shop.mug, 4).orElseThrow();
+    catalog.adjustStock(shop.mug, 1).orElseThrow();
+    shop.orders.refundItems(shop.id, List.of(ReturnedItem.discarded(shop.mug, 1))).orElseThrow();
+
+    assertThat(catalog.setStockOnHand(shop.mug, 4).orElseThrow())
+        .isEqualTo(new StockLevel(shop.mug, 4, 1, 3, 0));
+    assertThat(catalog.incoming(List.of(shop.mug))).isEmpty();
+    assertThat(shop.orders.waitingForStock(List.of(shop.id))).isEmpty();
+    assertThatThrownBy(() -> catalog.adjustIncoming(shop.mug, 1, "po").orElseThrow())
+        .hasMessageContaining("incoming_stock");
   }
 }

@@ -39,6 +39,10 @@ enum ShopAction {
   COUNT(Source.CLERK),
   COUNT_FINDS_TWO_MISSING(Source.CLERK),
   COUNT_ARRIVES(Source.CLERK),
+  ANNOUNCE_ONE(Source.CLERK),
+  WITHDRAW_INCOMING(Source.CLERK),
+  BOOK_DELIVERY(Source.CLERK),
+  COUNT_DELIVERY(Source.CLERK),
   NEXT_DAY(Source.CLERK),
   OPEN_PAYMENT,
   START_BANK_DEBIT,
@@ -135,6 +139,8 @@ enum ShopAction {
       case RECORD_WEBHOOKS -> !provider.unrecorded.isEmpty();
       case RECORD_PARCELS -> !warehouse.unrecorded.isEmpty();
       case COUNT_FINDS_TWO_MISSING -> warehouse.shelf >= 2 && warehouse.lateCount == null;
+      case ANNOUNCE_ONE -> shop.cart == Cart.PRE_ORDER;
+      case WITHDRAW_INCOMING, BOOK_DELIVERY, COUNT_DELIVERY -> warehouse.expected > 0;
       case COUNT_ARRIVES -> shop.hasSchema(7) && warehouse.lateCount != null;
       case OPEN_PAYMENT, START_BANK_DEBIT ->
           shop.hasSchema(7) && !provider.wasOpened && provider.received == 0 && isDue(shop);
@@ -190,6 +196,9 @@ enum ShopAction {
       case COUNT -> shop.clerk.count();
       case COUNT_FINDS_TWO_MISSING -> loseUnits(shop);
       case COUNT_ARRIVES -> shop.clerk.recordLateCount();
+      case ANNOUNCE_ONE -> shop.clerk.announce(1);
+      case WITHDRAW_INCOMING -> shop.clerk.announce(-warehouse.expected);
+      case BOOK_DELIVERY, COUNT_DELIVERY -> shop.clerk.receiveOneUnit(this == COUNT_DELIVERY);
       case NEXT_DAY -> new Shopkeeper(shop).closeDay();
       case OPEN_PAYMENT, START_BANK_DEBIT -> openPayment(shop, this == START_BANK_DEBIT);
       case PAY_WITH_POINTS -> attempt(orders.pay(shop.id));
@@ -300,8 +309,12 @@ enum ShopAction {
   private static void cancelAndDiscard(SmallShop shop) {
     long units = shop.toShip();
     if (shop.orders.withoutRestocking().cancel(shop.id).isAccepted()) {
-      shop.warehouse.hasLosses |= shop.warehouse.shelf < units;
-      shop.warehouse.shelf -= Math.min(shop.warehouse.shelf, units);
+      if (shop.cart == Cart.PRE_ORDER) {
+        shop.warehouse.discardPreOrdered(units);
+      } else {
+        shop.warehouse.hasLosses |= shop.warehouse.shelf < units;
+        shop.warehouse.shelf -= Math.min(shop.warehouse.shelf, units);
+      }
       shop.cancelled();
     }
   }
@@ -316,7 +329,14 @@ enum ShopAction {
 
   private static void discardOne(SmallShop shop) {
     boolean isMissing = shop.warehouse.shelf < shop.toShip();
-    if (drop(shop, shop.orders, ReturnedItem.discarded(shop.mug, 1))) {
+    if (shop.cart == Cart.PRE_ORDER) {
+      shop.clerk.recordParcels();
+      var unit = ReturnedItem.discarded(shop.mug, 1).neverShipped();
+      if (shop.orders.refundItems(shop.id, List.of(unit)).isAccepted()) {
+        shop.warehouse.discardPreOrdered(1);
+        shop.droppedOne();
+      }
+    } else if (drop(shop, shop.orders, ReturnedItem.discarded(shop.mug, 1))) {
       shop.warehouse.hasLosses |= isMissing;
       shop.warehouse.shelf -= isMissing ? 0 : 1;
     }

@@ -54,8 +54,19 @@ record Shopkeeper(SmallShop shop) {
     shop.require(shop.toShip() == warehouse.toPack, "the packing list has the awaited units");
     shop.require(
         warehouse.lateCount != null
-            || shop.stock().available() <= Math.max(0, warehouse.shelf - warehouse.toPack),
-        "no more is for sale than is on the shelf");
+            || shop.stock().available()
+                <= Math.max(0, warehouse.shelf + warehouse.expected - warehouse.toPack),
+        "no more is for sale than is on the shelf or expected");
+    if (shop.cart == Cart.PRE_ORDER && !warehouse.hasLosses) {
+      shop.require(
+          shop.orders.waitingUnits(shop.id).getOrDefault(shop.mug, 0L)
+              == Math.max(0, warehouse.toPack - warehouse.shelf),
+          "an order waits for the units that the shelf lacks");
+      shop.require(
+          shop.orders.waitingForStock(List.of(shop.id)).isEmpty()
+              == warehouse.toPack <= warehouse.shelf,
+          "an order waits unless the shelf can fill it");
+    }
     shop.require(
         warehouse.hasLosses || shop.stock().onHand() == warehouse.shelf,
         "the stock on hand is on the shelf");

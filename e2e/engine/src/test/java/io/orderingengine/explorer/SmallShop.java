@@ -114,9 +114,14 @@ final class SmallShop {
     clerk = new Clerk(this, orders);
     NewUser ada = NewUser.named("Ada").openingBalance(Money.of(OPENING_POINTS));
     user = engine.users().register(ada).orElseThrow().id();
+    warehouse.expected = cart == Cart.PRE_ORDER ? 2 : 0;
+    warehouse.shelf -= warehouse.expected;
     NewProduct product = NewProduct.named("Mug", Money.of(Cart.UNIT_PRICE), warehouse.shelf);
     Product mugs = engine.catalog().add(product).orElseThrow();
     mug = mugs.onlyOption().id();
+    if (warehouse.expected > 0) {
+      engine.catalog().adjustIncoming(mug, warehouse.expected, newId()).orElseThrow();
+    }
     NewCoupon terms = NewCoupon.of(Money.of(Cart.DISCOUNT), 1);
     campaign = create(cart == Cart.CLAIMED_COUPON ? terms.forProducts(List.of(mugs.id())) : terms);
     IssuedCouponId issued = cart == Cart.CLAIMED_COUPON ? null : issue(campaign);
@@ -149,7 +154,7 @@ final class SmallShop {
   private Checkout checkout(IssuedCouponId issued) {
     Checkout mugs = Checkout.by(user).item(mug, Cart.UNITS);
     return switch (cart) {
-      case CARD_ONLY -> mugs;
+      case CARD_ONLY, PRE_ORDER -> mugs;
       case DELIVERY_FEE -> mugs.addFee(Money.of(cart.fee));
       case POINTS_AND_COUPON -> mugs.coupon(issued).fromBalance(Money.of(cart.points));
       case CLAIMED_COUPON -> mugs.claimCoupon(campaign);

@@ -27,6 +27,9 @@ final class Warehouse {
 
   long shelf = 3;
 
+  /** The units that a supplier has promised, and the shop has put on sale. */
+  long expected;
+
   /** The units that the customer still waits for. */
   long toPack = Cart.UNITS;
 
@@ -51,6 +54,13 @@ final class Warehouse {
     toPack -= units;
     parcels.add(units);
     unrecorded.add(new Movement(Direction.LEFT, units));
+  }
+
+  /** Throws units of a pre-order away: first those that nobody will send, and then the shelf's. */
+  void discardPreOrdered(long units) {
+    long real = Math.max(0, units - Math.max(0, toPack - shelf - expected));
+    expected -= Math.max(0, real - shelf);
+    shelf -= Math.min(shelf, real);
   }
 
   void receiveOneUnit() {
@@ -91,6 +101,6 @@ final class Warehouse {
 
   List<Object> state() {
     Long counted = lateCount == null ? null : lateCount.units();
-    return Arrays.asList(unrecorded, parcels, shelf, toPack, hasLosses, counted);
+    return Arrays.asList(unrecorded, parcels, shelf, expected, toPack, hasLosses, counted);
   }
 }

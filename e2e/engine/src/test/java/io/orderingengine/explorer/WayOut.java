@@ -221,6 +221,9 @@ final class WayOut {
       shop.perform(ShopAction.NEXT_DAY);
       shop.perform(ShopAction.MAINTENANCE);
     }
+    while (shop.warehouse.expected > 0) {
+      shop.perform(ShopAction.BOOK_DELIVERY);
+    }
     shop.perform(ShopAction.SHIP_REST);
     if (shop.bill.units == 0 && shop.order().status() != OrderStatus.CANCELLED) {
       closeEmptyOrder();

@@ -25,7 +25,8 @@ public record StoreTables(Database database, TablePrefix prefix, List<Table<?>> 
           "V11__storefront.sql",
           "V12__tax.sql",
           "V13__refund_parts.sql",
-          "V14__email_index.sql");
+          "V14__email_index.sql",
+          "V15__incoming_stock.sql");
 
   /** The schema version that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();

@@ -16,10 +16,14 @@ import org.jdbi.v3.core.mapper.RowMapper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes a product option's {@link StockMovements}. The formulas mirror {@link
+ * Computes a product option's {@link StockMovements} . The formulas mirror {@link
  * OrderItemRow#unitsToShip} and {@link OrderRows#shipmentItems}.
  */
 record StockQueries(SelectRunner runner) {
+  static final String TO_SHIP =
+      "i.quantity - i.refunded - COALESCE(i.shipped, 0) + COALESCE(i.returned, 0)";
+  static final String UNSHIPPED = "t.status IN ('PLACED', 'PAID') AND t.shipped_at IS NULL";
+
   @Nullable StockRows stock(long optionId) {
     return withOption(optionId, List.of(reserved(optionId)), (row, context) -> stock(row, 2));
   }
@@ -67,8 +71,7 @@ record StockQueries(SelectRunner runner) {
 
   private SqlQuery reserved(long optionId) {
     boolean fromItems = hasFewerItems(optionId);
-    String units =
-        "GREATEST(i.quantity - i.refunded - COALESCE(i.shipped, 0) + COALESCE(i.returned, 0), 0)";
+    String units = "GREATEST(" + TO_SHIP + ", 0)";
     String from =
         fromItems
             ? runner.name(Table.ORDER_ITEMS)
@@ -77,7 +80,7 @@ record StockQueries(SelectRunner runner) {
             : itemsOfOrders();
     List<String> parts =
         fromItems
-            ? List.of("t.status IN ('PLACED', 'PAID') AND t.shipped_at IS NULL")
+            ? List.of(UNSHIPPED)
             : Stream.concat(
                     Stream.of("t.status = 'PLACED' AND t.shipped_at IS NULL"),
                     OrderFilterSql.UNSHIPPED.stream())

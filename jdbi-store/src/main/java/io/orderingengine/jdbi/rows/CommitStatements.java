@@ -54,7 +54,8 @@ public final class CommitStatements {
           Table.COUPON_CLAIMS,
           Table.ORDER_REPLACEMENTS,
           Table.REFUND_ITEMS,
-          Table.REFUND_PARTS);
+          Table.REFUND_PARTS,
+          Table.INCOMING_STOCK);
 
   /**
    * The tables with a unique key that concurrent commands compete for. Their rows never reference a

@@ -30,8 +30,8 @@ import java.util.Comparator;
  *
  * <p>Joined commands insert idempotency keys and counters after all updates, and lock a missing key
  * last, because that takes a gap lock. A shop's first refund of a fee or reduction inserts a
- * setting, as does its first provider payment without a refund handler. Such concurrent first calls
- * can deadlock if the first transaction rolls back.
+ * setting, as do its first incoming units, and its first provider payment without a refund handler.
+ * Such concurrent first calls can deadlock if the first transaction rolls back.
  */
 final class LockOrder {
   /** The order of both writes and locking reads in the application's transactions on InnoDB. */

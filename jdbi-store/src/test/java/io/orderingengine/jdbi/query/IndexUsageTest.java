@@ -126,6 +126,7 @@ class IndexUsageTest {
               + " charge, withheld, created_at) SELECT x, x, x, x, 1, 1, 0, 0, 0, AT",
           "order_tax (id, order_id, percent_micros, is_default, is_included, rounding, gross_amount,"
               + " tax_amount, created_at) SELECT x, x, 0, TRUE, TRUE, 'HALF_UP', 1, 0, AT",
+          "incoming_stock (id, product_detail_id, units, created_at) SELECT x, x, 1000000, AT",
           "refund_part (id, order_id, refund_id, amount, created_at) SELECT x, x, x, 1, AT",
           "order_item_tax (id, order_id, order_item_id, percent_micros, created_at)"
               + " SELECT x, x, x, 0, AT",
@@ -265,6 +266,8 @@ class IndexUsageTest {
     queries.findByKeys(Table.STORE_CREDITS, RowIds.of(id, id + 1));
     queries.findByKeys(Table.COUPON_CLAIMS, RowIds.of(id, id + 1));
     queries.couponProducts(id);
+    queries.waitingUnits(RowIds.of(id, id + 1));
+
     queries.ofOrders(Table.REFUND_ITEMS, RowIds.of(id, id + 1));
     queries.ofOrders(Table.REFUND_PARTS, RowIds.of(id, id + 1));
     queries.chargeSums(List.of(START, START.plusSeconds(1), START.plusSeconds(2)));

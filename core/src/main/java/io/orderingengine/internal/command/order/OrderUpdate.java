@@ -150,6 +150,9 @@ public final class OrderUpdate {
    * Returns the rejection if there is one. Otherwise, saves the order and returns the new refund.
    */
   Decision<Refund> decideRefund(@Nullable Rejection rejection) {
+    if (rejection == null && !writer.prepareStock()) {
+      return Decision.needsRows();
+    }
     Rejection refusal = rejection == null ? writer.writeStock() : rejection;
     if (refusal != null) {
       return Decision.reject(refusal);
@@ -207,7 +210,10 @@ public final class OrderUpdate {
     return refusal == null ? Decision.rejectAndWrite(context, rejection) : Decision.reject(refusal);
   }
 
-  /** Saves the order in a batch. The caller must have checked that no effect is refused. */
+  /**
+   * Saves the order in a batch. The caller must have checked that no effect is refused, and discard
+   * no units.
+   */
   void saveOrThrow() {
     if (save(() -> new Decision.Accept<>(true, 0, Changes.none()))
         instanceof Decision.Reject<?> refusal) {
@@ -216,6 +222,9 @@ public final class OrderUpdate {
   }
 
   private <T> Decision<T> save(Supplier<Decision<T>> result) {
+    if (!writer.prepareStock()) {
+      return Decision.needsRows();
+    }
     Rejection refusal = writer.writeStock();
     return refusal == null ? settleAndWrite(null, result) : Decision.reject(refusal);
   }

@@ -1,19 +1,15 @@
 package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.exception.HostTransactionLostException;
-import io.orderingengine.exception.StoreTimeoutException;
-import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.internal.order.model.RefundPart;
 import io.orderingengine.internal.order.model.RefundParts;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.spi.OptionalTables;
+import io.orderingengine.internal.rows.FeatureTable;
 import io.orderingengine.spi.RefundPartRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.TablePresence;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -23,13 +19,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores refunded fees and price reductions as {@code refund_part} rows.
  *
- * <p>An order's own rows cannot tell a reduction from a plain refund, so the shop's first part also
- * inserts a setting. Until then, no call needs the table. Afterwards, a process that may not read
- * the table fails, instead of refunding a reduction twice or reporting a wrong tax.
+ * <p>An order's own rows cannot tell a reduction from a plain refund. So a process that may not
+ * read the table must fail, instead of refunding a reduction twice or reporting a wrong tax.
  */
 public final class RefundPartEncoding {
   public static final List<Table<? extends Row>> TABLES =
       List.of(Table.REFUND_PARTS, Table.REFUND_ITEMS);
+
+  public static final FeatureTable<RefundPartRow> TABLE =
+      new FeatureTable<>(
+          Table.REFUND_PARTS, SettingRow.REFUND_PARTS, "refunded fees or reductions");
 
   private RefundPartEncoding() {}
 
@@ -41,55 +40,10 @@ public final class RefundPartEncoding {
     return order.row().otherRefunds() != null || !order.get(Table.REFUNDS).isEmpty();
   }
 
-  /**
-   * Returns whether the shop has any parts. Throws if it has, but this process cannot read them.
-   */
-  public static boolean areInUse(StoreQueries queries) {
-    boolean areInUse =
-        !OptionalTables.read(
-                Table.SETTINGS,
-                queries,
-                () ->
-                    Stream.ofNullable(queries.find(Table.SETTINGS, SettingRow.REFUND_PARTS))
-                        .toList())
-            .isEmpty();
-    if (areInUse
-        && OptionalTables.presenceOf(Table.REFUND_PARTS, queries) == TablePresence.ABSENT) {
-      throw new UnsupportedOperationException(
-          "this shop has refunded fees or reductions, so this call reads the table refund_part:"
-              + " GRANT SELECT on it to your database user, and restart");
-    }
-    return areInUse;
-  }
-
-  /**
-   * Asks for the setting only in doubt, because a locking read of it would make all refunds wait
-   * for each other.
-   */
   static List<RefundPartRow> read(StoreQueries queries, RowIds orderIds) {
-    if (OptionalTables.presenceOf(Table.REFUND_PARTS, queries) != TablePresence.PRESENT) {
-      return areInUse(queries) ? queries.ofOrders(Table.REFUND_PARTS, orderIds) : List.of();
-    }
-    try {
-      return OptionalTables.ofOrders(Table.REFUND_PARTS, orderIds, queries);
-    } catch (HostTransactionLostException
-        | StoreUnavailableException
-        | StoreTimeoutException failure) {
-      throw failure;
-    } catch (RuntimeException failure) {
-      if (mayBeInUse(queries)) {
-        throw failure;
-      }
-      return List.of(); // an older store has declared a table that it lacks
-    }
-  }
-
-  private static boolean mayBeInUse(StoreQueries queries) {
-    try {
-      return areInUse(queries);
-    } catch (RuntimeException abortedTransaction) {
-      return true;
-    }
+    return orderIds.isEmpty()
+        ? List.of()
+        : TABLE.read(queries, () -> queries.ofOrders(Table.REFUND_PARTS, orderIds));
   }
 
   public static RefundParts decode(LoadedOrder order) {
@@ -120,11 +74,8 @@ public final class RefundPartEncoding {
           new RefundPartRow(
               context.nextId(), orderId, refundId, part.lineId(), part.amount(), context.now()));
     }
-    if (refundId != null
-        && parts.stream().anyMatch(part -> part.amount() > 0)
-        && context.find(Table.SETTINGS, SettingRow.REFUND_PARTS) == null) {
-      context.insert(
-          Table.SETTINGS, new SettingRow(SettingRow.REFUND_PARTS, "refund parts", context.now()));
+    if (refundId != null && parts.stream().anyMatch(part -> part.amount() > 0)) {
+      TABLE.markInUse("refund parts", context);
     }
   }
 }

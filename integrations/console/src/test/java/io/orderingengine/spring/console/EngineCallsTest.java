@@ -104,6 +104,7 @@ final class EngineCallsTest extends ProxiedConsole {
     submit("on-sale", List.of(id + "&on=true"));
     submit("price", List.of(id, "price", "6"));
     submit("stock", List.of(id, "onHand", "7"));
+    submit("incoming", List.of(id, "incoming", "3"));
     submit("option-external-id", List.of(id, "externalId", "sku"));
     submit("product-external-id", List.of("id=" + option.productId(), "externalId", "mug"));
     String coupon =

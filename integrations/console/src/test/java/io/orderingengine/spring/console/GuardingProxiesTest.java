@@ -57,6 +57,7 @@ final class GuardingProxiesTest extends ProxiedConsole {
           "on-sale",
           "price",
           "stock",
+          "incoming",
           "product-external-id",
           "option-external-id",
           "coupon-external-id",
@@ -287,5 +288,17 @@ final class GuardingProxiesTest extends ProxiedConsole {
     decorated.performAction("act?do=cancel-orders&option=" + mug);
 
     assertThat(shop.find(order).state()).isEqualTo(OrderState.CANCELLED);
+  }
+
+  @Test
+  void proxyThatGuardsStockCountsGuardsIncomingUnitsToo() throws Exception {
+    String review =
+        shop.submitForm(shop.loadedPage("act?do=incoming&id=" + shop.mug(5)), "incoming", "3");
+    List<Object> before = rows();
+    isRefused = method -> method.getName().equals("setStockOnHand");
+
+    shop.send(ConsoleFixture.form(review));
+
+    assertThat(rows()).isEqualTo(before);
   }
 }

@@ -52,7 +52,8 @@ final class OrderListPageTest {
     OrderId paid = buy(Checkout.by(ada).item(mug, 1)).id();
     OrderId unpaid = shop.engine.orders().place(Checkout.by(ada).item(mug, 2)).orElseThrow().id();
 
-    assertThat(shop.text("orders")).contains("|Status|All|To ship|Awaiting payment|");
+    assertThat(shop.text("orders"))
+        .contains("|Status|All|To ship|Waiting for stock|Awaiting payment|");
     assertThat(listed("orders?state=AWAITING_SHIPMENT")).containsExactly(paid);
     assertThat(listed("orders?state=AWAITING_PAYMENT")).containsExactly(unpaid);
     assertThat(listed("orders?least=3801")).containsExactly(unpaid);

@@ -97,13 +97,13 @@ final class PackingSlipsTest {
   }
 
   @Test
-  void fullPageTakesThreeQueriesAndOffersTheRest() throws Exception {
+  void fullPageTakesFourQueriesAndOffersTheRest() throws Exception {
     List<OrderId> ids =
         Stream.generate(() -> orders.checkout(cart).orElseThrow().id()).limit(101).toList();
 
-    store.failQueriesAfter(3);
+    store.failQueriesAfter(4);
     String first = shop.page("packing-slips");
-    store.failQueriesAfter(3);
+    store.failQueriesAfter(4);
     String rest = shop.text(linkOf(first, "Next slips"));
 
     assertThat(textOf(first))

@@ -1,6 +1,7 @@
 package io.orderingengine.spring.cost;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOptionId;
@@ -73,11 +74,31 @@ final class OldShop {
 
   static void fill(OrderingStore store, int pastOrders, int monthOrders) {
     var shop = new OldShop(store);
+    ProductOptionId popular = shop.options.get(0);
+    shop.forgetToShip(popular);
     shop.sell("past", pastOrders, MONTH.minus(Duration.ofDays(4)));
     shop.finishWave();
     shop.clock.set(MONTH);
     shop.sell("month", monthOrders, NOW.minusSeconds(7_200));
+    shop.backorder(popular);
     shop.engine.close();
+  }
+
+  private void forgetToShip(ProductOptionId option) {
+    Order order = engine.orders().place(Checkout.by(regular).item(option, 1)).orElseThrow();
+    engine
+        .payments()
+        .record(order.id(), PaymentEvent.received("pi_first", order.toPay()))
+        .orElseThrow();
+  }
+
+  /** Lets the option's newest unit wait for stock. */
+  private void backorder(ProductOptionId option) {
+    Catalog catalog = engine.catalog();
+    catalog
+        .setStockOnHand(option, catalog.stockLevel(option).orElseThrow().reserved() - 1)
+        .orElseThrow();
+    catalog.adjustIncoming(option, 50, "backorder").orElseThrow();
   }
 
   private void sell(String era, int count, Instant until) {

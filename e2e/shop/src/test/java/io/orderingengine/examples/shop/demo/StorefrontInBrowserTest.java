@@ -2,7 +2,10 @@ package io.orderingengine.examples.shop.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.value.Money;
 import java.io.IOException;
 import java.util.Map;
@@ -21,6 +24,21 @@ import org.openqa.selenium.support.ui.Select;
  */
 @Tag("everything")
 final class StorefrontInBrowserTest {
+  private static final Map<String, String> ADDRESS =
+      Map.of(
+          "email",
+          "ada@example.org",
+          "name",
+          "Ada Example",
+          "street",
+          "12 Mill Road",
+          "postcode",
+          "97201",
+          "city",
+          "Portland",
+          "country",
+          "United States");
+
   private ShopBrowserFixture visit;
 
   @BeforeEach
@@ -67,20 +85,7 @@ final class StorefrontInBrowserTest {
     click("#apply", "$22.68");
     look("cart");
     click("#to-checkout", "Delivery address");
-    Map.of(
-            "email",
-            "ada@example.org",
-            "name",
-            "Ada Example",
-            "street",
-            "12 Mill Road",
-            "postcode",
-            "97201",
-            "city",
-            "Portland",
-            "country",
-            "United States")
-        .forEach((name, text) -> visit.find("input[name=" + name + "]").sendKeys(text));
+    ADDRESS.forEach((name, text) -> visit.find("main [name=" + name + "]").sendKeys(text));
     look("checkout");
     click("#place", "Pay $22.68");
     look("unpaid");
@@ -165,6 +170,7 @@ final class StorefrontInBrowserTest {
         .browser
         .findElements(By.cssSelector("label input"))
         .forEach(field -> field.sendKeys("ada@example.org"));
+    new Select(visit.find("[name=country]")).selectByValue("South Korea");
     look("won-checkout");
     click("#place", "Pay ₩141,353,300");
     look("won-order");
@@ -213,5 +219,32 @@ final class StorefrontInBrowserTest {
         visit.screenshotWholePage("store-" + page + "-" + width);
       }
     }
+  }
+
+  @Test
+  void preOrderSaysThatItShipsLaterUntilItArrives() throws IOException {
+    click("#to-store", "Page 1 of");
+    visit.find("[name=q]").sendKeys("signed");
+    click(".search button", "Page 1 of 1");
+    click("#products a", "Ships later");
+    look("pre-order-product");
+    click("#add", "Pre-order: ships later");
+    look("pre-order-cart");
+    click("#to-checkout", "Delivery address");
+    assertThat(visit.find("main").getText()).contains("Pre-order: ships later");
+    ADDRESS.forEach((name, text) -> visit.find("main [name=" + name + "]").sendKeys(text));
+    look("pre-order-checkout");
+    click("#place", "We hold your items");
+    assertThat(visit.find("main").getText()).contains("Pre-order: ships later");
+    look("pre-order");
+
+    Catalog catalog = visit.bean(OrderingEngine.class).catalog();
+    ProductOptionId poster =
+        catalog.findOptionByExternalId("SIGNED-POSTER-50-X-70").orElseThrow().id();
+    catalog.adjustStock(poster, 1).orElseThrow();
+    visit.browser.navigate().refresh();
+    assertThat(visit.find("main").getText())
+        .contains("Signed poster")
+        .doesNotContain("ships later");
   }
 }

@@ -73,6 +73,8 @@ final class CatalogInitializer {
             .toList();
     namePlate = add(product("Name plate").option("oak", cents(10_00), 50)).onlyOption().id();
     addClothes();
+    addPreOrder();
+
     NewCoupon coupon = NewCoupon.of(cents(5_00), 100).minimumOrder(cents(10_00));
     couponId = create(coupon, COUPON);
     NewCoupon school = NewCoupon.percent(20, 100).forProducts(List.of(notebook.id(), pencils.id()));
@@ -87,6 +89,14 @@ final class CatalogInitializer {
       var unused = engine.coupons().changeExternalId(id, code.toUpperCase(Locale.ROOT));
     }
     return id;
+  }
+
+  /** The key keeps a restart from announcing the units again. */
+  private void addPreOrder() {
+    ProductOptionId poster =
+        add(product("Signed poster").option("50 x 70", cents(40_00), 0)).onlyOption().id();
+    engine.catalog().adjustIncoming(poster, 25, "opening-pre-order").orElseThrow();
+    initialStock.put(poster, 25L);
   }
 
   private void addClothes() {

@@ -7,11 +7,13 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.Coupon;
+import io.orderingengine.examples.shop.storefront.PreOrders;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -28,12 +30,15 @@ final class ShopController {
   private final CatalogInitializer shelves;
   private final DataPlatformEventHandler platform;
   private final ShopperSimulator simulator;
+  private final PreOrders preOrders;
 
   ShopController(
       OrderingEngine engine,
       CatalogInitializer shelves,
       DataPlatformEventHandler platform,
-      ShopperSimulator simulator) {
+      ShopperSimulator simulator,
+      PreOrders preOrders) {
+    this.preOrders = preOrders;
     this.engine = engine;
     this.shelves = shelves;
     this.platform = platform;
@@ -45,6 +50,7 @@ final class ShopController {
    *
    * @param shelves the initial stock of each product option
    * @param unlimited the product options whose stock is unlimited
+   * @param later the product options that ship later
    * @param delivery the delivery fee per order
    * @param top the best sellers of the last three days
    * @param sent the number of orders that the data platform has received
@@ -53,6 +59,7 @@ final class ShopController {
       List<Product> products,
       Map<ProductOptionId, Long> shelves,
       List<ProductOptionId> unlimited,
+      Set<ProductOptionId> later,
       Money delivery,
       Coupon coupon,
       List<BestSeller> top,
@@ -65,6 +72,11 @@ final class ShopController {
         products,
         shelves.initialStock(),
         unlimited(products),
+        preOrders.among(
+            products.stream()
+                .flatMap(each -> each.options().stream())
+                .limit(PageRequest.MAX_SIZE)
+                .toList()),
         CatalogInitializer.DELIVERY,
         engine.coupons().find(shelves.couponId()).orElseThrow(),
         engine.catalog().bestSellers(Duration.ofDays(3), 5),

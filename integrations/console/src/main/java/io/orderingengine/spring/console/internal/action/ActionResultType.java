@@ -25,6 +25,7 @@ public enum ActionResultType {
   CREDIT_TAKEN(Message.TAKE_CREDIT_DONE),
   CREDIT_WITHDRAWN(Message.CREDIT_WITHDRAWN),
   SHORTAGE(Message.SHORTAGE_DONE),
+  ARRIVED(Message.ARRIVAL_DONE),
   CANCELLED(Message.CANCEL_DONE),
   SHIPPED(Message.SHIP_DONE),
   PAYMENT_RECORDED(Message.PAYMENT_DONE),
@@ -95,14 +96,14 @@ public enum ActionResultType {
   }
 
   /**
-   * Returns the result message. {@code value} is a number of units for a shipment, an exchange or a
-   * shortage, and otherwise an amount of money.
+   * Returns the result message. {@code value} is a number of units for a shipment, an exchange, an
+   * arrival or a shortage, and otherwise an amount of money.
    */
   String text(PageContext context, long value, boolean isRepeat) {
     String text =
         context.translate(
             message,
-            this == SHIPPED || this == EXCHANGED || this == SHORTAGE
+            this == SHIPPED || this == EXCHANGED || this == SHORTAGE || this == ARRIVED
                 ? value
                 : context.format(Money.of(value)));
     return isRepeat && isChange() ? text + " " + context.translate(Message.APPLIED_ONCE) : text;

@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -64,6 +65,12 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
             Message.STOCK,
             tag("p", option.value()),
             engine.catalog().stockLevel(option.id()).map(level -> stock(html, level)).orElse(null),
+            new TolerantReads(engine).supportsIncomingUnits()
+                ? tag(
+                    "p",
+                    html.actionLink(
+                        StockActions.INCOMING, Message.CHANGE_INCOMING, Map.of("id", option.id())))
+                : null,
             html.table(
                 List.of(Message.CREATED, Message.AVAILABLE_CHANGE, Message.REASON),
                 history.items().stream().map(ProductView::row).toList()),
@@ -74,6 +81,8 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
     return html.definitionList(
         Message.ON_HAND,
         new StockFigure(level.onHand()),
+        Message.INCOMING,
+        level.incoming() == 0 ? null : level.incoming(),
         Message.RESERVED,
         level.reserved(),
         Message.AVAILABLE,

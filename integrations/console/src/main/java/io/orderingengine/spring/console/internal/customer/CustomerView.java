@@ -14,9 +14,8 @@ import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.CustomerDebts;
-import io.orderingengine.spring.console.internal.order.OrderSummary;
+import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.order.OrderWithAccount;
-import io.orderingengine.spring.console.internal.order.ReplacedOrders;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -31,6 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +87,7 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
     Order order = debt.order();
     return Arrays.asList(
         Links.to(order.id()),
-        OrderSummary.status(html.context(), debt),
+        new ListedStates(Set.of(), Set.of()).status(html.context(), debt),
         order.toPay(),
         hasMoney ? html.actionLink("collect", Message.COLLECT, order, Map.of()) : null);
   }
@@ -97,7 +97,7 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
         engine
             .orders()
             .page(OrderQuery.all().ofUser(user.id()), html.pageRequest("orders", NEWEST));
-    ReplacedOrders replaced = ReplacedOrders.among(engine, orders.items());
+    ListedStates states = ListedStates.of(engine, orders.items());
     List<OrderWithAccount> listed = OrderWithAccount.read(engine, orders.items()).toList();
     return html.section(
         Message.ORDERS,
@@ -109,15 +109,15 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
                 Message.REFUNDED,
                 Message.REFUND_PENDING,
                 Message.CREATED),
-            listed.stream().map(each -> row(each, replaced)).toList()),
+            listed.stream().map(each -> row(each, states)).toList()),
         html.nextPageLink(more, orders));
   }
 
-  private List<@Nullable Object> row(OrderWithAccount listed, ReplacedOrders replaced) {
+  private List<@Nullable Object> row(OrderWithAccount listed, ListedStates states) {
     Order order = listed.order();
     return Arrays.asList(
         Links.to(order.id()),
-        replaced.status(html.context(), listed),
+        states.status(html.context(), listed),
         order.paymentAmount(),
         listed.nonZero(OrderAccount::refunds),
         new TolerantReads(engine)

@@ -19,6 +19,7 @@ import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.Charges;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -283,5 +285,25 @@ public record TolerantReads(OrderingEngine engine) {
 
   private static List<OrderId> ids(List<Order> orders) {
     return orders.stream().map(Order::id).toList();
+  }
+
+  /** Returns those of up to 1,000 orders that would be ready to ship, but wait for stock. */
+  public Set<OrderId> waitingForStock(List<Order> orders) {
+    List<OrderId> ids =
+        ids(
+            orders.stream()
+                .filter(order -> order.state() == OrderState.AWAITING_SHIPMENT)
+                .toList());
+    return ids.isEmpty() ? Set.of() : orElse(() -> engine.orders().waitingForStock(ids), Set::of);
+  }
+
+  public Map<ProductOptionId, Long> waitingUnits(Order order) {
+    return order.items().stream().allMatch(item -> item.toShip() == 0)
+        ? Map.of()
+        : orElse(() -> engine.orders().waitingUnits(order.id()), Map::of);
+  }
+
+  public boolean supportsIncomingUnits() {
+    return orElse(() -> engine.catalog().incoming(List.of()).isEmpty(), () -> false);
   }
 }

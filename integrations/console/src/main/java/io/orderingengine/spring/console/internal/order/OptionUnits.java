@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console.internal.order;
 
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.ReturnedItem;
@@ -12,6 +13,7 @@ import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +53,11 @@ public record OptionUnits(List<OrderItem> items, Origin origin) {
 
   public long count() {
     return items.stream().mapToLong(this::count).sum();
+  }
+
+  /** Returns how many of these unshipped units do not wait for stock. */
+  public long ready(Map<ProductOptionId, Long> waiting) {
+    return Math.max(0, count() - waiting.getOrDefault(first().optionId(), 0L));
   }
 
   long count(OrderItem item) {

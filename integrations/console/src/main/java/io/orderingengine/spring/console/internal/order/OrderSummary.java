@@ -9,6 +9,7 @@ import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -18,6 +19,7 @@ import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an order's state and history, for its page and for the forms that act on it. */
@@ -87,12 +89,13 @@ public record OrderSummary(
 
   public Object status() {
     return successor().isEmpty()
-        ? status(html.context(), books)
-        : ReplacedOrders.badge(html.context());
+        ? new ListedStates(Set.of(), new TolerantReads(engine).waitingForStock(List.of(order())))
+            .status(html.context(), books)
+        : ListedStates.replacedBadge(html.context());
   }
 
   /** Returns the order's state, with a mark for an amount due that the state does not tell. */
-  public static Object status(PageContext context, OrderWithAccount books) {
+  static Object status(PageContext context, OrderWithAccount books, Object state) {
     Order order = books.order();
     if (books.isWrittenOff()) {
       return tag(
@@ -101,7 +104,7 @@ public record OrderSummary(
           " ",
           StatusBadge.CLOSED.of(OrderHistoryType.WRITTEN_OFF, context));
     }
-    Object state = StatusBadge.orLabel(order.state(), context);
+
     if (!order.toPay().isPositive()) {
       return state;
     }

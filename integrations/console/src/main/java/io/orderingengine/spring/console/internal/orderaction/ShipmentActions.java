@@ -53,15 +53,21 @@ public record ShipmentActions(OrderingEngine engine) {
       context.requireNotHidden("ship");
     }
     LocalizedHtml html = form.html();
+    Map<ProductOptionId, Long> waiting = hasLeft ? Map.of() : form.reads().waitingUnits(order);
     Html inputs =
         tag(
             "div",
+            waiting.isEmpty()
+                ? null
+                : Html.note("review", context.translate(Message.SHIP_WAITING_HINT)),
             html.table(
                 List.of(
                     Message.ITEM,
                     Message.LEFT_TO_SHIP,
                     hasLeft ? Message.SHIPPED_UNITS : Message.UNITS_TO_SHIP),
-                OptionUnits.toShip(order).map(units -> row(html, units)).toList()),
+                OptionUnits.toShip(order)
+                    .map(units -> row(html, units, units.ready(waiting)))
+                    .toList()),
             hasLeft
                 ? Html.note("review", context.translate(Message.RECORD_LEFT_HINT))
                 : html.hint(Message.SHIP_HINT),
@@ -81,11 +87,11 @@ public record ShipmentActions(OrderingEngine engine) {
         .withEngineReplay();
   }
 
-  private static List<Object> row(LocalizedHtml html, OptionUnits units) {
+  private static List<Object> row(LocalizedHtml html, OptionUnits units, long ready) {
     return List.of(
         units.name(),
         units.count(),
-        html.units(UNITS + units.first().id(), units.name(), units.count(), units.count()));
+        html.units(UNITS + units.first().id(), units.name(), ready, units.count()));
   }
 
   /**

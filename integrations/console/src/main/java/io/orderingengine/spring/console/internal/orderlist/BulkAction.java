@@ -4,11 +4,12 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.spring.console.internal.action.ActionLog;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
+import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.order.OrderStates;
-import io.orderingengine.spring.console.internal.order.ReplacedOrders;
 import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
 import io.orderingengine.spring.console.internal.page.Addresses;
@@ -31,9 +32,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -83,7 +84,7 @@ public record BulkAction(
 
   private Html confirmation(PageContext context) {
     var html = new LocalizedHtml(context);
-    var filter = new OrderListFilter(engine, context, clock);
+    var filter = OrderListFilter.forRefunds(engine, context, clock);
     var units = new UnitRefundReview(engine, html, filter);
     boolean isOfUnits = command == BulkCommand.REFUND_UNITS;
     BulkReview review =
@@ -143,17 +144,28 @@ public record BulkAction(
 
   private BulkReview review(OrderListFilter filter, LocalizedHtml html) {
     OrderSearchResult found = find(filter, html.context());
-    List<Order> orders = found.orders().stream().filter(command::appliesTo).toList();
+    Set<OrderId> waiting =
+        command == BulkCommand.SHIP
+            ? new TolerantReads(engine).waitingForStock(found.orders())
+            : Set.of();
+    List<Order> orders = new ArrayList<>();
     Map<Order, Message> leftOut = new LinkedHashMap<>();
-    found.orders().stream()
-        .filter(this::isPartlyShipped)
-        .forEach(order -> leftOut.put(order, Message.LEFT_OUT_PARTLY_SHIPPED));
+    for (Order order : found.orders()) {
+      if (waiting.contains(order.id())) {
+        leftOut.put(order, Message.LEFT_OUT_WAITING);
+      } else if (isPartlyShipped(order)) {
+        leftOut.put(order, Message.LEFT_OUT_PARTLY_SHIPPED);
+      } else if (command.appliesTo(order)) {
+        orders.add(order);
+      }
+    }
+
     int unlisted = orders.size() - BulkReview.MAX_LISTED;
     return new BulkReview(
         orders.stream().map(command::toDisplayed).toList(),
         tag(
             "div",
-            table(html, orders.stream().limit(BulkReview.MAX_LISTED)),
+            table(html, orders.stream().limit(BulkReview.MAX_LISTED).toList()),
             unlisted > 0 ? html.hint(Message.AND_MORE, unlisted) : null),
         leftOut,
         found.next(),
@@ -184,30 +196,32 @@ public record BulkAction(
     return command == BulkCommand.SHIP ? null : total;
   }
 
-  private Html table(LocalizedHtml html, Stream<Order> orders) {
-    return command == BulkCommand.SHIP
-        ? html.table(
-            List.of(Message.ORDER, Message.CUSTOMER, Message.LEFT_TO_SHIP),
-            orders
-                .map(
-                    order ->
-                        List.of(
-                            Links.to(order.id()),
-                            Links.toCustomer(engine, order),
-                            ShippingList.items(order)))
-                .toList())
-        : html.table(
-            List.of(Message.ORDER, Message.CUSTOMER, Message.STATUS, Message.ITEMS, Message.REFUND),
-            orders
-                .map(
-                    order ->
-                        List.of(
-                            Links.to(order.id()),
-                            Links.toCustomer(engine, order),
-                            order.state(),
-                            DisplayedItems.remaining(order),
-                            command.toDisplayed(order).refund()))
-                .toList());
+  private Html table(LocalizedHtml html, List<Order> orders) {
+    if (command == BulkCommand.SHIP) {
+      return html.table(
+          List.of(Message.ORDER, Message.CUSTOMER, Message.LEFT_TO_SHIP),
+          orders.stream()
+              .map(
+                  order ->
+                      List.of(
+                          Links.to(order.id()),
+                          Links.toCustomer(engine, order),
+                          ShippingList.items(order)))
+              .toList());
+    }
+    ListedStates states = ListedStates.of(engine, orders);
+    return html.table(
+        List.of(Message.ORDER, Message.CUSTOMER, Message.STATUS, Message.ITEMS, Message.REFUND),
+        orders.stream()
+            .map(
+                order ->
+                    List.of(
+                        Links.to(order.id()),
+                        Links.toCustomer(engine, order),
+                        states.state(html.context(), order),
+                        DisplayedItems.remaining(order),
+                        command.toDisplayed(order).refund()))
+            .toList());
   }
 
   /** Renders the form that applies a command to exactly these orders and versions. */
@@ -365,8 +379,6 @@ public record BulkAction(
   }
 
   private Object state(Order order, PageContext context) {
-    return ReplacedOrders.among(engine, List.of(order)).contains(order)
-        ? ReplacedOrders.badge(context)
-        : order.state();
+    return ListedStates.of(engine, List.of(order)).state(context, order);
   }
 }

@@ -6,9 +6,11 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.order.StockQueue;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -43,19 +45,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The filter of the order list, which selects the orders to view, export, cancel or refund. An
  * invalid condition is an error, because ignoring it would select more orders than intended. Orders
- * to ship are sorted oldest first, and others newest first.
+ * that await shipment are sorted oldest first, and others newest first. Not thread-safe.
  */
 final class OrderListFilter {
   static final String[] FIELDS = {
     "option", "product", "coupon", "state", "status", "hours", "least", "most", "first", "last"
   };
 
-  /** The order states, sorted as in the filter's drop-down list. */
-  private static final List<OrderState> STATES =
-      Stream.concat(Stream.of(OrderState.AWAITING_SHIPMENT), Stream.of(OrderState.values()))
-          .distinct()
-          .toList();
-
+  private static final List<OrderState> STATES = List.of(OrderState.values());
   private static final int BATCH_SIZE = 500;
   private static final long UNLIMITED_HOURS = 400_000;
   private static final Comparator<Order> NEWEST_FIRST =
@@ -64,6 +61,8 @@ final class OrderListFilter {
   private final OrderingEngine engine;
   private final PageContext context;
   private final Clock clock;
+  private final boolean keepsWaiting;
+  private boolean hasLeftOutWaiting;
 
   /**
    * The result of an order search.
@@ -73,6 +72,20 @@ final class OrderListFilter {
   record OrderSearchResult(List<Order> orders, @Nullable PageRequest next) {}
 
   OrderListFilter(OrderingEngine engine, PageContext context, Clock clock) {
+    this(engine, context, clock, /* keepsWaiting= */ false);
+  }
+
+  /**
+   * Returns the filter of a cancellation or a refund, for which "To ship" includes waiting orders.
+   */
+  static OrderListFilter forRefunds(OrderingEngine engine, PageContext context, Clock clock) {
+    return new OrderListFilter(engine, context, clock, /* keepsWaiting= */ true);
+  }
+
+  private OrderListFilter(
+      OrderingEngine engine, PageContext context, Clock clock, boolean keepsWaiting) {
+    this.keepsWaiting = keepsWaiting;
+
     this.engine = engine;
     this.context = context;
     this.clock = clock;
@@ -93,6 +106,14 @@ final class OrderListFilter {
 
   boolean isToShip() {
     return state().equals(OrderState.AWAITING_SHIPMENT.name());
+  }
+
+  boolean isWaiting() {
+    return state().equals(Addresses.WAITING_STATE);
+  }
+
+  private boolean isOldestFirst() {
+    return isToShip() || isWaiting();
   }
 
   /**
@@ -125,7 +146,9 @@ final class OrderListFilter {
    */
   private List<OrderQuery> queries(Set<OrderState> allowed) {
     Set<OrderState> states = EnumSet.copyOf(allowed);
-    if (!state().isEmpty()) {
+    if (isWaiting()) {
+      states.retainAll(Set.of(OrderState.AWAITING_SHIPMENT));
+    } else if (!state().isEmpty()) {
       states.retainAll(
           Set.of(
               context.require(
@@ -242,13 +265,16 @@ final class OrderListFilter {
     long start = System.nanoTime();
     List<OrderQuery> queries = queries(states);
     Predicate<Order> matches = otherConditions().and(isEligible);
-    var request = new PageRequest(Math.min(limit + 1, PageRequest.MAX_SIZE), !isToShip(), from);
+    var request =
+        new PageRequest(Math.min(limit + 1, PageRequest.MAX_SIZE), !isOldestFirst(), from);
     List<Order> found = new ArrayList<>();
+    var queue = new StockQueue(engine);
+
     while (true) {
       List<Order> page = page(queries, request);
-      page.stream().filter(matches).forEach(found::add);
+      found.addAll(withSelectedStock(page.stream().filter(matches).toList(), queue));
       if (found.size() > limit) {
-        return new OrderSearchResult(found.subList(0, limit), after(found.get(limit - 1)));
+        return firstOf(new OrderSearchResult(found, null), limit);
       }
       if (page.size() < request.size()) {
         return new OrderSearchResult(found, null);
@@ -260,15 +286,39 @@ final class OrderListFilter {
     }
   }
 
+  OrderSearchResult firstOf(OrderSearchResult found, int limit) {
+    List<Order> orders = found.orders();
+    return orders.size() <= limit
+        ? found
+        : new OrderSearchResult(orders.subList(0, limit), after(orders.get(limit - 1)));
+  }
+
+  /** Splits the orders that await shipment into those to ship and those that wait for stock. */
+  private List<Order> withSelectedStock(List<Order> orders, StockQueue queue) {
+    if (!isWaiting() && (!isToShip() || keepsWaiting)) {
+      return orders;
+    }
+    Set<OrderId> waiting = queue.waitingAmong(orders);
+    hasLeftOutWaiting |= isToShip() && !waiting.isEmpty();
+    return orders.stream().filter(order -> waiting.contains(order.id()) == isWaiting()).toList();
+  }
+
+  /** Returns whether a search for orders to ship has passed one that waits for stock. */
+  boolean hasLeftOutWaiting() {
+    return hasLeftOutWaiting;
+  }
+
   private List<Order> page(List<OrderQuery> queries, PageRequest request) {
-    Set<Order> merged = new TreeSet<>(isToShip() ? NEWEST_FIRST.reversed() : NEWEST_FIRST);
+    Set<Order> merged = new TreeSet<>(isOldestFirst() ? NEWEST_FIRST.reversed() : NEWEST_FIRST);
     queries.forEach(query -> merged.addAll(engine.orders().page(query, request).items()));
     return merged.stream().limit(request.size()).toList();
   }
 
   PageRequest after(Order order) {
     return new PageRequest(
-        PageRequest.MAX_SIZE, !isToShip(), new Position(order.createdAt(), order.id().value()));
+        PageRequest.MAX_SIZE,
+        !isOldestFirst(),
+        new Position(order.createdAt(), order.id().value()));
   }
 
   /**
@@ -305,6 +355,8 @@ final class OrderListFilter {
   /** Renders the filter form, with every active condition filled in. */
   Html form(LocalizedHtml html) {
     Map<String, Enum<?>> states = new LinkedHashMap<>(Map.of("", Message.ALL));
+    states.put(OrderState.AWAITING_SHIPMENT.name(), OrderState.AWAITING_SHIPMENT);
+    states.put(Addresses.WAITING_STATE, Message.WAITING_FOR_STOCK);
     STATES.forEach(state -> states.put(state.name(), state));
     return html.filter(
         "orders",

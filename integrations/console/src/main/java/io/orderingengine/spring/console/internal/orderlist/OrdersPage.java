@@ -10,8 +10,8 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
+import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.order.OrderWithAccount;
-import io.orderingengine.spring.console.internal.order.ReplacedOrders;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.ConsolePage;
@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     implements ConsolePage {
   private static final int PAGE_SIZE = 50;
+  private static final int MAX_COUNT = 1_000;
 
   /**
    * The time limit of a search, after which the page shows the orders found so far and a link to
@@ -53,34 +54,29 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
 
   private Html orders(OrderListFilter filter, PageContext context) {
     var html = new LocalizedHtml(context);
-    OrderSearchResult found;
+    // The first page of the orders to ship shares one search with their count.
+    boolean isCounted = filter.isToShip() && context.parameter("from").isEmpty();
+    OrderSearchResult searched;
     try {
-      found =
-          filter.find(EnumSet.allOf(OrderState.class), order -> true, PAGE_SIZE, SEARCH_TIME_LIMIT);
+      searched = search(filter, isCounted ? MAX_COUNT : PAGE_SIZE, SEARCH_TIME_LIMIT);
+
     } catch (InvalidInputException invalid) {
       return html.section(
           Message.ORDERS, Html.alert("problem", context.describe(invalid)), filter.form(html));
     }
-    ReplacedOrders replaced = ReplacedOrders.among(engine, found.orders());
+
+    OrderSearchResult found = filter.firstOf(searched, PAGE_SIZE);
     Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
     return html.section(
         Message.ORDERS,
         filters(filter, parameters, html),
         filterEntity(engine, html),
         filter.isNarrow() ? bulkActions(filter, parameters, html) : null,
+        filter.isWaiting() ? html.hint(Message.WAITING_HINT) : null,
         filter.isToShip()
-            ? new ShippingList(engine, html).of(found.orders(), all(context, found))
-            : html.table(
-                List.of(
-                    Message.ORDER,
-                    Message.CREATED,
-                    Message.CUSTOMER,
-                    Message.STATUS,
-                    Message.ITEMS,
-                    Message.TOTAL),
-                OrderWithAccount.read(engine, found.orders())
-                    .map(each -> row(context, each, replaced))
-                    .toList()),
+            ? new ShippingList(engine, html)
+                .of(found.orders(), isCounted ? searched : all(context), filter.hasLeftOutWaiting())
+            : table(html, found.orders()),
         found.next() != null && found.orders().size() < PAGE_SIZE
             ? Html.note("notice", context.translate(Message.SEARCH_UNFINISHED))
             : null,
@@ -119,19 +115,17 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
             .toList());
   }
 
+  private static OrderSearchResult search(OrderListFilter filter, int limit, Duration time) {
+    return filter.find(EnumSet.allOf(OrderState.class), order -> true, limit, time);
+  }
+
   /**
    * Returns the matching orders from all result pages, so that their total count can be shown. The
    * search is limited in size and time, so the result can be incomplete.
    */
-  private OrderSearchResult all(PageContext context, OrderSearchResult page) {
-    return page.next() == null && context.parameter("from").isEmpty()
-        ? page
-        : new OrderListFilter(engine, context.without("from"), clock)
-            .find(
-                EnumSet.allOf(OrderState.class),
-                order -> true,
-                1_000,
-                SEARCH_TIME_LIMIT.dividedBy(4));
+  private OrderSearchResult all(PageContext context) {
+    var filter = new OrderListFilter(engine, context.without("from"), clock);
+    return search(filter, MAX_COUNT, SEARCH_TIME_LIMIT.dividedBy(4));
   }
 
   /** Shows the option, product or coupon that the list is filtered by. */
@@ -165,13 +159,28 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
     return id <= 0 ? null : Links.to(type, id, name.apply(id).orElse("" + id));
   }
 
-  private List<Object> row(PageContext context, OrderWithAccount listed, ReplacedOrders replaced) {
+  private Html table(LocalizedHtml html, List<Order> orders) {
+    ListedStates states = ListedStates.of(engine, orders);
+    return html.table(
+        List.of(
+            Message.ORDER,
+            Message.CREATED,
+            Message.CUSTOMER,
+            Message.STATUS,
+            Message.ITEMS,
+            Message.TOTAL),
+        OrderWithAccount.read(engine, orders)
+            .map(each -> row(html.context(), each, states))
+            .toList());
+  }
+
+  private List<Object> row(PageContext context, OrderWithAccount listed, ListedStates states) {
     Order order = listed.order();
     return List.of(
         Links.to(order.id()),
         order.createdAt(),
         Links.toCustomer(engine, order),
-        replaced.status(context, listed),
+        states.status(context, listed),
         DisplayedItems.of(engine, order).summary(),
         order.paymentAmount());
   }

@@ -64,10 +64,12 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
    *
    * @param all the search result for the whole list, used to show the total number of orders. If
    *     the result is truncated, the number is followed by "+".
+   * @param hasWaiting whether to link to the orders that wait for stock
    */
-  Html of(List<Order> orders, OrderSearchResult all) {
+  Html of(List<Order> orders, OrderSearchResult all, boolean hasWaiting) {
     PageContext context = html.context();
     String count = context.translate(Message.TO_SHIP_COUNT, all.orders().size());
+    Map<String, String> filter = context.without("status").parameters(OrderListFilter.FIELDS);
     return tag(
         "form",
         Map.of("action", "act"),
@@ -76,7 +78,12 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
             "p",
             Map.of("class", "links count"),
             tag("b", all.next() == null ? count : count + "+"),
-            orders.isEmpty() ? null : slips()),
+            orders.isEmpty() ? null : slips(),
+            hasWaiting
+                ? html.link(
+                    Addresses.of("orders", filter, "state", Addresses.WAITING_STATE),
+                    Message.WAITING_FOR_STOCK)
+                : null),
         html.table(
             List.of(
                 Message.ORDER,

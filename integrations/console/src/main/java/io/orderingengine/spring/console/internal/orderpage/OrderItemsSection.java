@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an order's items with what has happened to their units, and then its shipments. */
@@ -34,32 +35,52 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
     List<OrderItem> all = form.order().items();
     Map<ProductOptionId, ProductOption> options =
         form.reads().options(all.stream().map(OrderItem::optionId).distinct().toList());
+    Map<ProductOptionId, Long> waiting = form.reads().waitingUnits(form.order());
     return tag(
         "section",
         Map.of("class", "items"),
         tag("h2", translate(Message.ITEMS)),
-        toPack(),
-        tag("ul", all.stream().map(item -> item(item, options.get(item.optionId()))).toList()),
+        toPack(waiting),
+        tag(
+            "ul",
+            all.stream()
+                .map(item -> item(item, options.get(item.optionId()), waitingOf(item, waiting)))
+                .toList()),
         shipments.isEmpty() ? null : tag("h3", translate(Message.SHIPMENTS)),
         shipments.isEmpty() ? null : tag("ul", shipments.stream().map(this::shipment).toList()));
   }
 
   /** Lists what to pack if that is not simply the whole order. */
-  private @Nullable Html toPack() {
+  private @Nullable Html toPack(Map<ProductOptionId, Long> waiting) {
     Order order = form.order();
-    if (!OrderStates.canShip(order)
-        || order.items().stream().allMatch(item -> item.toShip() == item.quantity())) {
-      return null;
-    }
-    String units = String.join("; ", OptionUnits.linesToShip(order));
-    return Html.note("review", translate(Message.TO_PACK, units));
+    String ready =
+        OptionUnits.toShip(order)
+            .filter(units -> units.ready(waiting) > 0)
+            .map(units -> units.ready(waiting) + " × " + units.name())
+            .collect(Collectors.joining("; "));
+    boolean isWhole =
+        waiting.isEmpty()
+            && order.items().stream().allMatch(item -> item.toShip() == item.quantity());
+    return !OrderStates.canShip(order) || isWhole || ready.isEmpty()
+        ? null
+        : Html.note("review", translate(Message.TO_PACK, ready));
+  }
+
+  /** After an exchange, several items can have one option. The newest of them wait. */
+  private long waitingOf(OrderItem item, Map<ProductOptionId, Long> waiting) {
+    long newer =
+        form.order().items().stream()
+            .filter(each -> each.optionId().equals(item.optionId()) && each.id() > item.id())
+            .mapToLong(OrderItem::toShip)
+            .sum();
+    return Math.max(0, Math.min(item.toShip(), waiting.getOrDefault(item.optionId(), 0L) - newer));
   }
 
   private String translate(Message message, Object... values) {
     return form.context().translate(message, values);
   }
 
-  private Html item(OrderItem item, @Nullable ProductOption option) {
+  private Html item(OrderItem item, @Nullable ProductOption option, long waiting) {
     PageContext context = form.context();
     if (form.order().topsUpBalance()) {
       return tag(
@@ -93,14 +114,14 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
                 price,
                 rate,
                 worth),
-            tag("div", Map.of("class", "marks"), marks(item))),
+            tag("div", Map.of("class", "marks"), marks(item, waiting))),
         replaced.isPresent()
             ? null
             : tag("span", Map.of("class", "number"), context.format(amount)));
   }
 
   /** Returns what has happened to the item's units. */
-  private List<Html> marks(OrderItem item) {
+  private List<Html> marks(OrderItem item, long waiting) {
     List<Html> marks = new ArrayList<>();
     long remaining = item.quantity() - item.refunded();
     long refunded = item.refunded() - items.exchangedUnits(item);
@@ -111,7 +132,8 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
         marks,
         mayShip ? StatusBadge.OPEN : StatusBadge.CLOSED,
         mayShip ? Message.MARK_TO_SHIP : Message.MARK_RESERVED,
-        item.toShip());
+        item.toShip() - waiting);
+    mark(marks, StatusBadge.NOTICE, Message.MARK_WAITING, waiting);
     mark(marks, StatusBadge.GOOD, Message.MARK_SHIPPED, item.shipped());
     mark(marks, StatusBadge.CLOSED, Message.MARK_CANCELLED, isCancelled ? remaining : 0);
     mark(

@@ -3,17 +3,21 @@ package io.orderingengine.spring.console.internal.overview;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.order.StockQueue;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.DashboardTile;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +30,12 @@ import java.util.Optional;
 record OpenWorkSection(OrderingEngine engine, PageContext context) {
   private static final int MAX_TO_SHIP = 1_000;
   private static final int MAX_INVOICES = 100;
+  private static final Duration COUNT_TIME = Duration.ofMillis(500);
 
   /** Without an audit, {@code lastAudit} is a warning too. */
   Html html(List<Html> warnings, Html lastAudit, boolean isAudited) {
     OpenWork work = new TolerantReads(engine).openWork().orElse(null);
-    List<Html> tiles = new ArrayList<>(List.of(toShip()));
+    List<Html> tiles = toShip();
     if (work != null) {
       unpaidInvoices().ifPresent(tiles::add);
       tiles.add(problem(Message.STUCK_REFUNDS, work.stuckRefunds(), "repayments?stuck=true"));
@@ -64,11 +69,42 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
                 : null);
   }
 
-  private Html toShip() {
-    OrderState state = OrderState.AWAITING_SHIPMENT;
-    int count = engine.orders().count(OrderQuery.all().inState(state), MAX_TO_SHIP);
-    return DashboardTile.of(context.label(state), count, MAX_TO_SHIP)
-        .link(Addresses.TO_SHIP, count == 0 ? "is-closed" : "is-open");
+  /**
+   * Counts the orders to ship, and those that wait for stock, until a limit or the time is reached.
+   */
+  private List<Html> toShip() {
+    long start = System.nanoTime();
+    OrderQuery query = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
+    var queue = new StockQueue(engine);
+    int ready = 0;
+    int waiting = 0;
+    Optional<PageRequest> next = Optional.of(PageRequest.oldestFirst(MAX_TO_SHIP));
+    do {
+      Page<Order> page = engine.orders().page(query, next.orElseThrow());
+      int waits = queue.waitingAmong(page.items()).size();
+      waiting += waits;
+      ready += page.items().size() - waits;
+      next = page.next();
+    } while (next.isPresent()
+        && ready < MAX_TO_SHIP
+        && System.nanoTime() - start < COUNT_TIME.toNanos());
+    int shown = Math.min(ready, MAX_TO_SHIP);
+    List<Html> tiles = new ArrayList<>();
+    tiles.add(
+        DashboardTile.of(
+                context.label(OrderState.AWAITING_SHIPMENT),
+                shown,
+                next.isPresent() ? shown : MAX_TO_SHIP)
+            .link(Addresses.TO_SHIP, shown == 0 && next.isEmpty() ? "is-closed" : "is-open"));
+    if (waiting > 0) {
+      tiles.add(
+          DashboardTile.of(
+                  context.translate(Message.WAITING_FOR_STOCK),
+                  waiting,
+                  next.isPresent() ? waiting : Long.MAX_VALUE)
+              .link("orders?state=" + Addresses.WAITING_STATE, "is-notice"));
+    }
+    return tiles;
   }
 
   /** Returns no tile if the application's own {@code Reports} do not list invoices. */

@@ -22,15 +22,26 @@ public record ActionRules(
   /** The actions that repeat, rename or undo others, each with the codes that also hide it. */
   private static final Map<String, Set<String>> HIDDEN_WITH =
       Map.of(
-          "cancel-orders", Set.of("cancel"),
-          "refund-orders", Set.of("refund"),
-          "refund-units", Set.of("refund", "refund-items", "refund-orders"),
-          "ship-orders", Set.of("ship"),
-          "retry-events", Set.of("retry-event"),
-          "return-payout", Set.of("credit-refund"),
-          "credit-refund", Set.of(STORE_CREDIT),
-          "add-credit", Set.of(STORE_CREDIT),
-          "take-back-payment", Set.of("confirm"));
+          "cancel-orders",
+          Set.of("cancel"),
+          "refund-orders",
+          Set.of("refund"),
+          "refund-units",
+          Set.of("refund", "refund-items", "refund-orders"),
+          "ship-orders",
+          Set.of("ship"),
+          "incoming",
+          Set.of("stock"),
+          "retry-events",
+          Set.of("retry-event"),
+          "return-payout",
+          Set.of("credit-refund"),
+          "credit-refund",
+          Set.of(STORE_CREDIT),
+          "add-credit",
+          Set.of(STORE_CREDIT),
+          "take-back-payment",
+          Set.of("confirm"));
 
   private static final Set<String> REFUND_FORMS = Set.of("refund", "refund-items");
 

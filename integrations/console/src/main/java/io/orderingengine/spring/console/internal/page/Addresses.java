@@ -8,6 +8,10 @@ import org.springframework.web.util.UriComponentsBuilder;
 /** The addresses that several pages link to. All but the console's own are relative to it. */
 public final class Addresses {
   public static final String CONSOLE = "/ordering-engine";
+
+  /** The order list's state that is no {@link OrderState}. */
+  public static final String WAITING_STATE = "WAITING_FOR_STOCK";
+
   public static final String TO_SHIP = "orders?state=" + OrderState.AWAITING_SHIPMENT;
   public static final String PACKING_SLIPS = "packing-slips";
 

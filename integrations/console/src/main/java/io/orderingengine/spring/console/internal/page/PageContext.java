@@ -147,7 +147,7 @@ public record PageContext(
   }
 
   /** Returns a parameter that must be a whole number, zero or more. */
-  long quantity(String name) {
+  public long quantity(String name) {
     return new MoneyFormat(null)
         .parse(parameter(name))
         .orElseThrow(

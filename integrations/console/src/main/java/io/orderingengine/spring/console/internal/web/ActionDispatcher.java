@@ -8,6 +8,7 @@ import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.SingleAction;
 import io.orderingengine.spring.console.internal.catalog.CatalogActions;
 import io.orderingengine.spring.console.internal.catalog.ExternalIdActions;
+import io.orderingengine.spring.console.internal.catalog.StockActions;
 import io.orderingengine.spring.console.internal.customer.CreditActions;
 import io.orderingengine.spring.console.internal.operations.EventActions;
 import io.orderingengine.spring.console.internal.order.OrderForm;
@@ -65,7 +66,9 @@ final class ActionDispatcher implements FormPage {
     add("sale", Message.TAKE_OFF_SALE, catalog::changeSale);
     add("on-sale", Message.PUT_ON_SALE, catalog::changeSale);
     add("price", Message.CHANGE_PRICE, catalog::changePrice);
-    add("stock", Message.CHANGE_STOCK, catalog::changeStock);
+    var stock = new StockActions(engine);
+    add("stock", Message.CHANGE_STOCK, stock::changeStock);
+    add(StockActions.INCOMING, Message.CHANGE_INCOMING, stock::changeIncoming);
     var ids = new ExternalIdActions(engine);
     add("product-external-id", Message.CHANGE_EXTERNAL_ID, ids::ofProduct);
     add("option-external-id", Message.CHANGE_SKU, ids::ofOption);

@@ -17,31 +17,41 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The orders of a list that another order has replaced. Their state does not show that. */
-public record ReplacedOrders(Set<OrderId> ids) {
+/**
+ * What the states of a list's orders do not show: which were replaced, and which wait for stock.
+ */
+public record ListedStates(Set<OrderId> replaced, Set<OrderId> waiting) {
   /**
    * Makes one call per customer with a cancelled or expired order. Finds none if a decorator does
    * not forward {@code successors}.
    */
-  public static ReplacedOrders among(OrderingEngine engine, List<Order> orders) {
+  public static ListedStates of(OrderingEngine engine, List<Order> orders) {
     var reads = new TolerantReads(engine);
     Set<OrderId> replaced = new HashSet<>();
     orders.stream()
         .filter(order -> order.status() == OrderStatus.CANCELLED)
         .collect(groupingBy(Order::userId, mapping(Order::id, toList())))
         .forEach((user, ids) -> replaced.addAll(reads.successors(user, ids).keySet()));
-    return new ReplacedOrders(replaced);
+    return new ListedStates(replaced, reads.waitingForStock(orders));
   }
 
-  public static Html badge(PageContext context) {
+  public static Html replacedBadge(PageContext context) {
     return StatusBadge.CLOSED.of(Message.REPLACED, context);
   }
 
-  public boolean contains(Order order) {
-    return ids.contains(order.id());
+  /** Returns the state alone, without marks for an amount due. */
+  public Object state(PageContext context, Order order) {
+    if (replaced.contains(order.id())) {
+      return replacedBadge(context);
+    }
+    return waiting.contains(order.id())
+        ? StatusBadge.NOTICE.of(Message.WAITING_FOR_STOCK, context)
+        : StatusBadge.orLabel(order.state(), context);
   }
 
   public Object status(PageContext context, OrderWithAccount listed) {
-    return contains(listed.order()) ? badge(context) : OrderSummary.status(context, listed);
+    return replaced.contains(listed.order().id())
+        ? replacedBadge(context)
+        : OrderSummary.status(context, listed, state(context, listed.order()));
   }
 }

@@ -1,0 +1,83 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.internal.order.model.Effects;
+import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.rows.IncomingStock;
+import io.orderingengine.internal.rows.StockEditor;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.WaitingUnits;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the units that an order gives up without restocking from the incoming units, as far as they
+ * were waiting for stock. The shelf never had them. Such units count as having arrived just before
+ * they are written off, so the write-off and late counts need no case of their own.
+ */
+record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionContext context) {
+  /** Returns false if it has asked for further rows. Call it before any effect is written. */
+  boolean receive(List<Effects.OnStock> effects) {
+    Map<Long, Long> discarded = new TreeMap<>();
+    for (Effects.OnStock effect : effects) {
+      if (effect instanceof Effects.Lose lost) {
+        discarded.merge(lost.optionId(), lost.units(), Long::sum);
+      } else if (effect instanceof Effects.Discard discard && discard.reserved() > 0) {
+        discarded.merge(discard.optionId(), discard.reserved(), Long::sum);
+      }
+    }
+    discarded.keySet().removeIf(id -> new StockEditor(id, context).row().countVersion() == null);
+    List<WaitingUnits> waiting = discarded.isEmpty() ? List.of() : lookUp(discarded.keySet());
+    if (waiting == null) {
+      return false;
+    }
+    waiting.stream()
+        .collect(
+            Collectors.toMap(WaitingUnits::optionId, WaitingUnits::units, Long::sum, TreeMap::new))
+        .forEach((option, units) -> receive(option, discarded.getOrDefault(option, 0L), units));
+    return true;
+  }
+
+  /** No guard covers the result, so that the orders of one option can share a commit. */
+  private @Nullable List<WaitingUnits> lookUp(Set<Long> options) {
+    RowIds ids = RowIds.of(options, id -> id);
+    return context
+        .later()
+        .lookUp(
+            List.of(WaitingUnits.class, options),
+            queries ->
+                IncomingStock.find(ids, queries).isEmpty()
+                    ? List.<WaitingUnits>of()
+                    : queries.waitingUnits(RowIds.of(order.order().id())).stream()
+                        .filter(each -> options.contains(each.optionId()))
+                        .toList(),
+            found -> {
+              RowKeys.Builder keys = RowKeys.builder();
+              found.forEach(each -> keys.row(Table.INCOMING_STOCK.key(each.optionId())));
+              return keys.build();
+            });
+  }
+
+  /** The order's ready units go first, because only those can be damaged, and then a shortage. */
+  private void receive(long option, long discarded, long waiting) {
+    long reserved =
+        order.items().stream()
+            .filter(item -> item.productDetailId() == option)
+            .mapToLong(order::reserved)
+            .sum();
+    var stock = new StockEditor(option, context);
+    IncomingStock incoming = IncomingStock.of(stock);
+    long units = discarded - (reserved - waiting) - StockEditor.shortage(stock.row());
+    var unused =
+        incoming.receive(
+            Math.min(units, incoming.reserved()),
+            reason == null ? StockEditor.NOT_RESTOCKED : reason,
+            /* isCounted= */ false);
+  }
+}

@@ -1,0 +1,130 @@
+package io.orderingengine.internal.rows;
+
+import io.orderingengine.spi.IncomingStockRow;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.SettingRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the units of one option's stock that have not arrived yet. They are part of the stock, so
+ * that a checkout needs no further row. Every change increments the option's count version, which
+ * is why an option without that version needs no query. Not thread-safe.
+ */
+public final class IncomingStock {
+  public static final FeatureTable<IncomingStockRow> FEATURE =
+      new FeatureTable<>(Table.INCOMING_STOCK, SettingRow.INCOMING_STOCK, "used incoming units");
+
+  private static final Table<IncomingStockRow> TABLE = Table.INCOMING_STOCK;
+  private static final String INCOMING = "incoming";
+
+  private final StockEditor stock;
+  private @Nullable IncomingStockRow row;
+
+  private IncomingStock(StockEditor stock, @Nullable IncomingStockRow row) {
+    this.stock = stock;
+    this.row = row;
+  }
+
+  /** Returns the incoming units of a command that has read their row by its key. */
+  public static IncomingStock of(StockEditor stock) {
+    return new IncomingStock(stock, stock.context().findUpdated(TABLE.key(stock.optionId())));
+  }
+
+  /**
+   * Returns the incoming units, or asks for them and returns null. The row is looked up before it
+   * is named, because the store may lack the table. It is named by its id, so that a joined command
+   * finds it past an old snapshot.
+   */
+  public static @Nullable IncomingStock read(StockEditor stock) {
+    ProductOptionRow option = stock.row();
+
+    RowIds rows =
+        option.countVersion() == null
+            ? RowIds.none()
+            : stock
+                .context()
+                .later()
+                .lookUp(
+                    List.of(TABLE, option.id(), option.countVersion()),
+                    queries -> rowOf(option, queries),
+                    found -> RowKeys.builder().rows(TABLE, found).build());
+    return rows == null ? null : of(stock, rows);
+  }
+
+  /** Returns the incoming units of a command that has read the result of {@link #rowOf}. */
+  public static IncomingStock of(StockEditor stock, RowIds row) {
+    return new IncomingStock(stock, row.isEmpty() ? null : stock.context().get(TABLE, row.get(0)));
+  }
+
+  /**
+   * Returns the id of the option's row, if any. The result holds until the count version changes.
+   */
+  public static RowIds rowOf(ProductOptionRow option, StoreQueries queries) {
+    return option.countVersion() == null
+        ? RowIds.none()
+        : RowIds.of(find(RowIds.of(option.id()), queries), IncomingStockRow::id);
+  }
+
+  /** Returns the rows of those options that have one. */
+  public static List<IncomingStockRow> find(RowIds options, StoreQueries queries) {
+    return options.isEmpty()
+        ? List.of()
+        : FEATURE.read(queries, () -> queries.findByKeys(TABLE, options));
+  }
+
+  public long units() {
+    return row == null ? 0 : row.units();
+  }
+
+  /** Returns how many of the reserved units are incoming. */
+  public long reserved() {
+    return Math.max(0, units() - stock.row().stock());
+  }
+
+  /**
+   * Announces or withdraws units, and returns the change in available stock. The command must have
+   * read the setting.
+   */
+  public long announce(long units, @Nullable String reason) {
+    FEATURE.markInUse("incoming stock", stock.context());
+    add(units);
+    return stock.correct(units, reason == null ? INCOMING : reason);
+  }
+
+  /**
+   * Lets new units on the shelf replace incoming units, and returns how many have. The stock stays
+   * as it is.
+   *
+   * @param isCounted whether a count has found the units; otherwise, a late count must add them
+   */
+  public long receive(long units, @Nullable String reason, boolean isCounted) {
+    long arrived = Math.max(0, Math.min(units, units()));
+    if (arrived > 0) {
+      add(-arrived);
+      stock.record(-arrived, new StockEditor.Cause(null, INCOMING, 0));
+      stock.record(arrived, new StockEditor.Cause(null, reason, isCounted ? 0 : arrived));
+    } else if (row != null) {
+      stock.context().guard(TABLE, row);
+    }
+    return arrived;
+  }
+
+  private void add(long units) {
+    DecisionContext context = stock.context();
+    IncomingStockRow old = row;
+    if (old == null) {
+      row = new IncomingStockRow(context.nextId(), stock.optionId(), units, context.now());
+      context.insert(TABLE, row);
+    } else {
+      row = new IncomingStockRow(old.id(), stock.optionId(), old.units() + units, old.createdAt());
+      context.update(TABLE, old, row);
+    }
+    ProductOptionRow option = stock.row();
+    context.update(Table.PRODUCT_OPTIONS, option, option.withCount(option.countedAt()));
+  }
+}

@@ -1,0 +1,8 @@
+package io.orderingengine.spi;
+
+/**
+ * The units of one order item that wait for stock; see {@link StoreQueries#waitingUnits}.
+ *
+ * @param units at least 1
+ */
+public record WaitingUnits(long orderId, long optionId, long units) {}

@@ -1,0 +1,76 @@
+package io.orderingengine.jdbi.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Orders;
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+
+/** Tests incoming units in an application's transaction whose snapshot is older than they are. */
+@Tag("everything")
+class JoinedIncomingStockTest {
+  @OnEachDatabase
+  void arrivalReplacesUnitsThatWereAnnouncedAfterTheSnapshot(DatabaseKind kind) {
+    try (var shop = new TransactionalShopFixture(kind)) {
+      Catalog mine = shop.engine.catalog();
+      Catalog other = shop.otherProcess.catalog();
+      for (String before : List.of("nothing", "a count", "a delivery")) {
+        for (String arrival : List.of("booked", "counted", "booked after a new price")) {
+          if (arrival.endsWith("price") && !before.equals("a delivery")) {
+            continue; // InnoDB cannot tell that a first row is missing, so the arrival comes first
+          }
+          ProductOptionId lp = shop.option(1).id();
+          if (before.equals("a count")) {
+            other.setStockOnHand(lp, 0).orElseThrow();
+          } else if (before.equals("a delivery")) {
+            other.adjustIncoming(lp, 1, "earlier " + lp).orElseThrow();
+            other.adjustStock(lp, 1).orElseThrow();
+          }
+          long onHand = other.stockLevel(lp).orElseThrow().onHand() + 5;
+
+          shop.inTransaction(
+              () -> {
+                mine.findOption(lp).orElseThrow();
+                other.adjustIncoming(lp, 5, "po " + lp).orElseThrow();
+                if (arrival.endsWith("price")) {
+                  mine.changePrice(lp, Money.of(99)).orElseThrow();
+                }
+                return arrival.equals("counted")
+                    ? mine.setStockOnHand(lp, onHand).orElseThrow()
+                    : mine.adjustStock(lp, 5).orElseThrow();
+              });
+
+          assertThat(other.stockLevel(lp))
+              .as("%s, after %s", arrival, before)
+              .contains(new StockLevel(lp, onHand, 0, onHand, 0));
+        }
+      }
+    }
+  }
+
+  @OnEachDatabase
+  void transactionSeesThatItsOwnOrderWaits(DatabaseKind kind) {
+    try (var shop = new TransactionalShopFixture(kind)) {
+      ProductOptionId lp = shop.option(1).id();
+      Checkout cart = Checkout.by(shop.user(999)).item(lp, 3);
+
+      Map<ProductOptionId, Long> waiting =
+          shop.inTransaction(
+              () -> {
+                shop.engine.catalog().adjustIncoming(lp, 5, "po").orElseThrow();
+                Orders orders = shop.engine.orders();
+                return orders.waitingUnits(orders.place(cart).orElseThrow().id());
+              });
+
+      assertThat(waiting).isEqualTo(Map.of(lp, 2L));
+    }
+  }
+}
