@@ -16,7 +16,7 @@ record PreOrderSequenceGenerator(Random random) {
     calls.add(new Call.AdjustIncoming(1, 6, "first"));
     for (int i = 0; i < 30; i++) {
       calls.add(new Call.AdvanceClock(1));
-      calls.add(call(1 + random.nextInt(2), 1 + random.nextInt(2 + i / 5)));
+      calls.add(call(1L + random.nextInt(2), 1L + random.nextInt(2 + i / 5)));
     }
     return calls;
   }
@@ -26,7 +26,7 @@ record PreOrderSequenceGenerator(Random random) {
   }
 
   private Call call(long option, long order) {
-    long units = 1 + random.nextInt(3);
+    long units = 1L + random.nextInt(3);
     String key = "k" + random.nextInt(40);
     return switch (random.nextInt(20)) {
       case 0, 1, 2 -> order(List.of(new Call.Line(option, units, 0, 0, null)));
