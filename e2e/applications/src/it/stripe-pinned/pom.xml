@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A shop that pins stripe-java as docs/appendix/older-code.md shows. -->
+<!-- A shop that pins stripe-java as UPGRADING.md shows. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -64,7 +64,7 @@
         <configuration>
           <failIfNoTests>true</failIfNoTests>
           <systemPropertyVariables>
-            <page>@project.basedir@/../../docs/appendix/older-code.md</page>
+            <page>@project.basedir@/../../UPGRADING.md</page>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -25,11 +25,14 @@ import java.util.function.DoubleConsumer;
  * <pre>{@code
  * try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
  *   User ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
- *   engine.balances().topUp(ada.id(), Money.of(10_000)).orElseThrow();
  *   Product mug = engine.catalog().add(NewProduct.named("Mug", Money.of(1_900), 3)).orElseThrow();
  *
  *   Checkout cart = Checkout.by(ada.id()).item(mug.onlyOption().id(), 2);
- *   Order order = engine.orders().checkout(cart, "cart-17").orElseThrow(); // pays 3,800
+ *   Order order = engine.orders().place(cart, "cart-17").orElseThrow(); // 3,800 are due
+ *
+ *   // When the payment provider's webhook arrives:
+ *   PaymentEvent payment = PaymentEvent.received("pi_1", Money.of(3_800));
+ *   order = engine.payments().record(order.id(), payment).orElseThrow();
  * }
  * }</pre>
  *
@@ -61,22 +64,23 @@ import java.util.function.DoubleConsumer;
  * <ul>
  *   <li>Commands that set a value, such as {@code rename} or {@code ship(orderId)}. They are
  *       already idempotent. Shipping a {@code NewShipment} adds a parcel, so it requires a key.
- *   <li>The commands of {@link Payments}, except {@code collect} and {@link
- *       Payments#settleAsStoreCredit settleAsStoreCredit}, which change a balance. The others
- *       detect retries by the stored state, such as a payment id or refund id.
+ *   <li>The commands of {@link Payments}, except {@code collect}, {@code refundStoreCredit} and
+ *       {@link Payments#settleAsStoreCredit settleAsStoreCredit}, which change a balance. The
+ *       others detect retries by the stored state, such as a payment id or refund id.
  *   <li>{@link Orders#returnUnpaid} and conditional commands, such as {@link
  *       Catalog#compareAndSetPrice}. Their retries may be rejected.
  * </ul>
  *
- * <p>Each user has a separate set of keys for checking out, placing an order, topping up,
- * withdrawing, sending a transfer or issuing a coupon, and for all commands of {@link
+ * <p>Each user has a separate set of keys for checking out, placing an order, topping up, paying
+ * out, withdrawing, sending a transfer or issuing a coupon, and for all commands of {@link
  * Orders#forUser}. All other commands use the shop's set of keys. A key matches only within its
  * set, so {@code orders().pay(id, key)} is not a retry of {@code orders().forUser(user).pay(id,
  * key)}.
  *
- * <p>Different commands may use the same key, with two exceptions: {@code checkout} shares its keys
- * with {@code place}, and {@code pay} with {@code payWithCoupon}. Keys are kept forever unless
- * {@link OrderingEngineBuilder#forgetKeysAfter} is set.
+ * <p>Different commands may use the same key, with three exceptions: {@code checkout} shares its
+ * keys with {@code place}, {@code pay} with {@code payWithCoupon}, and {@code refundItems} with
+ * {@code grantRefund}. Keys are kept forever unless {@link OrderingEngineBuilder#forgetKeysAfter}
+ * is set.
  */
 public interface OrderingEngine extends AutoCloseable {
   /** Returns a new builder. */

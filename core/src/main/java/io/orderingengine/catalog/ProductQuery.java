@@ -60,7 +60,8 @@ public final class ProductQuery {
    * Requires each word of the text to occur in the product's name, its brand, the option's value or
    * the option's external id (SKU). Spaces and commas separate words. Words can be in any order,
    * and can be part of a longer word. The comparison {@linkplain SearchText#foldName ignores case
-   * and accents}. No character is a wildcard.
+   * and accents}. It does not normalize half-width katakana, ligatures, {@code ²}, {@code ½},
+   * {@code ue} for {@code ü}, or a zero-width character inside a name. No character is a wildcard.
    *
    * @param text any text. Only its first 255 characters count, of these the first 16 different
    *     words, and of each word the first 64 characters. A text without words sets no condition.

@@ -87,7 +87,8 @@ public interface UserOrders {
   Outcome<Order> cancel(OrderId orderId);
 
   /**
-   * Runs {@link #cancel(OrderId)} with an idempotency key.
+   * {@linkplain #cancel(OrderId) Cancels} one of the user's orders before it ships. A retry with
+   * the same key returns the cancelled order instead of a rejection.
    *
    * @param key identifies the request, so that a retry takes effect once; only the shop can store a
    *     note, with {@link Orders#withReason}
@@ -121,7 +122,7 @@ public interface UserOrders {
   Outcome<Order> pay(OrderId orderId);
 
   /**
-   * Runs {@link #pay(OrderId)} with an idempotency key.
+   * {@linkplain #pay(OrderId) Pays} one of the user's orders from the balance, once for each key.
    *
    * @param key identifies the request, so that a retry takes effect once; only the shop can store a
    *     note, with {@link Orders#withReason}
@@ -152,13 +153,15 @@ public interface UserOrders {
   }
 
   /**
-   * Runs {@link #pay(OrderId)} asynchronously; see {@link Orders#checkoutAsync}. Cancelling the
-   * stage's future, or a coroutine that awaits the stage, does not cancel the payment.
+   * {@linkplain #pay(OrderId) Pays} an order from the balance without blocking; see {@link
+   * Orders#checkoutAsync}. Cancelling the stage's future, or a coroutine that awaits the stage,
+   * does not cancel the payment.
    */
   CompletionStage<Outcome<Order>> payAsync(OrderId orderId);
 
   /**
-   * Runs {@link #payAsync(OrderId)} with an idempotency key.
+   * Pays an order from the balance {@linkplain #payAsync(OrderId) without blocking}, once for each
+   * key.
    *
    * @param key identifies the request, so that a retry takes effect once; only the shop can store a
    *     note, with {@link Orders#withReason}

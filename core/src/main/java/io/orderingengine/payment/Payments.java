@@ -47,7 +47,9 @@ public interface Payments {
   /**
    * Records a payment event. A placed order becomes paid when its payments cover the amount due. An
    * overpayment, or a payment for a cancelled order, is accepted and becomes a pending refund.
-   * Recording the same event again changes nothing.
+   * Every payment of a {@linkplain io.orderingengine.balance.Balances#placeTopUp top-up} is
+   * credited to the balance instead, even if it is too high or late. Recording the same event again
+   * changes nothing.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * PaymentOfAnotherOrder}, {@link ConflictingPaymentEvent}, {@link AmountOutOfRange}.

@@ -38,6 +38,18 @@ import org.jspecify.annotations.Nullable;
  * customer's first purchase of an option with a purchase limit waits for the row instead, and so
  * does every checkout if the role may not call {@code pg_advisory_xact_lock}.
  *
+ * <p>On MySQL and MariaDB, these pairs of different requests of one user can deadlock:
+ *
+ * <ul>
+ *   <li>Both place an order and then change the user, with no balance, coupon or option in common.
+ *   <li>One places an order and then changes the user. The other orders the same option outside a
+ *       transaction.
+ *   <li>One changes the user and then places an order. The other orders the same option in a
+ *       transaction.
+ *   <li>One changes the user outside a transaction, in a group commit with any order. The other
+ *       orders that order's option in a transaction.
+ * </ul>
+ *
  * <p>At REPEATABLE READ on MySQL and MariaDB:
  *
  * <ul>

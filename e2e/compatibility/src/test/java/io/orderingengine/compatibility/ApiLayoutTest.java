@@ -55,6 +55,7 @@ final class ApiLayoutTest {
           "shipments",
           "taxes",
           "voidShipment",
+          "waitingUnits",
           "withoutRestocking");
 
   @Test
@@ -122,6 +123,16 @@ final class ApiLayoutTest {
       return Files.readString(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void firstSentenceSaysWhatACallDoes() {
+    for (Path source : List.of(ORDERS, ORDERS.resolveSibling("UserOrders.java"))) {
+      assertThat(BETWEEN_MEMBERS.splitAsStream(read(source)))
+          .filteredOn(member -> !member.contains("@Deprecated"))
+          .isNotEmpty()
+          .noneMatch(member -> member.contains("* Runs {@link"));
     }
   }
 }

@@ -19,7 +19,7 @@ enum DocumentedRepair {
   }
 
   void run(DataSource database) throws IOException {
-    String page = Files.readString(Path.of("../../docs/appendix/upgrade-notes.md"));
+    String page = Files.readString(Path.of("../../UPGRADING.md"));
     int start = page.indexOf(prefix);
     TestSql.execute(database, page.substring(start, page.indexOf("```", start)));
   }

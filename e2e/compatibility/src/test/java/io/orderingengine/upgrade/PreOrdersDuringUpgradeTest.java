@@ -56,7 +56,7 @@ class PreOrdersDuringUpgradeTest {
     DataSource database = DatabaseKind.H2.newDatabase();
     open(database).close();
     String sql =
-        Files.readAllLines(Path.of("../../docs/appendix/upgrade-notes.md")).stream()
+        Files.readAllLines(Path.of("../../UPGRADING.md")).stream()
             .filter(line -> line.contains("VALUES (15, "))
             .findAny()
             .orElseThrow();

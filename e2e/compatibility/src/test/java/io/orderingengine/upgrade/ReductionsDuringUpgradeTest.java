@@ -34,7 +34,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests what docs/appendix/upgrade-notes.md says about a rollback to version 12. */
+/** Tests what UPGRADING.md says about a rollback to version 12. */
 @Tag("everything")
 class ReductionsDuringUpgradeTest {
   private final DataSource database = DatabaseKind.H2.newDatabase();
@@ -108,7 +108,7 @@ class ReductionsDuringUpgradeTest {
 
   private List<Long> ordersToPostpone() throws IOException {
     String sql =
-        Files.readAllLines(Path.of("../../docs/appendix/upgrade-notes.md")).stream()
+        Files.readAllLines(Path.of("../../UPGRADING.md")).stream()
             .filter(line -> line.contains("FROM ordering_refund_part"))
             .findAny()
             .orElseThrow();

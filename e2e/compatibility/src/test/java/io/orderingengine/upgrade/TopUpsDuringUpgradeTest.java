@@ -25,7 +25,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests what docs/appendix/upgrade-notes.md says about top-ups and a process of version 13. */
+/** Tests what UPGRADING.md says about top-ups and a process of version 13. */
 @Tag("everything")
 class TopUpsDuringUpgradeTest {
   private static final Money AMOUNT = Money.of(900);
@@ -77,7 +77,7 @@ class TopUpsDuringUpgradeTest {
   void documentedStatementStopsOnlyOlderVersions() throws Exception {
     open(database).close();
     String sql =
-        Files.readAllLines(Path.of("../../docs/appendix/upgrade-notes.md")).stream()
+        Files.readAllLines(Path.of("../../UPGRADING.md")).stream()
             .filter(line -> line.contains("VALUES (14, "))
             .findAny()
             .orElseThrow();

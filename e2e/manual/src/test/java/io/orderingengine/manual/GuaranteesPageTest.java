@@ -39,7 +39,7 @@ final class GuaranteesPageTest {
   @Test
   void foldReturnsSuccessMessageForAcceptedOutcome() {
     // tag::result[]
-    Outcome<Order> outcome = engine.orders().checkout(cart);
+    Outcome<Order> outcome = engine.orders().place(cart);
     String message =
         outcome.fold(
             order -> "Thank you for order " + order.id(),
@@ -63,11 +63,11 @@ final class GuaranteesPageTest {
   }
 
   // tag::retry[]
-  Outcome<Order> checkout(Checkout cart, String requestId) {
+  Outcome<Order> place(Checkout cart, String requestId) {
     try {
-      return engine.orders().checkout(cart, requestId);
+      return engine.orders().place(cart, requestId);
     } catch (StoreException | OutcomeUnknownException failure) {
-      return engine.orders().checkout(cart, requestId); // the same key, so at most one order
+      return engine.orders().place(cart, requestId); // the same key, so at most one order
     }
   }
 
@@ -76,7 +76,7 @@ final class GuaranteesPageTest {
   @Test
   void retryAfterLostResponseCreatesOneOrder() {
     shop.store().loseAnswer(1);
-    checkout(cart, "request-1").orElseThrow();
+    place(cart, "request-1").orElseThrow();
     assertEquals(4, shop.stock(mug));
   }
 

@@ -77,12 +77,9 @@ final class GuestRecipeTest {
   // end::welcome[]
 
   // tag::usersWith[]
-  /** Returns the account and the guests with exactly this email address. */
+  /** Returns the account and the guests with this email address, in any case. */
   List<UserId> usersWith(String email) {
-    return engine.users().search(email, 1_000).stream() // also finds longer addresses
-        .filter(user -> email.equalsIgnoreCase(user.email()))
-        .map(User::id)
-        .toList();
+    return engine.users().searchByEmail(email, 1_000).stream().map(User::id).toList();
   }
 
   // end::usersWith[]

@@ -13,9 +13,11 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
@@ -33,15 +35,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the examples that open the Javadoc of the entry points. */
 final class JavadocExamplesTest {
   @Test
-  void engineExamplePaysFromTheBalance() {
+  void engineExampleSellsByCard() {
     try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
       User ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
-      engine.balances().topUp(ada.id(), Money.of(10_000)).orElseThrow();
+
       Product mug = engine.catalog().add(NewProduct.named("Mug", Money.of(1_900), 3)).orElseThrow();
 
       Checkout cart = Checkout.by(ada.id()).item(mug.onlyOption().id(), 2);
-      Order order = engine.orders().checkout(cart, "cart-17").orElseThrow(); // pays 3,800
-      assertThat(order.balanceAmount()).isEqualTo(Money.of(3_800));
+      Order order = engine.orders().place(cart, "cart-17").orElseThrow(); // 3,800 are due
+      assertThat(order.toPay()).isEqualTo(Money.of(3_800));
+
+      // When the payment provider's webhook arrives:
+      PaymentEvent payment = PaymentEvent.received("pi_1", Money.of(3_800));
+      order = engine.payments().record(order.id(), payment).orElseThrow();
+      assertThat(order.state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     }
   }
 

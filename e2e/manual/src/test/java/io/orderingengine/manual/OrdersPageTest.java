@@ -75,7 +75,7 @@ final class OrdersPageTest {
     var newest = PageRequest.newestFirst(20);
     List<String> page = new ArrayList<>();
     for (var mine : engine.coupons().issuedTo(userId, IssuedCouponStatus.ISSUED, newest).items()) {
-      Quote quote = engine.orders().quote(cart.coupon(mine.id()));
+      Quote quote = engine.orders().quotePlace(cart.coupon(mine.id()));
       page.add(mine.name() + ": " + quote.couponDiscount() + " off");
     }
     return page;
@@ -84,49 +84,32 @@ final class OrdersPageTest {
   // end::page[]
 
   @Test
-  void checkoutChargesTheQuotedAmount() {
+  void cardOrderCostsTheQuotedAmount() {
     Checkout cart =
         Checkout.by(ada.id())
             .item(shop.product("Mug", 4_000, 5).id(), 2)
-            .coupon(shop.coupon(ada, 500).id());
-    // tag::quote[]
-    Quote quote = engine.orders().quote(cart);
-    List<Rejection> problems = quote.problems(); // all of them, such as two sold-out items
-    Money shown = quote.paymentAmount(); // goes into the form, with a random key
-    // end::quote[]
-    var form = new OrderForm(requestId, shown);
-    // tag::confirm[]
-    Order order =
-        engine.orders().checkout(cart.expectPayment(form.shown()), form.key()).orElseThrow();
-    // end::confirm[]
-    assertThat(engine.orders().checkout(cart.expectPayment(form.shown()), form.key()).wasReplayed())
-        .isTrue();
-    assertThat(problems).isEmpty();
-    assertThat(order.paymentAmount()).isEqualTo(Money.of(7_500));
-  }
-
-  @Test
-  void cardOrderShowsItsQuote() {
-    Checkout cart =
-        Checkout.by(ada.id())
-            .item(shop.product("Mug", 4_000, 5).id(), 2)
+            .coupon(shop.coupon(ada, 500).id())
             .addFee(Money.of(500))
             .fromBalance(Money.of(1_000));
-    // tag::quotePlace[]
+    // tag::quote[]
     Quote quote = engine.orders().quotePlace(cart);
+    List<Rejection> problems = quote.problems(); // all of them, such as two sold-out items
     List<String> page = new ArrayList<>();
     for (QuoteLine line : quote.lines()) {
       page.add(line.quantity() + " x " + line.name() + " at " + line.unitPrice());
     }
     page.add("Discount " + quote.discountAmount() + ", delivery " + quote.feeAmount());
-    page.add("Your card pays " + quote.fromProvider());
-    // end::quotePlace[]
-    var form = new OrderForm(requestId, quote.paymentAmount());
+    Money shown = quote.paymentAmount(); // goes into the form, with a random key
+    // end::quote[]
+    var form = new OrderForm(requestId, shown);
+    // tag::confirm[]
     Order order = engine.orders().place(cart.expectPayment(form.shown()), form.key()).orElseThrow();
+    // end::confirm[]
+    assertThat(engine.orders().place(cart.expectPayment(shown), form.key()).wasReplayed()).isTrue();
+    assertThat(problems).isEmpty();
     assertThat(page)
-        .containsExactly(
-            "2 x Acme Mug, standard at 4000", "Discount 0, delivery 500", "Your card pays 7500");
-    assertThat(order.toPay()).isEqualTo(Money.of(7_500));
+        .containsExactly("2 x Acme Mug, standard at 4000", "Discount 500, delivery 500");
+    assertThat(order.toPay()).isEqualTo(quote.fromProvider()).isEqualTo(Money.of(7_000));
   }
 
   @Test
@@ -134,7 +117,7 @@ final class OrdersPageTest {
     Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 2);
     // tag::metadata[]
     cart = cart.metadata("address", "12 Mill Road\nLeeds").metadata("gift", "Happy birthday!");
-    OrderId id = engine.orders().checkout(cart, requestId).orElseThrow().id();
+    OrderId id = engine.orders().place(cart, requestId).orElseThrow().id();
 
     engine.orders().changeMetadata(id, Map.of("address", "21 Mill Road\nLeeds")).orElseThrow();
     String address = engine.orders().details(id).orElseThrow().metadata().get("address");
@@ -157,13 +140,13 @@ final class OrdersPageTest {
     // tag::checkout[]
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 2);
     cart = cart.coupon(issuedCouponId);
-    Order order = engine.orders().checkout(cart, requestId).orElseThrow();
+    Order order = engine.orders().place(cart, requestId).orElseThrow();
     // end::checkout[]
     // tag::own[]
     UserOrders own = engine.orders().forUser(ada.id());
     Page<Order> newest = own.page(OrderQuery.all(), PageRequest.newestFirst(20));
     // end::own[]
-    assertThat(shop.balance(ada)).isEqualTo(993_000);
+    assertThat(order.toPay()).isEqualTo(Money.of(7_000));
     assertThat(newest.items()).containsExactly(order);
   }
 

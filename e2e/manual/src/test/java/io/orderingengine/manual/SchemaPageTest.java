@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 
 /** Compares docs/reference/schema.md with the tables of a migrated database. */
 final class SchemaPageTest {
-  private static final Pattern TABLE = Pattern.compile("(?m)^[|-] `(\\w+)`");
+  /** Matches the first cell of a business table, or a name in a list of internal tables. */
+  private static final Pattern TABLE =
+      Pattern.compile("(?m)(?:^\\| |^- [A-Z][a-z ]+: |(?<=`)\\G, )`(\\w+)`");
+
   private static final Pattern BUSINESS_TABLE =
       Pattern.compile("(?m)^\\| `(\\w+)` \\|[^|]*\\|(.*)\\|$");
   private static final Pattern COLUMN = Pattern.compile("`(\\w+)`");

@@ -7,9 +7,7 @@ import com.stripe.net.ApiResource;
 import com.stripe.param.checkout.SessionCreateParams.UiMode;
 import org.junit.jupiter.api.Test;
 
-/**
- * Shows both symptoms that docs/appendix/older-code.md names. {@code stripe-pinned} tests the pin.
- */
+/** Shows both symptoms that UPGRADING.md names. {@code stripe-pinned} tests the pin. */
 final class SdkVersionTest {
   @Test
   void hostedModeIsRenamed() {

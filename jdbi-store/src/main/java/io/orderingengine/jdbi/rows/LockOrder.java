@@ -14,17 +14,7 @@ import java.util.Comparator;
  * command locks the user last, unless it claims a coupon for an existing order. The second request
  * of a double click then waits before it locks the user, so the first can still change the user.
  *
- * <p>These pairs of different requests of one user can still deadlock:
- *
- * <ul>
- *   <li>Both place an order and then change the user, with no balance, coupon or option in common.
- *   <li>One places an order and then changes the user. The other orders the same option outside a
- *       transaction.
- *   <li>One changes the user and then places an order. The other orders the same option in a
- *       transaction.
- *   <li>One changes the user outside a transaction, in a group commit with any order. The other
- *       orders that order's option in a transaction.
- * </ul>
+ * <p>The Javadoc of {@code HostConnection} lists the requests that can still deadlock.
  *
  * <p>No other foreign key takes a lock that the commit lacks; see {@link UnlockedReferences}.
  *

@@ -143,12 +143,9 @@ class OrderQueryBenchmark {
             + " ordering_user, ordering_shipment_item");
   }
 
-  /**
-   * Returns the statement from docs/appendix/upgrade-notes.md that backfills {@code coupon_id} in
-   * older orders.
-   */
+  /** Returns the statement from UPGRADING.md that backfills {@code coupon_id} in older orders. */
   private static String documentedUpdate() throws IOException {
-    String page = Files.readString(Path.of("../docs/appendix/upgrade-notes.md"));
+    String page = Files.readString(Path.of("../UPGRADING.md"));
     int start = page.indexOf("UPDATE ordering_order SET coupon_id");
     return page.substring(start, page.indexOf("```", start));
   }

@@ -38,7 +38,7 @@ class JoinedIncomingStockTest {
 
           shop.inTransaction(
               () -> {
-                mine.findOption(lp).orElseThrow();
+                assertThat(mine.findOption(lp)).isPresent();
                 other.adjustIncoming(lp, 5, "po " + lp).orElseThrow();
                 if (arrival.endsWith("price")) {
                   mine.changePrice(lp, Money.of(99)).orElseThrow();
