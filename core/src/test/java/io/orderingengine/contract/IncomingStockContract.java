@@ -16,15 +16,18 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.KeyReused;
+import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -282,5 +285,31 @@ public abstract class IncomingStockContract extends StoreContract {
     interleaving.beforeNextQuery("findByKeys", () -> announce(5));
     StockLevel level = engine(interleaving, clock).catalog().stockLevel(lp).orElseThrow();
     assertThat(level).isEqualTo(new StockLevel(lp, 0, 0, 15, 0));
+  }
+
+  @Test
+  void releasedUnitsAreNotSoldBeforeAWithdrawalsSecondCommit() {
+    buy(6);
+    OrderId cancelled = buy(4);
+    var interleaving = new InterleavingStore(store);
+    List<Outcome<Order>> sales = new ArrayList<>();
+    interleaving.beforeNextCommit(
+        () -> {
+          engine.orders().cancel(cancelled).orElseThrow();
+          interleaving.beforeNextCommit(
+              () -> sales.add(engine.orders().checkout(cart(ada, lp, 1))));
+        });
+
+    engine(interleaving, clock).catalog().adjustIncoming(lp, -10, key()).orElseThrow();
+
+    assertThat(sales).containsExactly(Outcome.rejected(new OutOfStock(lp, 1, 0)));
+  }
+
+  @Test
+  void discardThatAnArrivalOvertakesStillLeavesTheShelfAlone() {
+    OrderId first = buy(3);
+    buy(1);
+    overtakenBy(() -> book(3)).orders().withoutRestocking().cancel(first).orElseThrow();
+    assertLevel(3, 4, 6, 0);
   }
 }

@@ -81,11 +81,6 @@ public final class IncomingStock {
     return row == null ? 0 : row.units();
   }
 
-  /** Returns how many of the reserved units are incoming. */
-  public long reserved() {
-    return Math.max(0, units() - stock.row().stock());
-  }
-
   /**
    * Announces or withdraws units, and returns the change in available stock. The command must have
    * read the setting.

@@ -17,10 +17,12 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class PreOrdersTest {
   private final TestShop shop;
   private final OrderingEngine engine;
+  private final SettableClock clock;
   private final ProductOptionId lp;
   private final Warehouse warehouse = new Warehouse();
 
@@ -49,6 +52,7 @@ final class PreOrdersTest {
   PreOrdersTest(TestShop shop) {
     this.shop = shop;
     engine = shop.engine();
+    clock = shop.clock();
     lp = shop.product("LP", 2_800, 0).id();
   }
 
@@ -92,10 +96,11 @@ final class PreOrdersTest {
   }
 
   void sendReady(List<Order> orders) {
+    Instant settled = clock.instant().minusSeconds(30);
     Set<OrderId> waiting = engine.orders().waitingForStock(orders.stream().map(Order::id).toList());
     orders.stream()
         .filter(order -> order.state() == OrderState.AWAITING_SHIPMENT)
-        .filter(order -> !waiting.contains(order.id()))
+        .filter(order -> order.createdAt().isBefore(settled) && !waiting.contains(order.id()))
         .forEach(warehouse::sendOnce);
   }
 
@@ -106,6 +111,7 @@ final class PreOrdersTest {
     engine.catalog().adjustIncoming(lp, 1_100, "po-17").orElseThrow();
     List<OrderId> preOrders = Stream.generate(() -> buy(lp).id()).limit(1_100).toList();
     OrderId shirt = buy(shop.product("Shirt", 2_500, 1).id()).id();
+    clock.advance(Duration.ofMinutes(1));
     everyFewMinutes();
     assertThat(warehouse.orders).containsExactly(shirt);
     warehouse.orders.clear();
@@ -134,5 +140,20 @@ final class PreOrdersTest {
 
     assertThat(engine.catalog().stockLevel(lp)).contains(new StockLevel(lp, 0, 1, 9, 0));
     assertThat(engine.orders().waitingForStock(List.of(order))).containsOnly(order);
+  }
+
+  @Test
+  void orderFromAServerWhoseClockIsBehindDoesNotSendTheLastUnitTwice() {
+    engine.catalog().adjustStock(lp, 1).orElseThrow();
+    engine.catalog().adjustIncoming(lp, 5, "po-17").orElseThrow();
+    buy(lp);
+    everyFewMinutes();
+    clock.set(clock.instant().minusSeconds(4));
+    OrderId earlier = buy(lp).id();
+
+    clock.advance(Duration.ofMinutes(1));
+    everyFewMinutes();
+
+    assertThat(warehouse.orders).containsExactly(earlier);
   }
 }

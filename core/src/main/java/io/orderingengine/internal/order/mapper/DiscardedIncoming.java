@@ -64,7 +64,7 @@ record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionConte
             });
   }
 
-  /** The order's ready units go first, because only those can be damaged, and then a shortage. */
+  /** A shortage and the order's ready units go first, because only those can be lost or damaged. */
   private void receive(long option, long discarded, long waiting) {
     long reserved =
         order.items().stream()
@@ -72,12 +72,10 @@ record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionConte
             .mapToLong(order::reserved)
             .sum();
     var stock = new StockEditor(option, context);
-    IncomingStock incoming = IncomingStock.of(stock);
     long units = discarded - (reserved - waiting) - StockEditor.shortage(stock.row());
     var unused =
-        incoming.receive(
-            Math.min(units, incoming.reserved()),
-            reason == null ? StockEditor.NOT_RESTOCKED : reason,
-            /* isCounted= */ false);
+        IncomingStock.of(stock)
+            .receive(
+                units, reason == null ? StockEditor.NOT_RESTOCKED : reason, /* isCounted= */ false);
   }
 }

@@ -76,7 +76,7 @@ final class StockWriter {
     if (!option.onSale() && sale.optionId() != sale.oldOptionId()) {
       return new NotForSale(id);
     }
-    Rejection rejection = StockEditor.checkStock(option, sale.units());
+    Rejection rejection = StockEditor.checkSale(option, sale.units());
     rejection = rejection == null ? countTowardsLimit(option, sale) : rejection;
     if (rejection == null) {
       context.update(Table.PRODUCT_OPTIONS, option, option.plus(-sale.units(), context.now()));
