@@ -81,13 +81,11 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
 
     @Override
     public BufferedReader getReader() {
-
       return new BufferedReader(new InputStreamReader(body, UTF_8));
     }
 
     @Override
     public ServletInputStream getInputStream() {
-
       return new ServletInputStream() {
         @Override
         public int read() {
