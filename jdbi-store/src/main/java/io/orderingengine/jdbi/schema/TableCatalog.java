@@ -120,8 +120,8 @@ public record TableCatalog(SortedMap<String, String> entries) {
   }
 
   /**
-   * An application's index can take the place of a plain one: it may be unique, and InnoDB drops a
-   * foreign key's own index once a longer one exists.
+   * Returns whether an application's index takes the place of a plain index. It may be unique, and
+   * InnoDB drops a foreign key's own index once a longer one exists.
    */
   private boolean hasIndexStartingLike(String index) {
     String longer = index.substring(0, index.length() - 1) + ",";

@@ -192,7 +192,7 @@ public final class PaymentOperations {
         .withLedger();
   }
 
-  /** A provider pays and refunds a top-up like any other order. */
+  /** Returns an operation that also applies to a top-up, which a provider pays and refunds. */
   private static <T> OrderOperation<T> deciding(
       String kind,
       BiConsumer<OrderRows, RowKeys.Builder> rows,

@@ -106,8 +106,8 @@ record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) 
   }
 
   /**
-   * Call this directly before writing the entry, which {@code Events.topUpOf} finds by its higher
-   * id.
+   * Emits the event of a ledger entry. The entry must be written next, because {@code
+   * Events.topUpOf} finds it by its higher id.
    */
   private void emit(EventType type, @Nullable EventSubtype subtype, long amount) {
     long user = balance.id();

@@ -44,7 +44,9 @@ record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionConte
     return true;
   }
 
-  /** No guard covers the result, so that the orders of one option can share a commit. */
+  /**
+   * Reads the waiting units without a guard, so that the orders of one option can share a commit.
+   */
   private @Nullable List<WaitingUnits> lookUp(Set<Long> options) {
     RowIds ids = RowIds.of(options, id -> id);
     return context
@@ -64,7 +66,10 @@ record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionConte
             });
   }
 
-  /** A shortage and the order's ready units go first, because only those can be lost or damaged. */
+  /**
+   * Removes discarded units from the incoming ones. A shortage and the order's ready units count
+   * first, because only they can be lost or damaged.
+   */
   private void receive(long option, long discarded, long waiting) {
     long reserved =
         order.items().stream()

@@ -91,7 +91,7 @@ final class CatalogInitializer {
     return id;
   }
 
-  /** The key keeps a restart from announcing the units again. */
+  /** Adds a pre-order. The idempotency key keeps a restart from announcing the units again. */
   private void addPreOrder() {
     ProductOptionId poster =
         add(product("Signed poster").option("50 x 70", cents(40_00), 0)).onlyOption().id();

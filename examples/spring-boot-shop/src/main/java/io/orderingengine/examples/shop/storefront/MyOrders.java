@@ -142,7 +142,10 @@ public final class MyOrders {
   }
 
   // tag::mayCancel[]
-  /** Without units, a cancellation would only refund what the shop has chosen to keep. */
+  /**
+   * Returns false for an order without units, because a cancellation would only refund what the
+   * shop has chosen to keep.
+   */
   public static boolean mayCancel(Order order) {
     return order.canCancel() && order.items().stream().anyMatch(item -> item.toShip() > 0);
   }

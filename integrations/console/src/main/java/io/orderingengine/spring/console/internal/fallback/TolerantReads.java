@@ -86,7 +86,7 @@ public record TolerantReads(OrderingEngine engine) {
     }
   }
 
-  /** A decorator or proxy may throw anything for a query, before the engine sees the call. */
+  /** Returns whether a decorator or proxy has refused a query. Either may throw any exception. */
   private static boolean isRefusal(RuntimeException failure) {
     if (failure instanceof StoreException
         || failure instanceof InvalidInputException
@@ -173,7 +173,7 @@ public record TolerantReads(OrderingEngine engine) {
     return orElse(() -> engine.orders().forUser(user).successors(ids), Map::of);
   }
 
-  /** Finds nobody behind a decorator, whose filters the search by name then applies. */
+  /** Returns no users behind a decorator, whose filters the search by name then applies. */
   public List<User> byEmail(String address, int limit) {
     return isDecorated(OrderingEngine::users)
         ? List.of()

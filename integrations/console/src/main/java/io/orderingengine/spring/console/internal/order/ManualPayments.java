@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An order's payments that were recorded by hand, and the corrections that have taken them back. A
+ * An order's payments that were recorded manually, and the corrections that have taken them back. A
  * correction is an ordinary reversal, whose id begins with {@code correction-}.
  */
 public record ManualPayments(List<OrderHistoryEntry> history) {

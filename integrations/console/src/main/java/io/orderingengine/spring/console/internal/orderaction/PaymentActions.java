@@ -100,8 +100,9 @@ public record PaymentActions(OrderingEngine engine) {
   }
 
   /**
-   * A payment belongs to one order forever. So a reference that was taken back from another order
-   * gets the next number. It is the same for every order, so only one of them can take it.
+   * Appends the next number to a reference that was taken back from another order, because a
+   * payment belongs to one order forever. The number is the same for every order, so only one order
+   * can take it.
    */
   private static String unusedForm(String reference, OrderForm form) {
     String next = reference;

@@ -84,7 +84,7 @@ public record TakeBackPaymentAction(OrderForm form) {
     return PaymentEvent.reversed(payment, eventId(), amount);
   }
 
-  /** All forms that show one version share the id, so only one of them takes effect. */
+  /** Returns the same id for all forms that show one version, so only one form takes effect. */
   private String eventId() {
     return ManualPayments.CORRECTION + form.version();
   }

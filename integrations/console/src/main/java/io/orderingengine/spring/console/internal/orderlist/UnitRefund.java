@@ -108,7 +108,7 @@ record UnitRefund(List<ProductOptionId> options, boolean includesShipped) {
     return refund;
   }
 
-  /** Withdrawn and recalled units must not go on sale unless the operator says so. */
+  /** Returns false by default, because withdrawn and recalled units must not be sold again. */
   static boolean restocks(PageContext context) {
     return !context.parameter(RestockField.FIELD).isEmpty() && RestockField.isChosen(context);
   }

@@ -99,7 +99,7 @@ record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilt
     return orders.subList(0, done);
   }
 
-  /** A quote of a newer version does no harm, because the action then skips its order. */
+  /** Quotes the refund. A newer version does no harm, because the action then skips the order. */
   private Outcome<CreditNote> quote(Order order, UnitRefund units) {
     NewRefund refund =
         NewRefund.empty()
@@ -114,7 +114,7 @@ record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilt
     return engine.orders().quoteRefund(order.id(), refundsFee ? refund.remainingFee() : refund);
   }
 
-  /** On an invoice, a refunded fee is a waiver. */
+  /** Returns whether the operator may refund the fee. On an invoice, that is a waiver. */
   static boolean mayRefundFee(Order order, PageContext context) {
     return !(context.rules().restrictsWaivers() && OrderStates.wouldWaive(order));
   }

@@ -66,7 +66,10 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
         : Html.note("review", translate(Message.TO_PACK, ready));
   }
 
-  /** After an exchange, several items can have one option. The newest of them wait. */
+  /**
+   * Returns an item's waiting units. After an exchange, several items can have one option, and the
+   * newest items wait.
+   */
   private long waitingOf(OrderItem item, Map<ProductOptionId, Long> waiting) {
     long newer =
         form.order().items().stream()

@@ -69,7 +69,7 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
         .flatMap(batch -> rows(batch, id -> engine.orders().find(id)).stream());
   }
 
-  /** Behind a decorator, reads all orders, and exports those that both of its queries show. */
+  /** Reads all orders through a decorator, and exports the orders that both of its queries show. */
   private Stream<List<@Nullable Object>> ofAllOrders() {
     return Page.stream(
         PageRequest.newestFirst(BATCH_SIZE),
