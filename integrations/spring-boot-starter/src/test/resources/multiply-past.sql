@@ -1,4 +1,4 @@
--- Repeats the rows from before ${month}, so that they exist ${copies} times (at most 128), each copy a little earlier.
+-- Repeats the rows between ${opening} and ${month}, so that they exist ${copies} times (at most 128), each a little earlier.
 -- The catalog and the regular customer are shared by all copies. Every other id becomes 128 * id + copy.
 SET session_replication_role = replica;
 SET work_mem = '256MB';
@@ -29,7 +29,8 @@ BEGIN
     EXECUTE coalesce('DROP INDEX ' || one || '; ', '') || format('DELETE FROM %I', t);
     EXECUTE format($e$INSERT INTO %I SELECT * FROM (SELECT %s FROM old, generate_series(0, ${copies} - 1) k,
         LATERAL (SELECT CASE WHEN k = 0 THEN '' ELSE '_' || k END AS suffix) s
-        WHERE k = 0 OR old.created_at < '${month}' AND %s) n ORDER BY created_at, id$e$,
+        WHERE k = 0 OR old.created_at > '${opening}' AND old.created_at < '${month}' AND %s) n
+        ORDER BY created_at, id$e$,
         t, list, CASE WHEN t IN ('ordering_user', 'ordering_balance') THEN 'id <> ' || regular ELSE 'TRUE' END);
     DROP TABLE old;
     FOREACH one IN ARRAY coalesce(indexes, '{}') LOOP EXECUTE one; END LOOP;

@@ -34,7 +34,7 @@ import java.util.Random;
 final class OldShop {
   static final Instant MONTH = Instant.parse("2026-12-01T08:00:00Z");
   static final Instant NOW = Instant.parse("2026-12-31T12:00:00Z");
-  private static final Instant OPENING = Instant.parse("2024-01-01T08:00:00Z");
+  static final Instant OPENING = Instant.parse("2024-01-01T08:00:00Z");
   private static final int WAVES = 31;
 
   private final SettableClock clock = SettableClock.at(OPENING);
@@ -84,12 +84,16 @@ final class OldShop {
     shop.engine.close();
   }
 
+  /**
+   * Leaves one order open since the opening. It is open work, so the copies of the past omit it.
+   */
   private void forgetToShip(ProductOptionId option) {
     Order order = engine.orders().place(Checkout.by(regular).item(option, 1)).orElseThrow();
     engine
         .payments()
         .record(order.id(), PaymentEvent.received("pi_first", order.toPay()))
         .orElseThrow();
+    clock.advance(Duration.ofMinutes(1));
   }
 
   /** Lets the option's newest unit wait for stock. */

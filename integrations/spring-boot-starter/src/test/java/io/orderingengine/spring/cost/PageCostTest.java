@@ -157,6 +157,7 @@ final class PageCostTest {
           new ClassPathResource("multiply-past.sql")
               .getContentAsString(StandardCharsets.UTF_8)
               .replace("${copies}", "" + copies)
+              .replace("${opening}", OldShop.OPENING.toString())
               .replace("${month}", OldShop.MONTH.toString()));
       unpooled.execute("VACUUM ANALYZE");
       pool = pool(name);
