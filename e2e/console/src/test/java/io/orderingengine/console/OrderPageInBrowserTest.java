@@ -290,6 +290,8 @@ final class OrderPageInBrowserTest {
         .payments()
         .record(id, PaymentEvent.reversed("pi_3Qx" + id, "dispute", Money.of(1_500_000)))
         .orElseThrow();
+    // The third table appears only if a balance has paid.
+    engine.orders().checkout(Checkout.by(customer).item(mug, 1)).orElseThrow();
     visit.emulateScreen(1_280, "light");
     for (String language : List.of("en", "ko")) {
       visit.emulateLanguage(language);
