@@ -312,4 +312,12 @@ public abstract class IncomingStockContract extends StoreContract {
     overtakenBy(() -> book(3)).orders().withoutRestocking().cancel(first).orElseThrow();
     assertLevel(3, 4, 6, 0);
   }
+
+  @Test
+  void discardThatACountOvertakesTakesTheCountedUnits() {
+    OrderId first = buy(3);
+    buy(1);
+    overtakenBy(() -> count(3)).orders().withoutRestocking().cancel(first).orElseThrow();
+    assertLevel(0, 7, 6, 0);
+  }
 }

@@ -67,6 +67,10 @@ record Call(Call receiver, Method method, List<Object> arguments) {
   }
 
   /** Returns whether the call is a series of commands, which cannot join a transaction. */
+  boolean withdrawsIncoming() {
+    return method.getName().equals("adjustIncoming") && (long) arguments.get(1) < 0;
+  }
+
   boolean isMaintenance() {
     return method.getDeclaringClass() == Maintenance.class;
   }

@@ -80,15 +80,30 @@ final class PairSweep {
       points++;
       var pause = new Pause(point);
       Result result = race.interleaved(each.pair(), pause);
-      if (result.hasThrown() || !(sequential.contains(result) || passesAudit(each.pair(), race))) {
+      boolean isRight =
+          sequential.contains(result)
+              || (mayDiffer(each.pair().first(), result, sequential) && passesAudit(race));
+      if (result.hasThrown() || !isRight) {
         report(each, point + ", " + pause.reached.getNow("not reached"), result, sequential);
         return;
       }
     }
   }
 
-  private boolean passesAudit(Pair pair, Race race) {
-    boolean passes = pair.first().isMaintenance() && race.isAuditClean();
+  /**
+   * Returns whether a call of several commits explains the result. A withdrawal's second commit
+   * adds stock history, but must end in the state of a sequential run.
+   */
+  private static boolean mayDiffer(Call first, Result result, List<Result> sequential) {
+    return first.isMaintenance()
+        || (first.withdrawsIncoming()
+            && sequential.stream()
+                .map(Result::withoutStockHistory)
+                .anyMatch(result.withoutStockHistory()::equals));
+  }
+
+  private boolean passesAudit(Race race) {
+    boolean passes = race.isAuditClean();
     audited += passes ? 1 : 0;
     return passes;
   }

@@ -3,6 +3,7 @@ package io.orderingengine.explorer;
 import io.orderingengine.MaintenanceReport;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
+import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.explorer.PairStart.Pair;
 import io.orderingengine.payment.CloseResult;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -37,6 +39,12 @@ record Race(Stage stage, PairStart start) {
   record Result(String first, String second, List<String> rows) {
     boolean hasThrown() {
       return first.startsWith(THROWN) || second.startsWith(THROWN);
+    }
+
+    Result withoutStockHistory() {
+      Predicate<String> isHistory =
+          Pattern.compile("StockAdjustmentRow|type=STOCK_ADJUSTED").asPredicate();
+      return new Result(first, second, rows.stream().filter(isHistory.negate()).toList());
     }
   }
 
@@ -131,11 +139,13 @@ record Race(Stage stage, PairStart start) {
     }
   }
 
-  /** Omits a returned stock level or balance, which is read after the command's commit. */
+  /** Omits a returned stock level, option or balance, which is read after the command's commit. */
   private static String describe(Outcome<?> outcome) {
     if (outcome.isAccepted() && outcome.orElseThrow() instanceof StockLevel) {
       return "counted";
-    } else if (outcome.isAccepted() && outcome.orElseThrow() instanceof Balance) {
+    } else if (outcome.isAccepted()
+        && (outcome.orElseThrow() instanceof Balance
+            || outcome.orElseThrow() instanceof ProductOption)) {
       return outcome.wasReplayed() ? "replayed" : "moved";
     }
     return (outcome.wasReplayed() ? "replayed " : "") + outcome;

@@ -9,8 +9,10 @@ import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.WaitingUnits;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -46,13 +48,18 @@ record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionConte
 
   /**
    * Reads the waiting units without a guard, so that the orders of one option can share a commit.
+   * Reads them again only after a stock count.
    */
   private @Nullable List<WaitingUnits> lookUp(Set<Long> options) {
     RowIds ids = RowIds.of(options, id -> id);
+    List<Optional<Instant>> counts =
+        options.stream()
+            .map(id -> Optional.ofNullable(new StockEditor(id, context).row().countedAt()))
+            .toList();
     return context
         .later()
         .lookUp(
-            List.of(WaitingUnits.class, options),
+            List.of(WaitingUnits.class, options, counts),
             queries ->
                 IncomingStock.find(ids, queries).isEmpty()
                     ? List.<WaitingUnits>of()
