@@ -1,5 +1,6 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.internal.rows.RowsWithSnapshot;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Commands rarely update users, settings or coupon campaigns, so these rows are locked only if
  * they are known to be stale. Locking reads follow docs/integrations/transactions.md#lock-order.
  */
-final class RefreshableRows implements Rows {
+final class RefreshableRows implements RowsWithSnapshot {
   private static final Set<Table<?>> READ_ONLY_TABLES = Set.of(Table.USERS, Table.SETTINGS);
 
   private final TransactionSnapshot snapshot;
@@ -53,6 +54,11 @@ final class RefreshableRows implements Rows {
   @Override
   public <R> @Nullable R find(UniqueKey<R> key) {
     return refreshed.getOrDefault(key, snapshotRows).find(key);
+  }
+
+  @Override
+  public Rows snapshot() {
+    return snapshotRows;
   }
 
   private boolean isLatest(UniqueKey<?> key) {

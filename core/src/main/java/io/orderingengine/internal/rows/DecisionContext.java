@@ -118,6 +118,11 @@ public final class DecisionContext implements Rows {
     return rows.find(key);
   }
 
+  /** Returns the command's rows as a query without locks sees them, which may be older. */
+  public Rows snapshot() {
+    return rows instanceof RowsWithSnapshot joined ? joined.snapshot() : rows;
+  }
+
   /** Returns a row that must exist, including any updates made through this context. */
   public <R extends Row> R get(Table<R> table, long id) {
     R updated = changes.updated(table, id);

@@ -1,17 +1,23 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 
 /** Tests incoming units in an application's transaction whose snapshot is older than they are. */
@@ -54,6 +60,44 @@ class JoinedIncomingStockTest {
         }
       }
     }
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL})
+  void discardMustBeRepeatedIfACountIsNewerThanTheSnapshot(DatabaseKind kind) {
+    try (var shop = new TransactionalShopFixture(kind)) {
+      Catalog other = shop.otherProcess.catalog();
+      ProductOptionId lp = shop.option(1).id();
+      other.adjustIncoming(lp, 2, "po").orElseThrow();
+      Supplier<Order> discard = discardOfTwoUnits(shop, lp);
+
+      assertThatThrownBy(() -> shop.after(() -> other.setStockOnHand(lp, 2).orElseThrow(), discard))
+          .isInstanceOf(HostTransactionLostException.class)
+          .hasMessageContaining("stock count");
+      shop.inTransaction(discard);
+
+      assertThat(other.stockLevel(lp)).contains(new StockLevel(lp, 0, 0, 1, 0));
+    }
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL})
+  void discardWithoutIncomingUnitsSucceedsAfterANewerCount(DatabaseKind kind) {
+    try (var shop = new TransactionalShopFixture(kind)) {
+      Catalog other = shop.otherProcess.catalog();
+      ProductOptionId lp = shop.option(2).id();
+      Supplier<Order> discard = discardOfTwoUnits(shop, lp);
+
+      shop.after(() -> other.setStockOnHand(lp, 5).orElseThrow(), discard);
+
+      assertThat(other.stockLevel(lp)).contains(new StockLevel(lp, 3, 0, 3, 0));
+    }
+  }
+
+  /** Sells two units, and returns a call that cancels their order without restocking. */
+  private static Supplier<Order> discardOfTwoUnits(
+      TransactionalShopFixture shop, ProductOptionId option) {
+    Checkout cart = Checkout.by(shop.user(999)).item(option, 2);
+    Order order = shop.otherProcess.orders().checkout(cart).orElseThrow();
+    return () -> shop.engine.orders().withoutRestocking().cancel(order.id()).orElseThrow();
   }
 
   @OnEachDatabase

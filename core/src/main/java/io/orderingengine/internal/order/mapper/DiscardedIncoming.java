@@ -1,12 +1,16 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.order.model.Effects;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IncomingStock;
 import io.orderingengine.internal.rows.StockEditor;
 import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.WaitingUnits;
 import java.time.Instant;
@@ -48,29 +52,41 @@ record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionConte
 
   /**
    * Reads the waiting units without a guard, so that the orders of one option can share a commit.
-   * Reads them again only after a stock count.
+   * Reads them again only after a stock count. That query never locks, so an application's
+   * transaction whose snapshot is older than the count must be repeated.
    */
   private @Nullable List<WaitingUnits> lookUp(Set<Long> options) {
     RowIds ids = RowIds.of(options, id -> id);
-    List<Optional<Instant>> counts =
-        options.stream()
-            .map(id -> Optional.ofNullable(new StockEditor(id, context).row().countedAt()))
-            .toList();
+    List<Optional<Instant>> counts = lastCounts(options, context);
+    boolean seesCounts = counts.equals(lastCounts(options, context.snapshot()));
     return context
         .later()
         .lookUp(
             List.of(WaitingUnits.class, options, counts),
-            queries ->
-                IncomingStock.find(ids, queries).isEmpty()
-                    ? List.<WaitingUnits>of()
-                    : queries.waitingUnits(RowIds.of(order.order().id())).stream()
-                        .filter(each -> options.contains(each.optionId()))
-                        .toList(),
+            queries -> {
+              if (IncomingStock.find(ids, queries).isEmpty()) {
+                return List.<WaitingUnits>of();
+              }
+              if (!seesCounts) {
+                throw new HostTransactionLostException(
+                    new StoreConflictException("a stock count is newer than the snapshot"));
+              }
+              return queries.waitingUnits(RowIds.of(order.order().id())).stream()
+                  .filter(each -> options.contains(each.optionId()))
+                  .toList();
+            },
             found -> {
               RowKeys.Builder keys = RowKeys.builder();
               found.forEach(each -> keys.row(Table.INCOMING_STOCK.key(each.optionId())));
               return keys.build();
             });
+  }
+
+  private static List<Optional<Instant>> lastCounts(Set<Long> options, Rows rows) {
+    return options.stream()
+        .map(id -> Optional.ofNullable(rows.find(Table.PRODUCT_OPTIONS, id)))
+        .map(option -> option.map(ProductOptionRow::countedAt))
+        .toList();
   }
 
   /**
