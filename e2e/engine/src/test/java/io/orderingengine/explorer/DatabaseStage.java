@@ -86,7 +86,7 @@ final class DatabaseStage implements Stage, AutoCloseable {
   }
 
   /**
-   * At MySQL's REPEATABLE READ, the application must repeat a transaction whose snapshot is stale,
+   * At InnoDB's REPEATABLE READ, the application must repeat a transaction whose snapshot is stale,
    * at most once for each other commit. A deadlock is not repeated, because one call per
    * transaction must not cause any.
    */
@@ -99,7 +99,8 @@ final class DatabaseStage implements Stage, AutoCloseable {
     try {
       return inTransaction(source, call);
     } catch (HostTransactionLostException lost) {
-      if (!kind.isMySql() || otherCommits == 0 || lost.getMessage().contains("Deadlock")) {
+      boolean isInnoDb = kind.isMySql() || kind == DatabaseKind.MARIADB;
+      if (!isInnoDb || otherCommits == 0 || lost.getMessage().contains("Deadlock")) {
         throw lost;
       }
       return run(store, call, otherCommits - 1);

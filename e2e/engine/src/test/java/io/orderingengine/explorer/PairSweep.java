@@ -82,7 +82,7 @@ final class PairSweep {
       Result result = race.interleaved(each.pair(), pause);
       boolean isRight =
           sequential.contains(result)
-              || (mayDiffer(each.pair().first(), result, sequential) && passesAudit(race));
+              || (mayDiffer(each.pair(), result, sequential) && passesAudit(race));
       if (result.hasThrown() || !isRight) {
         report(each, point + ", " + pause.reached.getNow("not reached"), result, sequential);
         return;
@@ -94,9 +94,9 @@ final class PairSweep {
    * Returns whether a call of several commits explains the result. A withdrawal's second commit
    * adds stock history, but must end in the state of a sequential run.
    */
-  private static boolean mayDiffer(Call first, Result result, List<Result> sequential) {
-    return first.isMaintenance()
-        || (first.withdrawsIncoming()
+  private static boolean mayDiffer(Pair pair, Result result, List<Result> sequential) {
+    return pair.first().isMaintenance()
+        || ((pair.first().withdrawsIncoming() || pair.second().withdrawsIncoming())
             && sequential.stream()
                 .map(Result::withoutStockHistory)
                 .anyMatch(result.withoutStockHistory()::equals));

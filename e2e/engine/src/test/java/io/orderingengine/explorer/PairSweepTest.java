@@ -1,6 +1,7 @@
 package io.orderingengine.explorer;
 
 import static io.orderingengine.jdbi.fixture.DatabaseKind.H2;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,16 +25,16 @@ class PairSweepTest {
   }
 
   @OnEachDatabase(
-      value = {H2, POSTGRESQL, MYSQL},
-      soakOnly = MYSQL)
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {MARIADB, MYSQL})
   @Tag("everything")
   void inOwnTransactions(DatabaseKind kind) {
     sweep(kind, false);
   }
 
   @OnEachDatabase(
-      value = {H2, POSTGRESQL, MYSQL},
-      soakOnly = {H2, POSTGRESQL})
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {H2, POSTGRESQL, MARIADB})
   @Tag("everything")
   void inJoinedTransactions(DatabaseKind kind) {
     sweep(kind, true);
