@@ -15,6 +15,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.value.Money;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -89,6 +90,25 @@ class JoinedIncomingStockTest {
       shop.after(() -> other.setStockOnHand(lp, 5).orElseThrow(), discard);
 
       assertThat(other.stockLevel(lp)).contains(new StockLevel(lp, 3, 0, 3, 0));
+    }
+  }
+
+  @OnEachDatabase
+  void withdrawalLocksNoOrders(DatabaseKind kind) {
+    try (var shop = new TransactionalShopFixture(kind)) {
+      ProductOptionId lp = shop.option(1).id();
+      shop.otherProcess.catalog().adjustIncoming(lp, 9, "po").orElseThrow();
+      Orders others = shop.otherProcess.orders();
+      Order order = others.checkout(Checkout.by(shop.user(999)).item(lp, 2)).orElseThrow();
+
+      shop.inTransaction(
+          () -> {
+            shop.engine.catalog().adjustIncoming(lp, -3, "fewer").orElseThrow();
+            return assertThat(
+                    shop.concurrently(
+                        () -> others.changeMetadata(order.id(), Map.of("a", "b")).orElseThrow()))
+                .succeedsWithin(Duration.ofSeconds(20));
+          });
     }
   }
 
