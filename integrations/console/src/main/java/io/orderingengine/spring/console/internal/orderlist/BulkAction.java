@@ -4,14 +4,9 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderId;
 import io.orderingengine.spring.console.internal.action.ActionLog;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
-import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.ListedStates;
-import io.orderingengine.spring.console.internal.order.OrderStates;
-import io.orderingengine.spring.console.internal.order.RestockField;
-import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.FormPage;
 import io.orderingengine.spring.console.internal.page.Links;
@@ -20,20 +15,14 @@ import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.PageReadLimiter;
 import io.orderingengine.spring.console.internal.page.PageResponse;
 import io.orderingengine.spring.console.internal.text.Html;
-import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
-import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -48,11 +37,7 @@ import org.springframework.http.HttpStatus;
  * resubmitted batch changes nothing and reports the original result.
  */
 public record BulkAction(
-    BulkCommand command,
-    OrderingEngine engine,
-    PageReadLimiter reads,
-    ActionLog actionLog,
-    Clock clock)
+    BulkType type, OrderingEngine engine, PageReadLimiter reads, ActionLog actionLog, Clock clock)
     implements FormPage {
   /**
    * The maximum number of orders per action. Keeps the form below 1 MB, nginx's default limit for a
@@ -61,8 +46,8 @@ public record BulkAction(
   public static final int MAX_ORDERS = 25_000;
 
   private static final int MAX_LOOKUPS = 200;
-  private static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(20);
-  private static final Duration QUOTE_TIME_LIMIT = Duration.ofSeconds(25);
+  static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(20);
+  static final Duration QUOTE_TIME_LIMIT = Duration.ofSeconds(25);
 
   /**
    * The time limit for one batch of orders when console.js sends the request. It is short so that
@@ -84,38 +69,27 @@ public record BulkAction(
 
   private Html confirmation(PageContext context) {
     var html = new LocalizedHtml(context);
-    var filter = OrderListFilter.forRefunds(engine, context, clock);
-    var units = new UnitRefundReview(engine, html, filter);
-    boolean isOfUnits = command == BulkCommand.REFUND_UNITS;
-    BulkReview review =
-        isOfUnits
-            ? units.read(MAX_ORDERS, SEARCH_TIME_LIMIT, QUOTE_TIME_LIMIT)
-            : review(filter, html);
+    BulkCommand command = type.command(engine, clock, context);
+    BulkReview review = command.review(command.select());
     List<DisplayedOrder> shown = review.shown();
-    Html alternative =
-        isOfUnits || !filter.hasGoods() || command == BulkCommand.SHIP
-            ? null
-            : html.actionLink(
-                BulkCommand.REFUND_UNITS.code,
-                Message.REFUND_UNITS,
-                context.parameters(OrderListFilter.FIELDS));
+    Html back = html.link(command.list(), Message.BACK);
     return html.section(
-        command.title,
+        type.title,
         OrdersPage.filterEntity(engine, html),
-        isOfUnits ? units.choice() : null,
+        review.parts().choice(),
         shown.isEmpty()
             ? tag("p", context.translate(Message.NO_ORDERS))
             : List.of(
                 html.definitionList(
                     Message.ORDERS, shown.size(),
-                    Message.TOTAL_REFUND, refund(DisplayedOrder.sum(shown)),
+                    Message.TOTAL_REFUND, command.refunds() ? DisplayedOrder.sum(shown) : null,
                     Message.SKIPPED, review.leftOut().isEmpty() ? null : review.leftOut().size()),
-                html.hint(command.hint)),
-        alternative == null ? null : tag("p", alternative),
-        rest(review.next(), html),
+                html.hint(review.parts().hint())),
+        review.parts().advice(),
+        rest(review, html),
         shown.isEmpty()
-            ? back(html)
-            : form(command, html, review.state(), command.button, shown, back(html)),
+            ? back
+            : new BulkForm(type, html, shown, back).first(review.state(), review.parts().inputs()),
         review.leftOut(html),
         shown.isEmpty()
             ? null
@@ -126,7 +100,8 @@ public record BulkAction(
                 review.table()));
   }
 
-  private @Nullable Html rest(@Nullable PageRequest next, LocalizedHtml html) {
+  private @Nullable Html rest(BulkReview review, LocalizedHtml html) {
+    PageRequest next = review.next();
     PageContext context = html.context();
     Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
     parameters.putAll(context.parameters(UnitRefund.SCOPE));
@@ -138,150 +113,15 @@ public record BulkAction(
             context.translate(Message.MORE_ORDERS),
             " ",
             html.link(
-                Addresses.of("act", parameters, "do", command.code) + "&from=" + next.token(),
+                Addresses.of("act", parameters, "do", type.code) + "&from=" + next.token(),
                 Message.MORE));
-  }
-
-  private BulkReview review(OrderListFilter filter, LocalizedHtml html) {
-    OrderSearchResult found = find(filter, html.context());
-    Set<OrderId> waiting =
-        command == BulkCommand.SHIP
-            ? new TolerantReads(engine).waitingForStock(found.orders())
-            : Set.of();
-    List<Order> orders = new ArrayList<>();
-    Map<Order, Message> leftOut = new LinkedHashMap<>();
-    for (Order order : found.orders()) {
-      if (waiting.contains(order.id())) {
-        leftOut.put(order, Message.LEFT_OUT_WAITING);
-      } else if (isPartlyShipped(order)) {
-        leftOut.put(order, Message.LEFT_OUT_PARTLY_SHIPPED);
-      } else if (command.appliesTo(order)) {
-        orders.add(order);
-      }
-    }
-
-    int unlisted = orders.size() - BulkReview.MAX_LISTED;
-    return new BulkReview(
-        orders.stream().map(command::toDisplayed).toList(),
-        tag(
-            "div",
-            table(html, orders.stream().limit(BulkReview.MAX_LISTED).toList()),
-            unlisted > 0 ? html.hint(Message.AND_MORE, unlisted) : null),
-        leftOut,
-        found.next(),
-        Map.of());
-  }
-
-  private boolean isPartlyShipped(Order order) {
-    return command == BulkCommand.CANCEL
-        && OrderStates.hasShippedUnits(order)
-        && OrderStates.hasUnitsToShip(order);
-  }
-
-  private OrderSearchResult find(OrderListFilter filter, PageContext context) {
-    if (command == BulkCommand.SHIP) {
-      return new OrderSearchResult(ShippingList.selected(engine, context), null);
-    }
-    if (!filter.isNarrow()) {
-      throw new InvalidInputException(context.translate(Message.NO_SUBJECT));
-    }
-    return filter.find(
-        command.states(),
-        order -> command.appliesTo(order) || isPartlyShipped(order),
-        MAX_ORDERS,
-        SEARCH_TIME_LIMIT);
-  }
-
-  private @Nullable Money refund(Money total) {
-    return command == BulkCommand.SHIP ? null : total;
-  }
-
-  private Html table(LocalizedHtml html, List<Order> orders) {
-    if (command == BulkCommand.SHIP) {
-      return html.table(
-          List.of(Message.ORDER, Message.CUSTOMER, Message.LEFT_TO_SHIP),
-          orders.stream()
-              .map(
-                  order ->
-                      List.of(
-                          Links.to(order.id()),
-                          Links.toCustomer(engine, order),
-                          ShippingList.items(order)))
-              .toList());
-    }
-    ListedStates states = ListedStates.of(engine, orders);
-    return html.table(
-        List.of(Message.ORDER, Message.CUSTOMER, Message.STATUS, Message.ITEMS, Message.REFUND),
-        orders.stream()
-            .map(
-                order ->
-                    List.of(
-                        Links.to(order.id()),
-                        Links.toCustomer(engine, order),
-                        states.state(html.context(), order),
-                        DisplayedItems.remaining(order),
-                        command.toDisplayed(order).refund()))
-            .toList());
-  }
-
-  /** Renders the form that applies a command to exactly these orders and versions. */
-  static Html form(BulkCommand command, LocalizedHtml html, List<DisplayedOrder> shown, Html back) {
-    Map<String, Object> state = Map.of("orders", DisplayedOrder.encode(shown));
-    return form(command, html, state, command.button, shown, back);
-  }
-
-  private static Html form(
-      BulkCommand command,
-      LocalizedHtml html,
-      Map<String, Object> state,
-      Message button,
-      Collection<DisplayedOrder> orders,
-      Html back) {
-    PageContext context = html.context();
-    Map<String, Object> fields = new TreeMap<>(context.parameters(OrderListFilter.FIELDS));
-    fields.putAll(state);
-    fields.put("do", command.code);
-    String count =
-        orders.size() == 1
-            ? context.translate(Message.ONE_ORDER)
-            : context.translate(Message.ORDER_COUNT, orders.size());
-    Money total = DisplayedOrder.sum(orders);
-    String payout =
-        total.isPositive()
-            ? ": " + context.translate(Message.PAYS_AS_PAID, context.format(total))
-            : "";
-    return html.form(
-        "act",
-        fields,
-        Map.of("data-interrupted", context.translate(Message.INTERRUPTED)),
-        button == Message.CONTINUE ? Html.NOTHING : restockField(command, html),
-        button == Message.CANCEL_COUNT || button == Message.REFUND_COUNT
-            ? html.note()
-            : Html.NOTHING,
-        html.buttons(command.title, context.translate(button, count) + payout, back));
-  }
-
-  private static Html restockField(BulkCommand command, LocalizedHtml html) {
-    return switch (command) {
-      case CANCEL -> RestockField.render(html);
-      case REFUND_UNITS ->
-          RestockField.dropDown(html, Message.STOCK, UnitRefund.restocks(html.context()));
-      case REFUND, SHIP -> Html.NOTHING;
-    };
-  }
-
-  private Html back(LocalizedHtml html) {
-    return html.link(
-        command == BulkCommand.SHIP
-            ? Addresses.TO_SHIP
-            : Addresses.of("orders", html.context().parameters(OrderListFilter.FIELDS), "from", ""),
-        Message.BACK);
   }
 
   @Override
   public PageResponse submit(PageContext context) {
-    var run = new BulkActionProgress(command, engine, context);
-    if (run.remaining.isEmpty() || !LocalizedHtml.isConfirmed(command.title, context)) {
+    BulkCommand command = type.command(engine, clock, context);
+    var run = new BulkActionProgress(type.title, command, engine, context);
+    if (run.remaining.isEmpty() || !LocalizedHtml.isConfirmed(type.title, context)) {
       return PageResponse.page(
           HttpStatus.CONFLICT,
           Html.alert("notice", context.translate(Message.REVIEW)),
@@ -299,23 +139,24 @@ public record BulkAction(
             run.remaining.size());
     actionLog.add(
         context,
-        command.title,
+        type.title,
         tag("span", context.parameters(OrderListFilter.FIELDS).toString()),
         run.failure == null ? summary : summary + ". " + run.failure);
     return run.failure == null
-        ? PageResponse.page(HttpStatus.OK, progress(html, run))
+        ? PageResponse.page(HttpStatus.OK, progress(command, html, run))
         : PageResponse.page(
             HttpStatus.SERVICE_UNAVAILABLE,
             Html.alert("problem", context.translate(Message.INTERRUPTED)),
-            progress(html, run));
+            progress(command, html, run));
   }
 
-  private Html progress(LocalizedHtml html, BulkActionProgress run) {
+  private Html progress(BulkCommand command, LocalizedHtml html, BulkActionProgress run) {
+    Html back = html.link(command.list(), Message.BACK);
     int remaining = run.remaining.size();
     return tag(
         "div",
         html.section(
-            command.title,
+            type.title,
             remaining == 0
                 ? Html.alert(
                     run.skipped.isEmpty() ? "good" : "notice",
@@ -324,10 +165,10 @@ public record BulkAction(
                     "progress",
                     Map.of("value", run.processed(), "max", run.processed() + remaining)),
             html.definitionList(
-                command.target(),
+                type.result,
                 run.done,
                 Message.TOTAL_REFUND,
-                refund(run.refunded),
+                command.refunds() ? run.refunded : null,
                 Message.ALREADY_RETURNED,
                 MoneyFormat.nullIfZero(run.alreadyReturned),
                 Message.DONE_BEFORE,
@@ -338,8 +179,8 @@ public record BulkAction(
                 remaining),
             run.refunded.isPositive() ? html.hint(Message.BULK_REFUND_HINT) : null,
             remaining == 0
-                ? back(html)
-                : form(command, html, run.fields(), Message.CONTINUE, run.remaining, back(html))),
+                ? back
+                : new BulkForm(type, html, run.remaining, back).next(run.fields())),
         run.untracked.isEmpty()
             ? null
             : html.section(

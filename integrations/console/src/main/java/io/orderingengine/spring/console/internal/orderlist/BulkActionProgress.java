@@ -4,7 +4,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.action.ActionLog;
 import io.orderingengine.spring.console.internal.action.ActionResult;
-import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
@@ -17,6 +16,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,13 +49,17 @@ final class BulkActionProgress {
    */
   @Nullable RuntimeException failure;
 
+  private final Message title;
   private final BulkCommand command;
+  private final Predicate<DisplayedOrder> admission;
   private final OrderingEngine engine;
   private final PageContext context;
   private final String key;
   private final boolean tracksRefunds;
 
-  BulkActionProgress(BulkCommand command, OrderingEngine engine, PageContext context) {
+  BulkActionProgress(
+      Message title, BulkCommand command, OrderingEngine engine, PageContext context) {
+    this.title = title;
     this.command = command;
     this.engine = engine;
     this.context = context;
@@ -68,24 +72,18 @@ final class BulkActionProgress {
     doneBefore = context.number("doneBefore");
     refunded = Money.of(context.number("refunded"));
     alreadyReturned = Money.of(context.number("alreadyReturned"));
-    if (command == BulkCommand.REFUND_UNITS) {
-      // A damaged form must fail before its first order, not interrupt every batch.
-      remaining.forEach(order -> UnitRefund.submitted(context).decode(order, context));
-    }
+    admission = command.admission(remaining);
   }
 
   /** Returns the hidden form fields that carry the progress to the next request. */
   Map<String, Object> fields() {
-    Map<String, Object> fields =
-        new HashMap<>(context.parameters(RestockField.FIELD, UnitRefund.OPTIONS, UnitRefund.SCOPE));
+    Map<String, Object> fields = new HashMap<>(command.choices());
     fields.putAll(
         Map.of(
             PageContext.KEY,
             key,
             "note",
             context.note(),
-            "orders",
-            DisplayedOrder.encode(List.copyOf(remaining)),
             "skipped",
             DisplayedOrder.encode(skipped),
             "untracked",
@@ -110,7 +108,9 @@ final class BulkActionProgress {
     long start = System.nanoTime();
     String reason =
         context.reason(", bulk action of " + (processed() + remaining.size()), context.note());
-    Orders orders = RestockField.apply(context, engine.orders()).withReason(reason);
+    Orders orders =
+        RestockField.apply(context.withParameters(command.choices()), engine.orders())
+            .withReason(reason);
     try (var threads = new BulkThreads()) {
       while (!remaining.isEmpty()
           && failure == null
@@ -130,33 +130,20 @@ final class BulkActionProgress {
         requeue(order, null);
         return;
       }
-      if (isRestrictedWaiver(order)) {
+      if (!admission.test(order)) {
         skip(order);
         return;
       }
       Outcome<ActionResult> outcome =
-          command.run(orders, order, key + ":" + order.id(), tracksRefunds, engine, context);
+          command.run(
+              orders.ifVersion(order.version()), order, key + ":" + order.id(), tracksRefunds);
       boolean wasDone =
           !outcome.isAccepted()
-              && engine
-                  .orders()
-                  .find(order.id())
-                  .filter(now -> command.isAlreadyApplied(now, context))
-                  .isPresent();
+              && engine.orders().find(order.id()).filter(command::isAlreadyDone).isPresent();
       count(order, outcome, wasDone);
     } catch (RuntimeException e) {
       requeue(order, e);
     }
-  }
-
-  /** The confirmation page lists no debts, but a script can name any order. */
-  private boolean isRestrictedWaiver(DisplayedOrder order) {
-    boolean mayWaive =
-        command == BulkCommand.REFUND
-            || (command == BulkCommand.REFUND_UNITS && order.units().contains("f"));
-    return mayWaive
-        && context.rules().restrictsWaivers()
-        && engine.orders().find(order.id()).filter(OrderStates::wouldWaive).isPresent();
   }
 
   private synchronized void skip(DisplayedOrder order) {
@@ -186,7 +173,7 @@ final class BulkActionProgress {
         untracked.add(new DisplayedOrder(order.id(), order.version(), toSend));
         ActionLog.log(
             context,
-            command.title,
+            title,
             order.id() + ". " + context.translate(Message.REFUND_YOURSELF, context.format(toSend)));
       }
     } else {

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +30,27 @@ record BulkReview(
     Html table,
     Map<Order, Message> leftOut,
     @Nullable PageRequest next,
-    Map<String, Object> fields) {
+    Map<String, String> fields,
+    Parts parts) {
   static final int MAX_LISTED = 50;
+
+  /**
+   * The parts of the page that belong to one action.
+   *
+   * @param choice stands above the totals
+   * @param advice stands between the totals and the form
+   * @param inputs the form's visible fields
+   */
+  record Parts(@Nullable Html choice, Message hint, @Nullable Html advice, List<Html> inputs) {}
+
+  /** Renders the first orders as a table, and counts the others. */
+  static Html firstOf(LocalizedHtml html, List<Order> orders, Function<List<Order>, Html> table) {
+    int unlisted = orders.size() - MAX_LISTED;
+    return tag(
+        "div",
+        table.apply(orders.stream().limit(MAX_LISTED).toList()),
+        unlisted > 0 ? html.hint(Message.AND_MORE, unlisted) : null);
+  }
 
   /** Renders the first rows, and folds the others away, which a browser then need not lay out. */
   static Html folded(LocalizedHtml html, List<Message> columns, List<List<@Nullable Object>> rows) {
@@ -49,13 +69,12 @@ record BulkReview(
   /** Returns the form's state, in which the orders that are left out already count as skipped. */
   Map<String, Object> state() {
     Map<String, Object> state = new HashMap<>(fields);
-    state.put("orders", DisplayedOrder.encode(shown));
     if (!leftOut.isEmpty()) {
       state.put(
           "skipped",
           DisplayedOrder.encode(
               leftOut.keySet().stream()
-                  .map(order -> new DisplayedOrder(order.id(), order.version(), Money.ZERO))
+                  .map(order -> DisplayedOrder.of(order, Money.ZERO))
                   .toList()));
     }
     return state;

@@ -1,6 +1,9 @@
 package io.orderingengine.spring.console.internal.orderlist;
 
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
@@ -21,6 +24,16 @@ import java.util.stream.Stream;
 public record DisplayedOrder(OrderId id, long version, Money refund, String units) {
   public DisplayedOrder(OrderId id, long version, Money refund) {
     this(id, version, refund, "");
+  }
+
+  static DisplayedOrder of(Order order, Money refund) {
+    return new DisplayedOrder(order.id(), order.version(), refund);
+  }
+
+  /** Returns whether refunding an amount would forgive a debt, and the operator may not do that. */
+  boolean isRestrictedWaiver(OrderingEngine engine, PageContext context) {
+    return context.rules().restrictsWaivers()
+        && engine.orders().find(id).filter(OrderStates::wouldWaive).isPresent();
   }
 
   static Money sum(Collection<DisplayedOrder> orders) {

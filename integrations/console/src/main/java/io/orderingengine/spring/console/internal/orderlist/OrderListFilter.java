@@ -91,6 +91,11 @@ final class OrderListFilter {
     this.clock = clock;
   }
 
+  /** Returns the address of the list's first page, with the request's filter. */
+  static String address(PageContext context) {
+    return Addresses.of("orders", context.parameters(FIELDS), "from", "");
+  }
+
   private boolean has(String field) {
     return !context.parameter(field).isEmpty();
   }

@@ -109,8 +109,8 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
     return tag(
         "p",
         Map.of("class", "links count"),
-        Stream.of(BulkCommand.REFUND_UNITS, BulkCommand.CANCEL, BulkCommand.REFUND)
-            .filter(command -> command != BulkCommand.REFUND_UNITS || filter.hasGoods())
+        Stream.of(BulkType.REFUND_UNITS, BulkType.CANCEL, BulkType.REFUND)
+            .filter(command -> command != BulkType.REFUND_UNITS || filter.hasGoods())
             .map(command -> html.actionLink(command.code, command.title, parameters))
             .toList());
   }

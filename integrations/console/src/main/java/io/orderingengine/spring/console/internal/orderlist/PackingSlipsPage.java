@@ -94,14 +94,14 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
   }
 
   private static Html shipment(List<Order> orders, LocalizedHtml html, Html back) {
-    if (orders.isEmpty() || !html.context().mayTake(BulkCommand.SHIP.code)) {
+    if (orders.isEmpty() || !html.context().mayTake(BulkType.SHIP.code)) {
       return back;
     }
-    List<DisplayedOrder> printed = orders.stream().map(BulkCommand.SHIP::toDisplayed).toList();
+    List<DisplayedOrder> printed = BulkShipment.displayed(orders);
     return tag(
         "div",
         html.hint(Message.SHIP_SLIPS_HINT),
-        BulkAction.form(BulkCommand.SHIP, html, printed, back));
+        new BulkForm(BulkType.SHIP, html, printed, back).first(Map.of(), List.of()));
   }
 
   private Map<ProductOptionId, ProductOption> options(List<Order> orders) {

@@ -73,7 +73,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
     return tag(
         "form",
         Map.of("action", "act"),
-        Html.hidden(Map.of("do", BulkCommand.SHIP.code)),
+        Html.hidden(Map.of("do", BulkType.SHIP.code)),
         tag(
             "p",
             Map.of("class", "links count"),
@@ -92,7 +92,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
                 Message.LEFT_TO_SHIP,
                 Message.CHANGE),
             orders.stream().map(this::row).toList()),
-        context.mayTake(BulkCommand.SHIP.code) && !orders.isEmpty() ? buttons(orders) : null);
+        context.mayTake(BulkType.SHIP.code) && !orders.isEmpty() ? buttons(orders) : null);
   }
 
   private Html slips() {
@@ -117,7 +117,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
         tag(
             "span",
             Map.of("class", "selection"),
-            html.context().mayTake(BulkCommand.SHIP.code) ? box : null,
+            html.context().mayTake(BulkType.SHIP.code) ? box : null,
             Links.to(order.id())),
         order.createdAt(),
         Links.toCustomer(engine, order),

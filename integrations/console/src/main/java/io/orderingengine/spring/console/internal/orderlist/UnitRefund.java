@@ -52,7 +52,7 @@ record UnitRefund(List<ProductOptionId> options, boolean includesShipped) {
   }
 
   /** Returns the form's fields that {@link #submitted} reads. */
-  Map<String, Object> fields() {
+  Map<String, String> fields() {
     return Map.of(
         OPTIONS,
         options.stream().map(String::valueOf).collect(Collectors.joining("_")),

@@ -8,20 +8,20 @@ import io.orderingengine.order.CreditNoteLine;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
-import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -32,26 +32,16 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the orders of a {@link UnitRefund}, and asks the engine for each order's amount. */
-record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilter filter) {
+/** Asks the engine for each order's amount in a {@link UnitRefund}, and renders the result. */
+record UnitRefundReview(
+    OrderingEngine engine, LocalizedHtml html, OrderListFilter filter, UnitRefund units) {
   private static final List<Message> COLUMNS =
       List.of(
           Message.ORDER, Message.STATUS, Message.UNITS_TO_REFUND, Message.PART_FEE, Message.REFUND);
 
-  BulkReview read(int limit, Duration searchTime, Duration quoteTime) {
-    PageContext context = html.context();
-    if (!filter.hasGoods()) {
-      throw new InvalidInputException(context.translate(Message.NO_GOODS));
-    }
-    var units = UnitRefund.of(filter.options(), context);
-    OrderSearchResult found =
-        filter.find(
-            units.includesShipped() ? BulkCommand.REFUND_UNITS.states() : OrderStates.CANCELLABLE,
-            order -> !units.unitsOf(order).isEmpty(),
-            limit,
-            searchTime);
+  BulkReview of(OrderSearchResult found) {
     Map<OrderId, Outcome<CreditNote>> quotes = new ConcurrentHashMap<>();
-    List<Order> orders = quote(found.orders(), units, quotes, quoteTime);
+    List<Order> orders = quote(found.orders(), quotes);
 
     List<DisplayedOrder> shown = new ArrayList<>();
     List<List<@Nullable Object>> rows = new ArrayList<>();
@@ -65,7 +55,7 @@ record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilt
         shown.add(
             new DisplayedOrder(
                 order.id(), order.version(), paid(note), units.encode(order, fee(note))));
-        rows.add(row(order, units, note));
+        rows.add(row(order, note));
       }
     }
     return new BulkReview(
@@ -75,24 +65,28 @@ record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilt
         orders.size() < found.orders().size()
             ? filter.after(orders.get(orders.size() - 1))
             : found.next(),
-        units.fields());
+        units.fields(),
+        new BulkReview.Parts(
+            choice(),
+            Message.REFUND_UNITS_HINT,
+            null,
+            List.of(
+                RestockField.dropDown(html, Message.STOCK, UnitRefund.restocks(html.context())),
+                html.note())));
   }
 
   /** Quotes the orders until the time is up, and returns those that it has reached. */
-  private List<Order> quote(
-      List<Order> orders,
-      UnitRefund units,
-      Map<OrderId, Outcome<CreditNote>> quotes,
-      Duration time) {
+  private List<Order> quote(List<Order> orders, Map<OrderId, Outcome<CreditNote>> quotes) {
     long start = System.nanoTime();
     int done = 0;
     try (var threads = new BulkThreads()) {
-      while (done < orders.size() && System.nanoTime() - start < time.toNanos()) {
+      while (done < orders.size()
+          && System.nanoTime() - start < BulkAction.QUOTE_TIME_LIMIT.toNanos()) {
         List<Order> chunk =
             orders.subList(done, Math.min(orders.size(), done + BulkThreads.CHUNK_SIZE));
         threads.forEach(
             chunk.stream().filter(order -> obstacle(order) == null).toList(),
-            order -> quotes.put(order.id(), quote(order, units)));
+            order -> quotes.put(order.id(), quote(order)));
         done += chunk.size();
       }
     }
@@ -100,7 +94,7 @@ record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilt
   }
 
   /** Quotes the refund. A newer version does no harm, because the action then skips the order. */
-  private Outcome<CreditNote> quote(Order order, UnitRefund units) {
+  private Outcome<CreditNote> quote(Order order) {
     NewRefund refund =
         NewRefund.empty()
             .items(
@@ -115,13 +109,13 @@ record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilt
   }
 
   /** Returns whether the operator may refund the fee. On an invoice, that is a waiver. */
-  static boolean mayRefundFee(Order order, PageContext context) {
+  private static boolean mayRefundFee(Order order, PageContext context) {
     return !(context.rules().restrictsWaivers() && OrderStates.wouldWaive(order));
   }
 
   /** Returns why the money that would be sent is not the quote's amount, or null. */
   private static @Nullable Message obstacle(Order order) {
-    if (!BulkCommand.REFUND_UNITS.appliesTo(order)) {
+    if (order.state() == OrderState.AWAITING_PAYMENT) {
       return Message.LEFT_OUT_UNPAID;
     }
     boolean isRegular =
@@ -143,7 +137,7 @@ record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilt
         .reduce(Money.ZERO, Money::plus);
   }
 
-  private List<@Nullable Object> row(Order order, UnitRefund units, CreditNote note) {
+  private List<@Nullable Object> row(Order order, CreditNote note) {
     PageContext context = html.context();
     boolean keepsFee =
         order.feeAmount().isPositive()
@@ -166,7 +160,7 @@ record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilt
   }
 
   /** Renders the choice of units as links, so that the page always shows the chosen ones. */
-  Html choice() {
+  private Html choice() {
     PageContext context = html.context();
     boolean isAll = context.parameter(UnitRefund.SCOPE).equals(UnitRefund.ALL);
     Map<String, String> unshipped = context.parameters(OrderListFilter.FIELDS);
@@ -180,7 +174,7 @@ record UnitRefundReview(OrderingEngine engine, LocalizedHtml html, OrderListFilt
   }
 
   private Html link(Map<String, String> parameters, Message text, boolean isChosen) {
-    String address = Addresses.of("act", parameters, "do", BulkCommand.REFUND_UNITS.code);
+    String address = Addresses.of("act", parameters, "do", BulkType.REFUND_UNITS.code);
     String label = html.context().translate(text);
     return isChosen ? tag("b", label) : tag("a", Map.of("href", address), label);
   }

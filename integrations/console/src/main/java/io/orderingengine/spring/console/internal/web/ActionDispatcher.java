@@ -20,7 +20,7 @@ import io.orderingengine.spring.console.internal.orderaction.PaymentActions;
 import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
 import io.orderingengine.spring.console.internal.orderaction.TakeBackPaymentAction;
 import io.orderingengine.spring.console.internal.orderlist.BulkAction;
-import io.orderingengine.spring.console.internal.orderlist.BulkCommand;
+import io.orderingengine.spring.console.internal.orderlist.BulkType;
 import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.spring.console.internal.page.FormPage;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -127,8 +127,8 @@ final class ActionDispatcher implements FormPage {
     var events = new EventActions(engine);
     add("retry-event", Message.RETRY_ONE, events::retry);
     add("retry-events", Message.RETRY_ALL, events::retryAll);
-    for (BulkCommand command : BulkCommand.values()) {
-      actions.put(command.code, new BulkAction(command, engine, reads, actionLog, clock));
+    for (BulkType type : BulkType.values()) {
+      actions.put(type.code, new BulkAction(type, engine, reads, actionLog, clock));
     }
     Set<String> known = new TreeSet<>(actions.keySet());
     known.add(ActionRules.STORE_CREDIT);

@@ -1,0 +1,95 @@
+package io.orderingengine.spring.console.internal.orderlist;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.spring.console.internal.action.ActionResult;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
+import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Ships what is left of the orders that an operator has selected or printed. */
+record BulkShipment(OrderingEngine engine, Clock clock, PageContext context)
+    implements BulkCommand {
+  @Override
+  public OrderSearchResult select() {
+    return new OrderSearchResult(ShippingList.selected(engine, context), null);
+  }
+
+  @Override
+  public BulkReview review(OrderSearchResult selected) {
+    Set<OrderId> waiting = new TolerantReads(engine).waitingForStock(selected.orders());
+    List<Order> orders = new ArrayList<>();
+    Map<Order, Message> leftOut = new LinkedHashMap<>();
+    for (Order order : selected.orders()) {
+      if (waiting.contains(order.id())) {
+        leftOut.put(order, Message.LEFT_OUT_WAITING);
+      } else if (order.state() == OrderState.AWAITING_SHIPMENT && OrderStates.canShip(order)) {
+        orders.add(order);
+      }
+    }
+    return new BulkReview(
+        displayed(orders),
+        BulkReview.firstOf(new LocalizedHtml(context), orders, this::table),
+        leftOut,
+        null,
+        Map.of(),
+        new BulkReview.Parts(null, Message.SHIP_ORDERS_HINT, null, List.of()));
+  }
+
+  static List<DisplayedOrder> displayed(List<Order> orders) {
+    return orders.stream().map(order -> DisplayedOrder.of(order, Money.ZERO)).toList();
+  }
+
+  private Html table(List<Order> orders) {
+    return new LocalizedHtml(context)
+        .table(
+            List.of(Message.ORDER, Message.CUSTOMER, Message.LEFT_TO_SHIP),
+            orders.stream()
+                .map(
+                    order ->
+                        List.of(
+                            Links.to(order.id()),
+                            Links.toCustomer(engine, order),
+                            ShippingList.items(order)))
+                .toList());
+  }
+
+  @Override
+  public Outcome<ActionResult> run(
+      Orders orders, DisplayedOrder shown, String key, boolean tracksRefunds) {
+    return orders.ship(shown.id(), NewShipment.ofRest(), key).map(ActionResult::of);
+  }
+
+  @Override
+  public boolean isAlreadyDone(Order order) {
+    return order.shippedAt() != null;
+  }
+
+  @Override
+  public boolean refunds() {
+    return false;
+  }
+
+  @Override
+  public String list() {
+    return Addresses.TO_SHIP;
+  }
+}
