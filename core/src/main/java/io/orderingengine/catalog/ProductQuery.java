@@ -110,7 +110,10 @@ public final class ProductQuery {
     return new ProductQuery(fields.with(next -> next.maxPrice = price));
   }
 
-  /** Selects the options with at least this many units available. Pass 1 for "in stock". */
+  /**
+   * Selects the options with at least this many units for sale, including incoming ones. Pass 1 for
+   * "can be ordered".
+   */
   public ProductQuery stockAtLeast(long units) {
     Require.notNegative("units", units);
     return new ProductQuery(fields.with(next -> next.minStock = units));

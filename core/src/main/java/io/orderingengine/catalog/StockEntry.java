@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *     reasons itself: {@code shortage} if the entry changes a {@linkplain StockLevel#shortage
  *     shortage}, {@code incoming} if {@linkplain Catalog#adjustIncoming incoming} units arrive, or
  *     change without a given reason, and {@code not restocked} if the entry writes off the units of
- *     a cancelled order and the caller gave no reason
+ *     a cancelled order and the caller gave no reason, or follows an {@code incoming} entry because
+ *     an order has given up waiting units
  * @param createdAt when the stock changed
  */
 public record StockEntry(

@@ -202,6 +202,17 @@ public interface StoreQueries {
     return new WaitingUnitScan(this).of(orderIds);
   }
 
+  /**
+   * Returns an option's newest {@linkplain OrderRows#reserved reserved} units, as many as its
+   * shortage exceeds its stock, newest first. The sequence and the snapshot are as for {@link
+   * #waitingUnits}, but the option needs no {@link IncomingStockRow}.
+   *
+   * @throws StoreConflictException if the engine should retry the query
+   */
+  default List<WaitingUnits> missingUnits(long optionId) {
+    return new WaitingUnitScan(this).missing(optionId);
+  }
+
   /** Returns the sales rows from {@code from}, inclusive, to {@code before}, exclusive. */
   List<SalesRow> sales(Instant from, Instant before, int limit);
 
@@ -372,6 +383,15 @@ public interface StoreQueries {
    * {@code reference} and no {@code paid_at}.
    */
   default List<OrderRows> ordersExceptPaidTopUps(OrderFilter filter, Keyset keyset) {
+    return orders(filter, keyset);
+  }
+
+  /**
+   * Returns a page like {@link #orders(OrderFilter, Keyset)} for a filter of unshipped orders, but
+   * may omit orders that have {@link #waitingUnits}. Called only if the shop has had incoming
+   * units.
+   */
+  default List<OrderRows> ordersExceptWaiting(OrderFilter filter, Keyset keyset) {
     return orders(filter, keyset);
   }
 

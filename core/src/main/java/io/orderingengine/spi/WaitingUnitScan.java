@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds {@link WaitingUnits} with the queries that every store has. */
 record WaitingUnitScan(StoreQueries queries) {
@@ -38,10 +39,27 @@ record WaitingUnitScan(StoreQueries queries) {
     return waiting;
   }
 
-  /** Walks back until the lack is accounted for, or all items in question were seen. */
-  private void addNewest(long option, long lack, Set<Long> unseen, List<WaitingUnits> waiting) {
+  List<WaitingUnits> missing(long optionId) {
+    List<WaitingUnits> missing = new ArrayList<>();
+    ProductOptionRow option = queries.find(Table.PRODUCT_OPTIONS, optionId);
+    if (option != null && option.shortage() != null) {
+      addNewest(optionId, option.shortage() - option.stock(), /* unseen= */ null, missing);
+      if (!option.equals(queries.find(Table.PRODUCT_OPTIONS, optionId))) {
+        throw new StoreConflictException("option " + optionId + " changed while it was read");
+      }
+    }
+    return missing;
+  }
+
+  /**
+   * Walks back until the lack is accounted for, or all items in question were seen.
+   *
+   * @param unseen the ids of the items in question, or null for all items
+   */
+  private void addNewest(
+      long option, long lack, @Nullable Set<Long> unseen, List<WaitingUnits> waiting) {
     var next = new Keyset(/* newestFirst= */ true, null, FIRST_PAGE);
-    while (lack > 0 && !unseen.isEmpty()) {
+    while (lack > 0 && (unseen == null || !unseen.isEmpty())) {
       List<OrderItemRow> items = queries.orderItems(option, next);
       Map<Long, OrderRows> orders = new HashMap<>();
       queries
@@ -50,7 +68,7 @@ record WaitingUnitScan(StoreQueries queries) {
       for (OrderItemRow item : items) {
         OrderRows order = orders.get(item.orderId());
         long units = order == null ? 0 : Math.min(lack, order.reserved(item));
-        if (unseen.remove(item.id()) && units > 0) {
+        if ((unseen == null || unseen.remove(item.id())) && units > 0) {
           waiting.add(new WaitingUnits(item.orderId(), option, units));
         }
         lack -= units;

@@ -1,7 +1,8 @@
 package io.orderingengine.spi;
 
 /**
- * The units of one order item that wait for stock; see {@link StoreQueries#waitingUnits}.
+ * The units of one order item that wait for stock, or are missing; see {@link
+ * StoreQueries#waitingUnits}.
  *
  * @param units at least 1
  */

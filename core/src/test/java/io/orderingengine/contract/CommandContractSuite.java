@@ -152,6 +152,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class MissingUnits extends MissingUnitsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class IncomingStock extends IncomingStockContract {
     @Override
     protected StoreFixture newFixture() {

@@ -277,6 +277,27 @@ final class InMemoryQueries implements StoreQueries {
     return StoreQueries.super.waitingUnits(orderIds);
   }
 
+  @Override
+  public List<WaitingUnits> missingUnits(long optionId) {
+    return isolation.read(() -> new InMemoryQueries(tables, Supplier::get).missingByScan(optionId));
+  }
+
+  private List<WaitingUnits> missingByScan(long optionId) {
+    return StoreQueries.super.missingUnits(optionId);
+  }
+
+  @Override
+  public List<OrderRows> ordersExceptWaiting(OrderFilter filter, Keyset keyset) {
+    List<OrderRows> all =
+        orders(filter, new Keyset(keyset.newestFirst(), keyset.after(), Integer.MAX_VALUE));
+    RowIds waiting =
+        RowIds.of(waitingUnits(RowIds.of(all, rows -> rows.order().id())), WaitingUnits::orderId);
+    return all.stream()
+        .filter(rows -> waiting.indexOf(rows.order().id()) < 0)
+        .limit(keyset.limit())
+        .toList();
+  }
+
   private @Nullable StockMovements stockSinceByScan(long optionId, Instant since) {
     return StoreQueries.super.stockSince(optionId, since);
   }

@@ -43,31 +43,31 @@ public final class IncomingStock {
   public static @Nullable IncomingStock read(StockEditor stock) {
     ProductOptionRow option = stock.row();
 
-    RowIds rows =
+    List<IncomingStockRow> rows =
         option.countVersion() == null
-            ? RowIds.none()
+            ? List.of()
             : stock
                 .context()
                 .later()
                 .lookUp(
                     List.of(TABLE, option.id(), option.countVersion()),
                     queries -> rowOf(option, queries),
-                    found -> RowKeys.builder().rows(TABLE, found).build());
+                    found ->
+                        RowKeys.builder()
+                            .rows(TABLE, RowIds.of(found, IncomingStockRow::id))
+                            .build());
     return rows == null ? null : of(stock, rows);
   }
 
   /** Returns the incoming units of a command that has read the result of {@link #rowOf}. */
-  public static IncomingStock of(StockEditor stock, RowIds row) {
-    return new IncomingStock(stock, row.isEmpty() ? null : stock.context().get(TABLE, row.get(0)));
+  public static IncomingStock of(StockEditor stock, List<IncomingStockRow> row) {
+    return new IncomingStock(
+        stock, row.isEmpty() ? null : stock.context().get(TABLE, row.get(0).id()));
   }
 
-  /**
-   * Returns the id of the option's row, if any. The result holds until the count version changes.
-   */
-  public static RowIds rowOf(ProductOptionRow option, StoreQueries queries) {
-    return option.countVersion() == null
-        ? RowIds.none()
-        : RowIds.of(find(RowIds.of(option.id()), queries), IncomingStockRow::id);
+  /** Returns the option's row, if any. The result holds until the count version changes. */
+  public static List<IncomingStockRow> rowOf(ProductOptionRow option, StoreQueries queries) {
+    return option.countVersion() == null ? List.of() : find(RowIds.of(option.id()), queries);
   }
 
   /** Returns the rows of those options that have one. */
@@ -83,10 +83,12 @@ public final class IncomingStock {
 
   /**
    * Announces or withdraws units, and returns the change in available stock. The command must have
-   * read the setting.
+   * read the setting, unless the option has a row.
    */
   public long announce(long units, @Nullable String reason) {
-    FEATURE.markInUse("incoming stock", stock.context());
+    if (row == null) {
+      FEATURE.markInUse("incoming stock", stock.context());
+    }
     add(units);
     return stock.correct(units, reason == null ? INCOMING : reason);
   }

@@ -51,7 +51,12 @@ sealed interface Call {
 
   record AdjustIncoming(long option, long units, String key) implements Call {}
 
-  /** Asks for an option's stock level, and for the units of that option that an order waits for. */
+  record SetStockLevel(long option, long onHand, long incoming) implements Call {}
+
+  /**
+   * Asks for an option's stock level, for the units of that option that an order waits for or
+   * misses, and whether the order is ready to ship.
+   */
   record FindWaiting(long order, long option) implements Call {}
 
   /** Sets an option's stock to an absolute number of units. */

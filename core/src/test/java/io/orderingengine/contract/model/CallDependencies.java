@@ -53,6 +53,7 @@ final class CallDependencies {
         || call instanceof Call.FindDebt
         || call instanceof Call.FindWaiting
         || call instanceof Call.AdjustIncoming
+        || call instanceof Call.SetStockLevel
         || (numbers.hasIncoming && (call instanceof AdjustStock || call instanceof Refund))
         || call instanceof MarkRefundsSent
         || call instanceof Call.OnSending

@@ -11,8 +11,12 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Rejection;
 import java.util.List;
 
 /** Executes catalog calls on the real engine. */
@@ -88,11 +92,27 @@ final class CatalogDriver {
     return engine.catalog().adjustIncoming(option(c.option()), c.units(), c.key());
   }
 
+  String setStockLevel(Call.SetStockLevel c) {
+    return engine
+        .catalog()
+        .setStockLevel(option(c.option()), c.onHand(), c.incoming(), null)
+        .fold(
+            level ->
+                ResultFormat.line(
+                    "level", level.onHand(), level.incoming(), level.available(), level.shortage()),
+            Rejection::code);
+  }
+
   String findWaiting(Call.FindWaiting c) {
     var order = OrderId.of(numbers.id(Kind.ORDER, c.order()));
     return ResultFormat.line(
         "waiting",
         engine.orders().waitingUnits(order).getOrDefault(option(c.option()), 0L),
+        engine.orders().missingUnits(option(c.option())).getOrDefault(order, 0L),
+        Page.stream(
+                PageRequest.oldestFirst(2),
+                page -> engine.orders().readyToShip(OrderQuery.all(), page))
+            .anyMatch(ready -> ready.id().equals(order)),
         engine.catalog().stockLevel(option(c.option())).map(StockLevel::onHand).orElse(null));
   }
 

@@ -205,6 +205,25 @@ final class CatalogRules {
     return null;
   }
 
+  String setStockLevel(Call.SetStockLevel c) {
+    Option option = model.rows.options.get(c.option());
+    if (option == null) {
+      return "PRODUCT_OPTION_NOT_FOUND";
+    }
+    var rules = new IncomingRules(model);
+    long found = c.onHand() - rules.onHand(option);
+    long more = c.incoming() - (option.incoming == null ? 0 : option.incoming);
+    if (found != 0 || more != 0) {
+      long arrived = rules.receive(option, Math.min(found, -more));
+      option.incoming = more == 0 ? option.incoming : (Long) c.incoming();
+      touch(
+          option,
+          "STOCK_ADJUSTED",
+          rules.add(option, more + arrived, null) + rules.add(option, found - arrived, null));
+    }
+    return ResultFormat.line("level", c.onHand(), c.incoming(), option.stock, option.shortage);
+  }
+
   String setStock(SetStock c) {
     return c.units() < 0 || c.units() > NewProductOption.MAX_STOCK
         ? ResultFormat.INVALID_ARGUMENT

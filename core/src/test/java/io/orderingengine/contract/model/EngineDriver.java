@@ -106,6 +106,8 @@ final class EngineDriver {
       return format(catalog.adjustStock(c), this::option);
     } else if (call instanceof Call.AdjustIncoming c) {
       return format(catalog.adjustIncoming(c), this::option);
+    } else if (call instanceof Call.SetStockLevel c) {
+      return format(catalog.setStockLevel(c));
     } else if (call instanceof Call.FindWaiting c) {
       return format(catalog.findWaiting(c));
     } else if (call instanceof Call.SetStock c) {

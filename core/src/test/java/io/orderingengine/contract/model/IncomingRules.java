@@ -42,15 +42,32 @@ record IncomingRules(ReferenceModel model) {
 
   /** Returns the order's unshipped units of an option that the shelf holds. */
   long ready(Order order, Option option) {
-    long left = onHand(option);
+    return option.incoming == null
+        ? unshipped(order, option)
+        : share(onHand(option), order, option);
+  }
+
+  private long share(long supply, Order order, Option option) {
+    long left = supply;
     for (Order older : model.rows.orders.values()) {
       left -= older.id < order.id ? unshipped(older, option) : 0;
     }
-    long units = unshipped(order, option);
-    return option.incoming == null ? units : Math.max(0, Math.min(left, units));
+    return Math.max(0, Math.min(left, unshipped(order, option)));
   }
 
-  private long onHand(Option option) {
+  private long missing(Order order, Option option) {
+    long supply = onHand(option) + (option.incoming == null ? 0 : option.incoming);
+    return unshipped(order, option) - share(supply, order, option);
+  }
+
+  /** The generator's orders are paid at once, and refunded only by units. */
+  private boolean isReady(Order order) {
+    return order.items.stream().anyMatch(item -> unshipped(order, item.option()) > 0)
+        && order.items.stream()
+            .allMatch(item -> ready(order, item.option()) == unshipped(order, item.option()));
+  }
+
+  long onHand(Option option) {
     long reserved = model.rows.orders.values().stream().mapToLong(o -> unshipped(o, option)).sum();
     return option.stock
         - option.shortage
@@ -70,8 +87,12 @@ record IncomingRules(ReferenceModel model) {
   String find(Call.FindWaiting c) {
     Order order = model.rows.orders.get(c.order());
     Option option = model.rows.options.get(c.option());
-    long waiting =
-        order == null || option == null ? 0 : unshipped(order, option) - ready(order, option);
-    return ResultFormat.line("waiting", waiting, option == null ? null : onHand(option));
+    boolean exists = order != null && option != null;
+    return ResultFormat.line(
+        "waiting",
+        exists ? unshipped(order, option) - ready(order, option) : 0,
+        exists ? missing(order, option) : 0,
+        order != null && isReady(order),
+        option == null ? null : onHand(option));
   }
 }

@@ -97,6 +97,8 @@ class ReferenceModel {
       return catalogRules.adjustStock(c);
     } else if (call instanceof Call.AdjustIncoming c) {
       return catalogRules.adjustIncoming(c);
+    } else if (call instanceof Call.SetStockLevel c) {
+      return catalogRules.setStockLevel(c);
     } else if (call instanceof Call.FindWaiting c) {
       return new IncomingRules(this).find(c);
     } else if (call instanceof Call.SetStock c) {

@@ -66,11 +66,13 @@ record Call(Call receiver, Method method, List<Object> arguments) {
         each -> each instanceof String key && key.startsWith("id-") ? "other-" + key : each);
   }
 
-  /** Returns whether the call is a series of commands, which cannot join a transaction. */
-  boolean withdrawsIncoming() {
-    return method.getName().equals("adjustIncoming") && (long) arguments.get(1) < 0;
+  /** Returns whether the call repairs a race with a second commit. */
+  boolean mayCommitTwice() {
+    return method.getName().equals("setStockLevel")
+        || (method.getName().equals("adjustIncoming") && (long) arguments.get(1) < 0);
   }
 
+  /** Returns whether the call is a series of commands, which cannot join a transaction. */
   boolean isMaintenance() {
     return method.getDeclaringClass() == Maintenance.class;
   }

@@ -91,6 +91,16 @@ final class Clerk {
     shop.engine.catalog().setStockOnHand(shop.mug, shop.warehouse.shelf).orElseThrow();
   }
 
+  void setBothFigures(long expected) {
+    recordParcels();
+    shop.warehouse.countedAt = shop.clock.instant();
+    shop.warehouse.expected = expected;
+    shop.engine
+        .catalog()
+        .setStockLevel(shop.mug, shop.warehouse.shelf, expected, null)
+        .orElseThrow();
+  }
+
   void announce(long units) {
     shop.warehouse.expected += units;
     shop.engine.catalog().adjustIncoming(shop.mug, units, shop.newId()).orElseThrow();

@@ -25,6 +25,7 @@ import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.Charges;
@@ -36,6 +37,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TablePresence;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -474,6 +476,12 @@ class FixedTablesStoreTest {
         .isEqualTo(new StockLevel(shop.mug, 4, 1, 3, 0));
     assertThat(catalog.incoming(List.of(shop.mug))).isEmpty();
     assertThat(shop.orders.waitingForStock(List.of(shop.id))).isEmpty();
+    assertThat(shop.orders.readyToShip(OrderQuery.all(), PageRequest.oldestFirst(9)).items())
+        .hasSize(1);
+    assertThat(catalog.setStockLevel(shop.mug, 0, 0, null).orElseThrow().shortage()).isOne();
+    assertThat(shop.orders.missingUnits(shop.mug)).containsOnlyKeys(shop.id);
+    assertThatThrownBy(() -> catalog.setStockLevel(shop.mug, 0, 1, null).orElseThrow())
+        .hasMessageContaining("incoming_stock");
     assertThatThrownBy(() -> catalog.adjustIncoming(shop.mug, 1, "po").orElseThrow())
         .hasMessageContaining("incoming_stock");
   }

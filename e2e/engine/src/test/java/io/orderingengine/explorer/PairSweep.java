@@ -91,12 +91,12 @@ final class PairSweep {
   }
 
   /**
-   * Returns whether a call of several commits explains the result. A withdrawal's second commit
+   * Returns whether a call of several commits explains the result. A stock change's second commit
    * adds stock history, but must end in the state of a sequential run.
    */
   private static boolean mayDiffer(Pair pair, Result result, List<Result> sequential) {
     return pair.first().isMaintenance()
-        || ((pair.first().withdrawsIncoming() || pair.second().withdrawsIncoming())
+        || ((pair.first().mayCommitTwice() || pair.second().mayCommitTwice())
             && sequential.stream()
                 .map(Result::withoutStockHistory)
                 .anyMatch(result.withoutStockHistory()::equals));

@@ -43,6 +43,7 @@ enum ShopAction {
   WITHDRAW_INCOMING(Source.CLERK),
   BOOK_DELIVERY(Source.CLERK),
   COUNT_DELIVERY(Source.CLERK),
+  FEED_EXPECTS_ONE(Source.CLERK),
   NEXT_DAY(Source.CLERK),
   OPEN_PAYMENT,
   START_BANK_DEBIT,
@@ -139,7 +140,7 @@ enum ShopAction {
       case RECORD_WEBHOOKS -> !provider.unrecorded.isEmpty();
       case RECORD_PARCELS -> !warehouse.unrecorded.isEmpty();
       case COUNT_FINDS_TWO_MISSING -> warehouse.shelf >= 2 && warehouse.lateCount == null;
-      case ANNOUNCE_ONE -> shop.cart == Cart.PRE_ORDER;
+      case ANNOUNCE_ONE, FEED_EXPECTS_ONE -> shop.cart == Cart.PRE_ORDER;
       case WITHDRAW_INCOMING, BOOK_DELIVERY, COUNT_DELIVERY -> warehouse.expected > 0;
       case COUNT_ARRIVES -> shop.hasSchema(7) && warehouse.lateCount != null;
       case OPEN_PAYMENT, START_BANK_DEBIT ->
@@ -197,6 +198,7 @@ enum ShopAction {
       case COUNT_FINDS_TWO_MISSING -> loseUnits(shop);
       case COUNT_ARRIVES -> shop.clerk.recordLateCount();
       case ANNOUNCE_ONE -> shop.clerk.announce(1);
+      case FEED_EXPECTS_ONE -> shop.clerk.setBothFigures(1);
       case WITHDRAW_INCOMING -> shop.clerk.announce(-warehouse.expected);
       case BOOK_DELIVERY, COUNT_DELIVERY -> shop.clerk.receiveOneUnit(this == COUNT_DELIVERY);
       case NEXT_DAY -> new Shopkeeper(shop).closeDay();

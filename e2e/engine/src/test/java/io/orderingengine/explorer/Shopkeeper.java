@@ -6,6 +6,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.report.Reports;
@@ -66,6 +67,15 @@ record Shopkeeper(SmallShop shop) {
           shop.orders.waitingForStock(List.of(shop.id)).isEmpty()
               == warehouse.toPack <= warehouse.shelf,
           "an order waits unless the shelf can fill it");
+      shop.require(
+          has(shop.orders.readyToShip(OrderQuery.all(), PAGE))
+              == (shop.order().state() == OrderState.AWAITING_SHIPMENT
+                  && warehouse.toPack <= warehouse.shelf),
+          "an order that awaits shipment is ready if the shelf can fill it");
+      shop.require(
+          shop.orders.missingUnits(shop.mug).getOrDefault(shop.id, 0L)
+              == Math.max(0, warehouse.toPack - warehouse.shelf - warehouse.expected),
+          "an order misses the units that are neither on the shelf nor expected");
     }
     shop.require(
         warehouse.hasLosses || shop.stock().onHand() == warehouse.shelf,

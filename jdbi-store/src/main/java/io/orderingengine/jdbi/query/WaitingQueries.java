@@ -2,6 +2,8 @@ package io.orderingengine.jdbi.query;
 
 import io.orderingengine.spi.IncomingStockRow;
 import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.WaitingUnits;
@@ -35,12 +37,54 @@ record WaitingQueries(SelectRunner runner) {
         .flatMap(
             lack ->
                 newest(
+                    LACK + " FROM " + optionsWithIncoming(),
                     lack.getKey(),
                     lack.getValue(),
                     Objects.requireNonNull(since.get(lack.getKey())))
                     .stream())
         .filter(item -> orders.indexOf(item.orderId()) >= 0)
         .toList();
+  }
+
+  /** Returns the newest reserved units of an option, as many as its shortage exceeds its stock. */
+  List<WaitingUnits> missing(ProductOptionRow option) {
+    long units = Objects.requireNonNullElse(option.shortage(), 0L) - option.stock();
+    String shortage =
+        "COALESCE(t.shortage, 0) - t.stock FROM " + runner.name(Table.PRODUCT_OPTIONS) + " AS t";
+    return units <= 0 ? List.of() : newest(shortage, option.id(), units, Instant.EPOCH);
+  }
+
+  /** Returns whether any of these orders has an option whose shelf lacks reserved units. */
+  boolean mayWait(List<OrderRows> orders) {
+    List<OrderItemRow> items = orders.stream().flatMap(order -> order.items().stream()).toList();
+    return RowIds.of(items, OrderItemRow::productDetailId)
+        .chunks()
+        .anyMatch(options -> !lacks(options).isEmpty());
+  }
+
+  /**
+   * Returns a table {@code x} of the unshipped orders that do not wait. It must drive the join: as
+   * a condition, H2 would compute the window again for each order.
+   */
+  String notWaiting() {
+    return ("(SELECT w.order_id FROM (SELECT i.order_id, %1$s AS units, %2$s AS lack,"
+            + " SUM(%1$s) OVER (PARTITION BY t.id ORDER BY i.created_at DESC, i.id DESC"
+            + " ROWS UNBOUNDED PRECEDING) AS total FROM %3$s AS o%4$s%5$s%6$s WHERE %7$s%8$s) AS w"
+            + " GROUP BY w.order_id HAVING"
+            + " COUNT(CASE WHEN w.units > 0 AND w.total - w.units < w.lack THEN 1 END) = 0) AS x")
+        .formatted(
+            "GREATEST(" + StockQueries.TO_SHIP + ", 0)",
+            LACK,
+            runner.name(Table.ORDERS),
+            runner.join(Table.ORDER_ITEMS, "i", "order_id", "o.id"),
+            runner.join(Table.PRODUCT_OPTIONS, "t", "id", "i.product_detail_id"),
+            runner.syntax.outerJoinClause(
+                runner.name(Table.INCOMING_STOCK),
+                "s",
+                "s.product_detail_id = t.id",
+                /* isById= */ false),
+            StockQueries.UNSHIPPED.replace("t.", "o."),
+            runner.syntax.noCacheCondition());
   }
 
   private String optionsWithIncoming() {
@@ -64,17 +108,18 @@ record WaitingQueries(SelectRunner runner) {
   /**
    * Reads the lack again, so that it has the snapshot of the items. At most that many items can
    * wait, which ends the scan before an old option's history.
+   *
+   * @param lackFrom the lack's formula and its FROM clause, with the option as {@code t}
    */
-  private List<WaitingUnits> newest(long optionId, long limit, Instant since) {
+  private List<WaitingUnits> newest(String lackFrom, long optionId, long limit, Instant since) {
     String sql =
-        ("SELECT i.order_id, %s, (SELECT %s FROM %s WHERE t.id = ?) FROM %s AS i"
+        ("SELECT i.order_id, %s, (SELECT %s WHERE t.id = ?) FROM %s AS i"
                 + " WHERE i.product_detail_id = ? AND i.created_at >= ? AND %1$s > 0"
                 + " AND (SELECT CASE WHEN %s THEN 1 END FROM %s AS t WHERE t.id = i.order_id) = 1%s"
                 + " ORDER BY i.created_at DESC, i.id DESC%s")
             .formatted(
                 StockQueries.TO_SHIP,
-                LACK,
-                optionsWithIncoming(),
+                lackFrom,
                 runner.name(Table.ORDER_ITEMS),
                 StockQueries.UNSHIPPED,
                 runner.name(Table.ORDERS),
@@ -93,6 +138,8 @@ record WaitingQueries(SelectRunner runner) {
       lack -= item.units();
     }
     // If more was sold in between, a doubled limit catches up.
-    return lack > 0 && items.size() == limit ? newest(optionId, 2 * limit + lack, since) : waiting;
+    return lack > 0 && items.size() == limit
+        ? newest(lackFrom, optionId, 2 * limit + lack, since)
+        : waiting;
   }
 }

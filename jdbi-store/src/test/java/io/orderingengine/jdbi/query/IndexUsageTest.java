@@ -267,6 +267,7 @@ class IndexUsageTest {
     queries.findByKeys(Table.COUPON_CLAIMS, RowIds.of(id, id + 1));
     queries.couponProducts(id);
     queries.waitingUnits(RowIds.of(id, id + 1));
+    queries.missingUnits(id);
 
     queries.ofOrders(Table.REFUND_ITEMS, RowIds.of(id, id + 1));
     queries.ofOrders(Table.REFUND_PARTS, RowIds.of(id, id + 1));

@@ -13,7 +13,9 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
@@ -90,6 +92,47 @@ class JoinedIncomingStockTest {
       shop.after(() -> other.setStockOnHand(lp, 5).orElseThrow(), discard);
 
       assertThat(other.stockLevel(lp)).contains(new StockLevel(lp, 3, 0, 3, 0));
+    }
+  }
+
+  @OnEachDatabase
+  void restockingRefundAndExchangeSucceedAfterANewerCount(DatabaseKind kind) {
+    try (var shop = new TransactionalShopFixture(kind)) {
+      Catalog other = shop.otherProcess.catalog();
+      Orders orders = shop.engine.orders();
+      ProductOptionId lp = shop.option(1).id();
+      ProductOptionId cd = shop.option(1).id();
+      other.adjustIncoming(lp, 2, "po").orElseThrow();
+      OrderId order =
+          shop.otherProcess
+              .orders()
+              .checkout(Checkout.by(shop.user(999)).item(lp, 3))
+              .orElseThrow()
+              .id();
+      ReturnedItem unit = ReturnedItem.toStock(lp, 1);
+
+      shop.after(
+          () -> other.setStockOnHand(lp, 2).orElseThrow(),
+          () -> orders.refundItems(order, List.of(unit)).orElseThrow());
+      shop.after(
+          () -> other.setStockOnHand(lp, 3).orElseThrow(),
+          () -> orders.exchange(order, unit, cd, "other").orElseThrow());
+
+      assertThat(other.stockLevel(lp)).contains(new StockLevel(lp, 3, 1, 2, 0));
+    }
+  }
+
+  @OnEachDatabase
+  void bothFiguresAreSetOnceBehindANewerAnnouncement(DatabaseKind kind) {
+    try (var shop = new TransactionalShopFixture(kind)) {
+      Catalog other = shop.otherProcess.catalog();
+      ProductOptionId lp = shop.option(1).id();
+
+      shop.after(
+          () -> other.setStockLevel(lp, 1, 500, null).orElseThrow(),
+          () -> shop.engine.catalog().setStockLevel(lp, 1, 500, null).orElseThrow());
+
+      assertThat(other.stockLevel(lp)).contains(new StockLevel(lp, 1, 0, 501, 0));
     }
   }
 

@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes the units that an order gives up without restocking from the incoming units, as far as they
  * were waiting for stock. The shelf never had them. Such units count as having arrived just before
- * they are written off, so the write-off and late counts need no case of their own.
+ * they are written off, so the write-off and late counts need no case of their own. Their entry has
+ * a fixed reason, so that the history tells them from a delivery.
  */
-record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionContext context) {
+record DiscardedIncoming(OrderRows order, DecisionContext context) {
   /** Returns false if it has asked for further rows. Call it before any effect is written. */
   boolean receive(List<Effects.OnStock> effects) {
     Map<Long, Long> discarded = new TreeMap<>();
@@ -38,7 +39,7 @@ record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionConte
         discarded.merge(discard.optionId(), discard.reserved(), Long::sum);
       }
     }
-    discarded.keySet().removeIf(id -> new StockEditor(id, context).row().countVersion() == null);
+    discarded.entrySet().removeIf(each -> !mayBeIncoming(each.getKey(), each.getValue()));
     List<WaitingUnits> waiting = discarded.isEmpty() ? List.of() : lookUp(discarded.keySet());
     if (waiting == null) {
       return false;
@@ -48,6 +49,12 @@ record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionConte
             Collectors.toMap(WaitingUnits::optionId, WaitingUnits::units, Long::sum, TreeMap::new))
         .forEach((option, units) -> receive(option, discarded.getOrDefault(option, 0L), units));
     return true;
+  }
+
+  /** Returns false for units that a shortage covers, so that their refund reads no queue. */
+  private boolean mayBeIncoming(long option, long discarded) {
+    ProductOptionRow row = new StockEditor(option, context).row();
+    return row.countVersion() != null && discarded > StockEditor.shortage(row);
   }
 
   /**
@@ -102,8 +109,6 @@ record DiscardedIncoming(OrderRows order, @Nullable String reason, DecisionConte
     var stock = new StockEditor(option, context);
     long units = discarded - (reserved - waiting) - StockEditor.shortage(stock.row());
     var unused =
-        IncomingStock.of(stock)
-            .receive(
-                units, reason == null ? StockEditor.NOT_RESTOCKED : reason, /* isCounted= */ false);
+        IncomingStock.of(stock).receive(units, StockEditor.NOT_RESTOCKED, /* isCounted= */ false);
   }
 }

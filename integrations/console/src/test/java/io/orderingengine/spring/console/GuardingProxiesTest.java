@@ -11,6 +11,7 @@ import io.orderingengine.catalog.Catalog;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.Events;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
@@ -40,6 +41,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.web.util.HtmlUtils;
@@ -290,15 +292,60 @@ final class GuardingProxiesTest extends ProxiedConsole {
     assertThat(shop.find(order).state()).isEqualTo(OrderState.CANCELLED);
   }
 
-  @Test
-  void proxyThatGuardsStockCountsGuardsIncomingUnitsToo() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "setStockOnHand, true",
+    "setStockOnHand, false",
+    "adjustIncoming, true",
+    "adjustIncoming, false"
+  })
+  void proxyThatGuardsAnOlderStockCallGuardsIncomingUnits(String call, boolean throwing)
+      throws Exception {
     String review =
-        shop.submitForm(shop.loadedPage("act?do=incoming&id=" + shop.mug(5)), "incoming", "3");
+        shop.submitForm(shop.loadedPage("act?do=incoming&id=" + mug), "incoming", "500");
     List<Object> before = rows();
-    isRefused = method -> method.getName().equals("setStockOnHand");
+    isRefused = method -> throwing && method.getName().equals(call);
+    isRejected = method -> method.getName().equals(call);
 
     shop.send(ConsoleFixture.form(review));
 
     assertThat(rows()).isEqualTo(before);
+  }
+
+  @Test
+  void olderDecoratorGetsNeitherTheSecondFigureNorTheMissingUnits() throws Exception {
+    paid();
+    shop.engine.catalog().setStockOnHand(mug, 1).orElseThrow();
+    isRefused = method -> Set.of("setStockLevel", "missingUnits").contains(method.getName());
+
+    assertThat(
+            shop.loadedPage("shortages")
+                + shop.loadedPage("orders?option=" + mug)
+                + shop.loadedPage("act?do=refund-units&option=" + mug))
+        .doesNotContain("units=missing");
+    assertThat(shop.loadedPage("act?do=refund-units&units=missing&option=" + mug))
+        .contains("does not support");
+    String form = shop.loadedPage("act?do=incoming&id=" + mug);
+    shop.reviewAndSubmit(form, "incoming", "3");
+
+    assertThat(form).doesNotContain("onHand");
+    assertThat(shop.engine.catalog().incoming(List.of(mug))).containsEntry(mug, 3L);
+  }
+
+  @Test
+  void ordersToShipStayHiddenBehindWaitingOrders() throws Exception {
+    shop.engine.catalog().setStockLevel(mug, 0, 2_100, null).orElseThrow();
+    Stream.generate(this::paid).limit(1_050).forEach(waiting -> {});
+    shop.advanceTime(Duration.ofSeconds(1));
+    Checkout other = Checkout.by(ada).item(shop.mug(5), 1);
+    Order hidden = shop.payByCard(other, "hidden");
+    Order visible = shop.payByCard(other, "visible");
+    isHidden = order -> order.id().equals(hidden.id());
+
+    assertThat(shop.page("orders.csv?state=AWAITING_SHIPMENT").lines().skip(1))
+        .singleElement()
+        .asString()
+        .contains("" + visible.id());
+    assertThat(ConsoleFixture.textOf(shop.overview())).doesNotContain("|To ship|2|");
   }
 }

@@ -15,7 +15,12 @@ import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spring.console.internal.page.ActionRules;
+import io.orderingengine.support.TransparentProxy;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
@@ -30,7 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PreOrderPagesTest {
   private static final String TO_SHIP = "orders?state=AWAITING_SHIPMENT";
 
-  private final ConsoleFixture shop = ConsoleFixture.inDollars(InMemoryStore.create());
+  private final InMemoryStore store = InMemoryStore.create();
+  private final ConsoleFixture shop = ConsoleFixture.inDollars(store);
   private final Catalog catalog = shop.engine.catalog();
   private final UserId ada = shop.customer("Ada", 0);
   private final ProductOptionId lp = announced("LP", 10);
@@ -105,7 +111,39 @@ final class PreOrderPagesTest {
     assertThat(textOf(shop.loadedPage(linkOf(first, "More"))))
         .contains("Orders to ship: 61|", cell(ready.get(59)), cell(shippedEarly))
         .doesNotContain(cell(shipsLater));
-    assertThat(textOf(shop.overview())).contains("|To ship|61|", "|Waiting for stock|1,101|");
+    assertThat(textOf(shop.overview())).contains("|To ship|61|", "|Waiting for stock|1,000+|");
+  }
+
+  @Test
+  void missingGrantIsShownInsteadOfShippingWaitingOrders() throws Exception {
+    Order order = paid(lp);
+    var withoutGrant =
+        new ForwardingStore(store) {
+          @Override
+          public StoreQueries queries() {
+            return TransparentProxy.of(
+                StoreQueries.class,
+                super.queries(),
+                (proxy, method, arguments) ->
+                    method.getName().equals("presenceOf") && arguments[0] == Table.INCOMING_STOCK
+                        ? TablePresence.ABSENT
+                        : method.invoke(store.queries(), arguments));
+          }
+        };
+    ConsoleFixture other = ConsoleFixture.inDollars(withoutGrant);
+
+    for (String page :
+        List.of(
+            TO_SHIP,
+            "packing-slips",
+            "",
+            "act?do=ship&id=" + order.id(),
+            "act?do=ship-orders&page=" + order.id())) {
+      assertThat(other.loadedPage(page))
+          .as(page)
+          .contains("GRANT SELECT")
+          .doesNotContain("name=\"confirmed\"");
+    }
   }
 
   @Test

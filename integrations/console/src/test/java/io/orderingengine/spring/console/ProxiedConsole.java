@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
@@ -16,6 +17,7 @@ import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -36,6 +38,9 @@ import java.util.stream.Stream;
 abstract class ProxiedConsole {
   final InMemoryStore store = InMemoryStore.create();
   volatile Predicate<Method> isRefused = method -> false;
+
+  /** The commands that the proxy rejects without an exception. */
+  volatile Predicate<Method> isRejected = method -> false;
 
   /** The orders that the proxy removes from the result of {@code Orders.page}. */
   volatile Predicate<Order> isHidden = order -> false;
@@ -59,6 +64,9 @@ abstract class ProxiedConsole {
         (proxy, method, arguments) -> {
           if (isRefused.test(method)) {
             throw new SecurityException("refused: " + method.getName());
+          }
+          if (isRejected.test(method)) {
+            return Outcome.rejected(new ProductOptionNotFound(this.mug));
           }
           try {
             Object result = method.invoke(target, arguments);

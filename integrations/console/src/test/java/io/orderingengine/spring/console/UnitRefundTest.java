@@ -12,6 +12,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
@@ -19,9 +20,11 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spring.console.internal.orderlist.BulkAction;
 import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -119,6 +122,29 @@ final class UnitRefundTest {
     assertThat(shop.engine.catalog().findOptions(shirts).values())
         .map(ProductOption::stock)
         .containsOnly(10L);
+  }
+
+  @Test
+  void partlyRefundedDeliveryIsRefundedOnlyForItsRest() throws Exception {
+    Order order = paid(onlyLp);
+    orders.grantRefund(order.id(), NewRefund.empty().fee(Money.of(1_90)), "late").orElseThrow();
+
+    assertThat(shop.performAction(unshipped)).contains("|Refunded|1|Total refund|$31.00|");
+    assertThat(pending(order)).isEqualTo(32_90);
+  }
+
+  @Test
+  void linkToTheRestOfARecallKeepsItsScope() throws Exception {
+    shop.engine.catalog().setStockOnHand(lp, 99_999).orElseThrow();
+    Order shipped = orders.ship(paid(onlyLp).id()).orElseThrow();
+    shop.advanceTime(Duration.ofSeconds(1));
+    Stream.generate(() -> orders.place(onlyLp).orElseThrow())
+        .limit(BulkAction.MAX_ORDERS)
+        .forEach(unpaid -> {});
+
+    String rest = linkOf(shop.loadedPage(unshipped + "&units=all"), "More");
+
+    assertThat(shop.text(rest)).contains("|" + shipped.id() + "|Shipped|1 × Mug (shipped)|");
   }
 
   @Test

@@ -126,8 +126,8 @@ final class CatalogCopier {
       option.report(
           option.has("stock") ? ImportProblem.STOCK_BELOW_ZERO : ImportProblem.NO_STOCK, "stock");
     }
-    long available = Math.max(0, stock) - inStock.of(option.id());
-    if (available < 0) {
+    long available = stock - inStock.of(option.id());
+    if (available < Math.min(0, stock)) {
       option.report(ImportProblem.STOCK_SHORT, "stock");
     }
     Instant modifiedAt = option.time("modified_at", "created_at");

@@ -141,7 +141,8 @@ enum ImportProblem {
 
   COUPON_UNLIMITED("the coupon has no quantity", "a billion are left"),
   NO_PRICE("the option has no price", "it becomes 0, and the option is not for sale"),
-  STOCK_BELOW_ZERO("the stock is below zero", "it becomes 0"),
+  STOCK_BELOW_ZERO(
+      "the stock is below zero", "it becomes 0, with a shortage that new stock covers first"),
   STOCK_SHORT(
       "open orders need more units than the stock has",
       "it becomes 0, with a shortage that cancellations and new stock cover first"),

@@ -74,6 +74,18 @@ class StockTakenTest {
   }
 
   @Test
+  void negativeStockIsAShortageThatADeliveryCoversFirst() throws Exception {
+    OrderingStore store = InMemoryStore.create();
+    shopWithLamps(-3).copyTo(store);
+    try (var engine = OrderingEngine.builder().store(store).build()) {
+      assertThat(engine.orders().missingUnits(LAMP).values()).containsExactlyInAnyOrder(1L, 2L);
+
+      assertThat(engine.catalog().adjustStock(LAMP, 10).orElseThrow().stock()).isEqualTo(7);
+      assertThat(engine.audit().drifts()).isEmpty();
+    }
+  }
+
+  @Test
   void shortageIsRecordedWhenUnpaidUnitsExceedStock() throws Exception {
     ShopImport shop = shopWithLamps(0).stockTaken(StockTaken.AT_PAYMENT);
     assertThat(shop.check().findings())

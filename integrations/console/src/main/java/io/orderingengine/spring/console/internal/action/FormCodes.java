@@ -14,6 +14,7 @@ public final class FormCodes {
   private static final Map<String, String> POSTED =
       Map.ofEntries(
           entry("waive", "waive-v2"), // amount
+          entry("incoming", "incoming-v2"), // onHand
           entry("ship", "ship-v2"), // tracking
           entry("already-left", "already-left-v2"), // tracking
           entry("refund-store-credit", "refund-store-credit-v2"), // amount

@@ -6,7 +6,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.EntityType;
@@ -16,17 +15,15 @@ import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.StockFigure;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
-import io.orderingengine.value.Page;
-import io.orderingengine.value.PageRequest;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Renders a product with its options, and an option with its stock. */
 public record ProductView(OrderingEngine engine, LocalizedHtml html) {
-  private static final PageRequest NEWEST = PageRequest.newestFirst(20);
-
   public Html of(Product product) {
     return html.section(
         Message.PRODUCT,
@@ -35,17 +32,7 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
             Message.NAME, Names.of(product),
             Message.EXTERNAL_ID, product.externalId(),
             Message.CREATED, product.createdAt()),
-        html.table(
-            List.of(
-                Message.OPTION,
-                Message.ID,
-                Message.SKU_LABEL,
-                Message.PRICE,
-                Message.AVAILABLE,
-                Message.PER_CUSTOMER,
-                Message.FOR_SALE,
-                Message.CHANGE),
-            product.options().stream().map(this::row).toList()),
+        options(product.options()),
         tag(
             "p",
             Map.of("class", "links"),
@@ -56,8 +43,6 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
 
   /** Shows an option with its product and its stock history. */
   public Html of(ProductOption option) {
-    Page<StockEntry> history =
-        engine.catalog().stockHistory(option.id(), html.pageRequest("history", NEWEST));
     return tag(
         "div",
         engine.catalog().find(option.productId()).map(this::of).orElse(null),
@@ -65,16 +50,7 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
             Message.STOCK,
             tag("p", option.value()),
             engine.catalog().stockLevel(option.id()).map(level -> stock(html, level)).orElse(null),
-            new TolerantReads(engine).supportsIncomingUnits()
-                ? tag(
-                    "p",
-                    html.actionLink(
-                        StockActions.INCOMING, Message.CHANGE_INCOMING, Map.of("id", option.id())))
-                : null,
-            html.table(
-                List.of(Message.CREATED, Message.AVAILABLE_CHANGE, Message.REASON),
-                history.items().stream().map(ProductView::row).toList()),
-            html.nextPageLink(EntityType.OPTION.url(option.id().value()) + "&history=", history)));
+            new StockHistory(engine.catalog(), html).of(option.id())));
   }
 
   static Html stock(LocalizedHtml html, StockLevel level) {
@@ -91,27 +67,49 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
         level.shortage() == 0 ? null : level.shortage());
   }
 
-  private static List<@Nullable Object> row(StockEntry entry) {
-    return Arrays.asList(
-        entry.createdAt(),
-        new StockFigure(entry.units()),
-        entry.orderId() == null ? entry.reason() : Links.to(EntityType.ORDER, entry.orderId()));
+  /** Has a column of incoming units only if an option has any. */
+  private Html options(List<ProductOption> options) {
+    Optional<Map<ProductOptionId, Long>> supported =
+        new TolerantReads(engine).incoming(options.stream().map(ProductOption::id).toList());
+    Map<ProductOptionId, Long> incoming = supported.orElse(Map.of());
+    List<Message> columns =
+        new ArrayList<>(
+            List.of(
+                Message.OPTION,
+                Message.ID,
+                Message.SKU_LABEL,
+                Message.PRICE,
+                Message.AVAILABLE,
+                Message.PER_CUSTOMER,
+                Message.FOR_SALE,
+                Message.CHANGE));
+    int position = columns.indexOf(Message.AVAILABLE) + 1;
+    List<List<@Nullable Object>> rows =
+        options.stream().map(option -> row(option, supported.isPresent())).toList();
+    if (!incoming.isEmpty()) {
+      columns.add(position, Message.INCOMING);
+      for (int i = 0; i < rows.size(); i++) {
+        rows.get(i).add(position, incoming.get(options.get(i).id()));
+      }
+    }
+    return html.table(columns, rows);
   }
 
-  private List<@Nullable Object> row(ProductOption option) {
-    return Arrays.asList(
-        option.value(),
-        Links.to(EntityType.OPTION, option.id().value()),
-        option.externalId(),
-        option.price(),
-        new StockFigure(option.stock()),
-        limit(option),
-        option.forSale(),
-        changes(option));
+  private List<@Nullable Object> row(ProductOption option, boolean offersIncoming) {
+    return new ArrayList<>(
+        Arrays.asList(
+            option.value(),
+            Links.to(EntityType.OPTION, option.id().value()),
+            option.externalId(),
+            option.price(),
+            new StockFigure(option.stock()),
+            limit(option),
+            option.forSale(),
+            changes(option, offersIncoming)));
   }
 
   /** Renders links to an option's actions and to its orders. */
-  private Html changes(ProductOption option) {
+  private Html changes(ProductOption option, boolean offersIncoming) {
     Map<String, Object> id = Map.of("id", option.id());
     Map<String, Object> sale = Map.of("id", option.id(), "on", !option.forSale());
     return tag(
@@ -123,6 +121,7 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
             sale),
         html.actionLink("price", Message.CHANGE_PRICE, id),
         html.actionLink("stock", Message.CHANGE_STOCK, id),
+        offersIncoming ? html.actionLink(IncomingAction.CODE, Message.CHANGE_INCOMING, id) : null,
         html.actionLink("option-external-id", Message.CHANGE_SKU, id),
         html.link("orders?option=" + option.id(), Message.ORDERS));
   }

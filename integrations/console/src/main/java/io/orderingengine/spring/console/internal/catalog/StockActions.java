@@ -6,7 +6,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.StockLevel;
-import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
@@ -25,9 +24,8 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.function.Supplier;
 
-/** Prepares the operator actions on an option's stock. */
+/** Prepares the action that counts an option's stock. */
 public record StockActions(OrderingEngine engine) {
-  public static final String INCOMING = "incoming";
 
   /**
    * Prepares a stock correction. The form sets the units on hand, which include reserved units. A
@@ -55,7 +53,8 @@ public record StockActions(OrderingEngine engine) {
                     html.hint(Message.STOCK_HINT),
                     level.incoming() == 0
                         ? null
-                        : html.hint(Message.ARRIVAL_HINT, level.incoming(), level.onHand())),
+                        : html.hint(Message.ARRIVAL_HINT, level.incoming(), level.onHand()),
+                    html.note()),
                 () -> setOnHand(context, level))
             .withReview(review(() -> arrivalEffect(context, level)));
   }
@@ -86,7 +85,7 @@ public record StockActions(OrderingEngine engine) {
 
   private Outcome<ActionResult> setOnHand(PageContext context, StockLevel level) {
     long units = StockFigure.parse(context, "onHand", level.onHand());
-    Catalog catalog = engine.catalog().withReason(context.reason());
+    Catalog catalog = engine.catalog().withReason(context.reason(context.note()));
     return units == level.onHand()
         ? CatalogActions.UNCHANGED
         : PreparedAction.runMultiCommit(() -> catalog.setStockOnHand(level.optionId(), units))
@@ -125,26 +124,11 @@ public record StockActions(OrderingEngine engine) {
         context.translate(Message.FROM_TO, plain(context, before), plain(context, after)));
   }
 
-  private static String plain(PageContext context, long stock) {
+  static String plain(PageContext context, long stock) {
     return new StockFigure(stock).plain(context);
   }
 
-  /** Prepares the action that sets how many units are still expected. */
-  public PreparedAction changeIncoming(PageContext context) {
-    ProductOption option = new CatalogActions(engine).option(context);
-    StockLevel level = context.require(engine.catalog().stockLevel(option.id()));
-    var html = new LocalizedHtml(context);
-    return new PreparedAction(
-            target(context, option, level.incoming() + "@" + level.onHand(), level),
-            tag(
-                "div",
-                html.prefilled(INCOMING, Message.NEW_INCOMING, "" + level.incoming()),
-                html.hint(Message.INCOMING_HINT)),
-            () -> setIncoming(context, level))
-        .withReview(review(() -> incomingEffect(context, level)));
-  }
-
-  private static Review review(Supplier<String> effect) {
+  static Review review(Supplier<String> effect) {
     try {
       return Review.required(effect.get());
     } catch (InvalidInputException reportedOnSubmit) {
@@ -165,47 +149,7 @@ public record StockActions(OrderingEngine engine) {
     return Math.max(0, Math.min(before.incoming(), onHand - before.onHand()));
   }
 
-  private static String incomingEffect(PageContext context, StockLevel level) {
-    long units = context.quantity(INCOMING);
-    long net = level.available() - level.shortage() + units - level.incoming();
-    return units == level.incoming()
-        ? ""
-        : context.translate(
-                Message.INCOMING_REVIEW,
-                level.incoming(),
-                units,
-                plain(context, level.available()),
-                plain(context, Math.max(0, net)))
-            + (net < 0 ? " " + context.translate(Message.INCOMING_SHORTAGE, -net) : "");
-  }
-
-  private Outcome<ActionResult> setIncoming(PageContext context, StockLevel level) {
-    long units = context.quantity(INCOMING);
-    if (units == level.incoming()) {
-      return CatalogActions.UNCHANGED;
-    }
-    String change = context.translate(Message.FROM_TO, level.incoming(), units);
-    Catalog catalog =
-        engine
-            .catalog()
-            .withReason(
-                context.reason(
-                    context.translate(Message.INCOMING) + " " + level.incoming() + " → " + units));
-    try {
-      // A proxy that guards stock counts can refuse this trial. The engine refuses its argument.
-      var unused = catalog.setStockOnHand(level.optionId(), -1);
-    } catch (InvalidArgumentException permitted) {
-      // The operator may change the stock.
-    }
-    return PreparedAction.runMultiCommit(
-            () ->
-                catalog.adjustIncoming(
-                    level.optionId(), units - level.incoming(), context.keyOrNew()))
-        .map(changed -> ActionResult.of(ActionResultType.SAVED).withDetail(change));
-  }
-
-  private ActionTarget target(
-      PageContext context, ProductOption option, String seen, StockLevel level) {
+  ActionTarget target(PageContext context, ProductOption option, String seen, StockLevel level) {
     return new CatalogActions(engine)
         .target(context, option, seen, ProductView.stock(new LocalizedHtml(context), level));
   }

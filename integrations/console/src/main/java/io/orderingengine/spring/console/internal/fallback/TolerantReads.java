@@ -38,6 +38,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +47,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +60,7 @@ public record TolerantReads(OrderingEngine engine) {
   private static final String CONSOLE = "io.orderingengine.spring.console.internal.";
   private static final Logger LOGGER = System.getLogger("io.orderingengine.console");
   private static final int MAX_CAUSES = 10;
-  private static final int OPTIONS_PER_QUERY = 1_000;
+  private static final int IDS_PER_QUERY = 1_000;
   private static final int PRODUCTS_PER_QUERY = 200;
 
   /** Runs a query, or the fallback if the application does not support the query. */
@@ -94,11 +96,15 @@ public record TolerantReads(OrderingEngine engine) {
       return false;
     }
     return failure instanceof UnsupportedOperationException
-        || (classes(failure).noneMatch(type -> type.startsWith(ENGINE + "."))
+        || (!isFromEngine(failure)
             && classes(failure)
                 .filter(type -> !type.startsWith("java."))
                 .limit(1)
                 .noneMatch(type -> type.startsWith(CONSOLE)));
+  }
+
+  private static boolean isFromEngine(RuntimeException failure) {
+    return classes(failure).anyMatch(type -> type.startsWith(ENGINE + "."));
   }
 
   private static Stream<String> classes(Throwable failure) {
@@ -187,8 +193,7 @@ public record TolerantReads(OrderingEngine engine) {
   public Map<ProductOptionId, ProductOption> options(List<ProductOptionId> ids) {
     Catalog catalog = engine.catalog();
     Map<ProductOptionId, ProductOption> options = new HashMap<>();
-    for (int i = 0; i < ids.size(); i += OPTIONS_PER_QUERY) {
-      List<ProductOptionId> some = ids.subList(i, Math.min(ids.size(), i + OPTIONS_PER_QUERY));
+    for (List<ProductOptionId> some : chunks(ids, IDS_PER_QUERY)) {
       orElse(
               () -> catalog.findOptions(some).values().stream(),
               () -> some.stream().flatMap(id -> catalog.findOption(id).stream()))
@@ -203,8 +208,7 @@ public record TolerantReads(OrderingEngine engine) {
     List<ProductId> ids =
         options(options).values().stream().map(ProductOption::productId).distinct().toList();
     Map<ProductOptionId, Product> products = new HashMap<>();
-    for (int i = 0; i < ids.size(); i += PRODUCTS_PER_QUERY) {
-      List<ProductId> some = ids.subList(i, Math.min(ids.size(), i + PRODUCTS_PER_QUERY));
+    for (List<ProductId> some : chunks(ids, PRODUCTS_PER_QUERY)) {
       List<Product> found =
           some.size() == 1
               ? catalog.find(some.get(0)).stream().toList()
@@ -283,27 +287,65 @@ public record TolerantReads(OrderingEngine engine) {
             .reduce(Money.ZERO, Money::plus);
   }
 
+  private static <T> List<List<T>> chunks(List<T> all, int size) {
+    return IntStream.iterate(0, i -> i < all.size(), i -> i + size)
+        .mapToObj(i -> all.subList(i, Math.min(all.size(), i + size)))
+        .toList();
+  }
+
   private static List<OrderId> ids(List<Order> orders) {
     return orders.stream().map(Order::id).toList();
   }
 
-  /** Returns those of up to 1,000 orders that would be ready to ship, but wait for stock. */
+  /**
+   * Runs a query about waiting orders, or the fallback if a decorator refuses it. The engine's own
+   * refusal means a missing grant, and the fallback would then ship those orders.
+   */
+  private static <T> T orElseIfDecorated(Supplier<T> query, T fallback) {
+    try {
+      return query.get();
+    } catch (RuntimeException failure) {
+      if (!isRefusal(failure) || isFromEngine(failure)) {
+        throw failure;
+      }
+      return fallback;
+    }
+  }
+
+  /** Returns the orders that would be ready to ship, but wait for stock. */
   public Set<OrderId> waitingForStock(List<Order> orders) {
     List<OrderId> ids =
         ids(
             orders.stream()
                 .filter(order -> order.state() == OrderState.AWAITING_SHIPMENT)
                 .toList());
-    return ids.isEmpty() ? Set.of() : orElse(() -> engine.orders().waitingForStock(ids), Set::of);
+    Set<OrderId> waiting = new HashSet<>();
+    for (List<OrderId> some : chunks(ids, IDS_PER_QUERY)) {
+      waiting.addAll(orElseIfDecorated(() -> engine.orders().waitingForStock(some), Set.of()));
+    }
+    return waiting;
   }
 
   public Map<ProductOptionId, Long> waitingUnits(Order order) {
     return order.items().stream().allMatch(item -> item.toShip() == 0)
         ? Map.of()
-        : orElse(() -> engine.orders().waitingUnits(order.id()), Map::of);
+        : orElseIfDecorated(() -> engine.orders().waitingUnits(order.id()), Map.of());
   }
 
-  public boolean supportsIncomingUnits() {
-    return orElse(() -> engine.catalog().incoming(List.of()).isEmpty(), () -> false);
+  /** Returns the options' incoming units, or empty if the application does not support them. */
+  public Optional<Map<ProductOptionId, Long>> incoming(List<ProductOptionId> ids) {
+    Map<ProductOptionId, Long> incoming = new HashMap<>();
+    return orElse(
+        () -> {
+          chunks(ids, IDS_PER_QUERY)
+              .forEach(some -> incoming.putAll(engine.catalog().incoming(some)));
+          return Optional.of(incoming);
+        },
+        Optional::empty);
+  }
+
+  /** Returns an option's missing units, or empty if a decorator does not forward the query. */
+  public Optional<Map<OrderId, Long>> missingUnits(ProductOptionId option) {
+    return orElse(() -> Optional.of(engine.orders().missingUnits(option)), Optional::empty);
   }
 }

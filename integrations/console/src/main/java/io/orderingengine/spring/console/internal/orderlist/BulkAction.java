@@ -76,6 +76,7 @@ public record BulkAction(
     return html.section(
         type.title,
         OrdersPage.filterEntity(engine, html),
+        new OrderListFilter(engine, context, clock).conditions(html),
         review.parts().choice(),
         shown.isEmpty()
             ? tag("p", context.translate(Message.NO_ORDERS))
@@ -90,7 +91,7 @@ public record BulkAction(
         shown.isEmpty()
             ? back
             : new BulkForm(type, html, shown, back).first(review.state(), review.parts().inputs()),
-        review.leftOut(html),
+        review.leftOut(engine, html),
         shown.isEmpty()
             ? null
             : List.of(
@@ -104,7 +105,7 @@ public record BulkAction(
     PageRequest next = review.next();
     PageContext context = html.context();
     Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
-    parameters.putAll(context.parameters(UnitRefund.SCOPE));
+    parameters.putAll(context.parameters(UnitScope.FIELD));
     return next == null
         ? null
         : tag(

@@ -2,7 +2,9 @@ package io.orderingengine.spring.console.internal.orderlist;
 
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
+import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -80,10 +82,13 @@ record BulkReview(
     return state;
   }
 
-  @Nullable Html leftOut(LocalizedHtml html) {
+  @Nullable Html leftOut(OrderingEngine engine, LocalizedHtml html) {
+    ListedStates states = ListedStates.of(engine, List.copyOf(leftOut.keySet()));
     List<List<@Nullable Object>> rows = new ArrayList<>();
     leftOut.forEach(
-        (order, reason) -> rows.add(Arrays.asList(Links.to(order.id()), order.state(), reason)));
+        (order, reason) ->
+            rows.add(
+                Arrays.asList(Links.to(order.id()), states.state(html.context(), order), reason)));
     return rows.isEmpty()
         ? null
         : tag(

@@ -47,11 +47,12 @@ final class BulkUnitRefund implements BulkCommand {
   @Override
   public OrderSearchResult select() {
     UnitRefund chosen = units();
+    Predicate<Order> hasUnits = order -> !chosen.unitsOf(order).isEmpty();
+    Set<OrderState> states = chosen.scope() == UnitScope.ALL ? RECALLABLE : OrderStates.CANCELLABLE;
+    int existing =
+        chosen.scope() == UnitScope.MISSING ? chosen.shortOrders().size() : Integer.MAX_VALUE;
     return filter.find(
-        chosen.includesShipped() ? RECALLABLE : OrderStates.CANCELLABLE,
-        order -> !chosen.unitsOf(order).isEmpty(),
-        BulkAction.MAX_ORDERS,
-        BulkAction.SEARCH_TIME_LIMIT);
+        states, hasUnits, existing, BulkAction.MAX_ORDERS, BulkAction.SEARCH_TIME_LIMIT);
   }
 
   @Override
@@ -59,11 +60,31 @@ final class BulkUnitRefund implements BulkCommand {
     return new UnitRefundReview(engine, new LocalizedHtml(context), filter, units()).of(selected);
   }
 
-  /** Refuses a fee that is a restricted waiver, which only a script or another process can send. */
+  /**
+   * Refuses an order whose missing units have turned up, and a fee that is a restricted waiver,
+   * which only a script or another process can send.
+   */
   @Override
   public Predicate<DisplayedOrder> admission(Collection<DisplayedOrder> remaining) {
     remaining.forEach(this::refund);
-    return order -> !(fee(refund(order)).isPositive() && order.isRestrictedWaiver(engine, context));
+    if (remaining.isEmpty()) {
+      return order -> true;
+    }
+    UnitRefund now = UnitRefund.submitted(context).withMissing(engine, context);
+    return order ->
+        !isFilled(order, now)
+            && !(fee(refund(order)).isPositive() && order.isRestrictedWaiver(engine, context));
+  }
+
+  /** Returns false for a changed order, which this form may have refunded; its key then decides. */
+  private boolean isFilled(DisplayedOrder shown, UnitRefund now) {
+    return refund(shown).items().stream()
+            .anyMatch(item -> item.quantity() > now.limit(shown.id(), item.optionId()))
+        && engine
+            .orders()
+            .find(shown.id())
+            .filter(order -> order.version() == shown.version())
+            .isPresent();
   }
 
   @Override
@@ -85,14 +106,16 @@ final class BulkUnitRefund implements BulkCommand {
 
   @Override
   public boolean isAlreadyDone(Order order) {
-    return new UnitRefund(UnitRefund.submitted(context).options(), /* includesShipped= */ true)
+    return new UnitRefund(UnitRefund.submitted(context).options(), UnitScope.ALL, Map.of())
         .unitsOf(order)
         .isEmpty();
   }
 
   @Override
   public Map<String, String> choices() {
-    return context.parameters(RestockField.FIELD, UnitRefund.OPTIONS, UnitRefund.SCOPE);
+    return UnitScope.of(context) == UnitScope.MISSING
+        ? context.parameters(UnitRefund.OPTIONS, UnitScope.FIELD)
+        : context.parameters(UnitRefund.OPTIONS, UnitScope.FIELD, RestockField.FIELD);
   }
 
   @Override
@@ -105,7 +128,7 @@ final class BulkUnitRefund implements BulkCommand {
       if (!filter.hasGoods()) {
         throw new InvalidInputException(context.translate(Message.NO_GOODS));
       }
-      units = UnitRefund.of(filter.options(), context);
+      units = UnitRefund.of(filter.options(), context).withMissing(engine, context);
     }
     return units;
   }

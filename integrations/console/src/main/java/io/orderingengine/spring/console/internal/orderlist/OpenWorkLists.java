@@ -4,6 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
 import io.orderingengine.report.Reports;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.EntityType;
@@ -88,6 +89,7 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
   }
 
   public Html shortages(PageContext context) {
+    var html = new LocalizedHtml(context);
     return show(
         new Listing<>("shortages", Message.SHORTAGES, Message.SHORTAGES_HINT, Reports::shortages),
         List.of(Message.OPTION, Message.LAST_COUNT, Message.MISSING_UNITS, Message.CHANGE),
@@ -96,15 +98,19 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
                 Links.to(EntityType.OPTION, shortage.optionId().value(), shortage.name()),
                 shortage.countedAt(),
                 shortage.units(),
-                actions(new LocalizedHtml(context), shortage.optionId())),
+                actions(html, shortage.optionId())),
         context);
   }
 
-  private static Html actions(LocalizedHtml html, ProductOptionId option) {
+  private Html actions(LocalizedHtml html, ProductOptionId option) {
+    var reads = new TolerantReads(engine);
+    boolean findsMissing =
+        !reads.isDecorated(OrderingEngine::orders) || reads.missingUnits(option).isPresent();
     return Html.tag(
         "span",
         Map.of("class", "links"),
         html.actionLink("stock", Message.CHANGE_STOCK, Map.of("id", option)),
+        findsMissing ? UnitScope.MISSING.link(html, Map.of("option", option)) : null,
         html.link("orders?option=" + option, Message.ORDERS));
   }
 

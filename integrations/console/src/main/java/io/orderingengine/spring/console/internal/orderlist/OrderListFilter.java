@@ -9,8 +9,8 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.OrderStates;
-import io.orderingengine.spring.console.internal.order.StockQueue;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -20,6 +20,7 @@ import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import java.time.Clock;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -241,8 +243,14 @@ final class OrderListFilter {
    */
   OrderSearchResult find(
       Set<OrderState> states, Predicate<Order> isEligible, int limit, Duration time) {
+    return find(states, isEligible, Integer.MAX_VALUE, limit, time);
+  }
+
+  /** Also ends the search once it has found all {@code existing} eligible orders. */
+  OrderSearchResult find(
+      Set<OrderState> states, Predicate<Order> isEligible, int existing, int limit, Duration time) {
     PageRequest from = new LocalizedHtml(context).pageRequest("from", PageRequest.newestFirst(1));
-    return find(states, isEligible, limit, time, from.after());
+    return find(states, isEligible, existing, limit, time, from.after());
   }
 
   /**
@@ -258,12 +266,19 @@ final class OrderListFilter {
   }
 
   private OrderSearchResult batch(@Nullable Position from) {
-    return find(EnumSet.allOf(OrderState.class), order -> true, BATCH_SIZE, Duration.ZERO, from);
+    return find(
+        EnumSet.allOf(OrderState.class),
+        order -> true,
+        Integer.MAX_VALUE,
+        BATCH_SIZE,
+        Duration.ZERO,
+        from);
   }
 
   private OrderSearchResult find(
       Set<OrderState> states,
       Predicate<Order> isEligible,
+      int existing,
       int limit,
       Duration time,
       @Nullable Position from) {
@@ -273,15 +288,21 @@ final class OrderListFilter {
     var request =
         new PageRequest(Math.min(limit + 1, PageRequest.MAX_SIZE), !isOldestFirst(), from);
     List<Order> found = new ArrayList<>();
-    var queue = new StockQueue(engine);
+    boolean skipsWaiting = maySkipWaiting();
 
     while (true) {
-      List<Order> page = page(queries, request);
-      found.addAll(withSelectedStock(page.stream().filter(matches).toList(), queue));
+      List<Order> page = page(queries, request, skipsWaiting);
+      List<Order> matching = page.stream().filter(matches).toList();
+      List<Order> selected = skipsWaiting ? matching : withSelectedStock(matching);
+      if (!skipsWaiting && page.size() == request.size() && maySkipWaiting()) {
+        skipsWaiting = true;
+        continue;
+      }
+      found.addAll(selected);
       if (found.size() > limit) {
         return firstOf(new OrderSearchResult(found, null), limit);
       }
-      if (page.size() < request.size()) {
+      if (page.size() < request.size() || found.size() >= existing) {
         return new OrderSearchResult(found, null);
       }
       request = after(page.get(page.size() - 1));
@@ -299,11 +320,11 @@ final class OrderListFilter {
   }
 
   /** Splits the orders that await shipment into those to ship and those that wait for stock. */
-  private List<Order> withSelectedStock(List<Order> orders, StockQueue queue) {
+  private List<Order> withSelectedStock(List<Order> orders) {
     if (!isWaiting() && (!isToShip() || keepsWaiting)) {
       return orders;
     }
-    Set<OrderId> waiting = queue.waitingAmong(orders);
+    Set<OrderId> waiting = new TolerantReads(engine).waitingForStock(orders);
     hasLeftOutWaiting |= isToShip() && !waiting.isEmpty();
     return orders.stream().filter(order -> waiting.contains(order.id()) == isWaiting()).toList();
   }
@@ -313,9 +334,16 @@ final class OrderListFilter {
     return hasLeftOutWaiting;
   }
 
-  private List<Order> page(List<OrderQuery> queries, PageRequest request) {
+  /** A decorator may hide orders from {@code page}, so {@code readyToShip} must not replace it. */
+  private boolean maySkipWaiting() {
+    return hasLeftOutWaiting && !new TolerantReads(engine).isDecorated(OrderingEngine::orders);
+  }
+
+  private List<Order> page(List<OrderQuery> queries, PageRequest request, boolean skipsWaiting) {
     Set<Order> merged = new TreeSet<>(isOldestFirst() ? NEWEST_FIRST.reversed() : NEWEST_FIRST);
-    queries.forEach(query -> merged.addAll(engine.orders().page(query, request).items()));
+    BiFunction<OrderQuery, PageRequest, Page<Order>> source =
+        skipsWaiting ? engine.orders()::readyToShip : engine.orders()::page;
+    queries.forEach(query -> merged.addAll(source.apply(query, request).items()));
     return merged.stream().limit(request.size()).toList();
   }
 
@@ -355,6 +383,23 @@ final class OrderListFilter {
             Message.STATUS,
             new TreeMap<>(Map.of("", Message.ALL, status, status)),
             status);
+  }
+
+  /** Lists the conditions other than the option, the product and the coupon. */
+  Html conditions(LocalizedHtml html) {
+    Object state =
+        isWaiting()
+            ? Message.WAITING_FOR_STOCK
+            : STATES.stream().filter(each -> each.name().equals(state())).findAny().orElse(null);
+    String status = context.parameter("status");
+    return html.definitionList(
+        Message.STATUS, state,
+        Message.STATUS, status.isEmpty() || status.equals("ship") ? null : status,
+        Message.CREATED, hours() == UNLIMITED_HOURS ? null : periods().get("" + hours()),
+        Message.FIRST_DAY, has("first") ? date("first").toString() : null,
+        Message.LAST_DATE, has("last") ? date("last").toString() : null,
+        Message.MIN_TOTAL, has("least") ? context.amount("least") : null,
+        Message.MAX_TOTAL, has("most") ? context.amount("most") : null);
   }
 
   /** Renders the filter form, with every active condition filled in. */

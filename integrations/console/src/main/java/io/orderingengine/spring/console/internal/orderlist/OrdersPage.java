@@ -104,14 +104,16 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
                 : null));
   }
 
-  private static Html bulkActions(
+  private Html bulkActions(
       OrderListFilter filter, Map<String, String> parameters, LocalizedHtml html) {
     return tag(
         "p",
         Map.of("class", "links count"),
-        Stream.of(BulkType.REFUND_UNITS, BulkType.CANCEL, BulkType.REFUND)
-            .filter(command -> command != BulkType.REFUND_UNITS || filter.hasGoods())
-            .map(command -> html.actionLink(command.code, command.title, parameters))
+        filter.hasGoods() && html.context().mayTake(BulkType.REFUND_UNITS.code)
+            ? UnitScope.suggested(engine, filter).link(html, parameters)
+            : null,
+        Stream.of(BulkType.CANCEL, BulkType.REFUND)
+            .map(type -> html.actionLink(type.code, type.title, parameters))
             .toList());
   }
 

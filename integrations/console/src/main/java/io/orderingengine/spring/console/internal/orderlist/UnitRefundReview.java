@@ -8,8 +8,11 @@ import io.orderingengine.order.CreditNoteLine;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
@@ -22,14 +25,15 @@ import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.PageRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the engine for each order's amount in a {@link UnitRefund}, and renders the result. */
@@ -43,6 +47,7 @@ record UnitRefundReview(
     Map<OrderId, Outcome<CreditNote>> quotes = new ConcurrentHashMap<>();
     List<Order> orders = quote(found.orders(), quotes);
 
+    ListedStates states = ListedStates.of(engine, orders);
     List<DisplayedOrder> shown = new ArrayList<>();
     List<List<@Nullable Object>> rows = new ArrayList<>();
     Map<Order, Message> leftOut = new LinkedHashMap<>();
@@ -55,7 +60,7 @@ record UnitRefundReview(
         shown.add(
             new DisplayedOrder(
                 order.id(), order.version(), paid(note), units.encode(order, fee(note))));
-        rows.add(row(order, note));
+        rows.add(row(order, states, note));
       }
     }
     return new BulkReview(
@@ -66,13 +71,7 @@ record UnitRefundReview(
             ? filter.after(orders.get(orders.size() - 1))
             : found.next(),
         units.fields(),
-        new BulkReview.Parts(
-            choice(),
-            Message.REFUND_UNITS_HINT,
-            null,
-            List.of(
-                RestockField.dropDown(html, Message.STOCK, UnitRefund.restocks(html.context())),
-                html.note())));
+        parts());
   }
 
   /** Quotes the orders until the time is up, and returns those that it has reached. */
@@ -99,7 +98,7 @@ record UnitRefundReview(
         NewRefund.empty()
             .items(
                 units.unitsOf(order).stream()
-                    .map(each -> each.returned(each.count(), false))
+                    .map(each -> each.returned(units.count(order, each), true))
                     .toList());
     boolean refundsFee =
         order.feeAmount().isPositive()
@@ -137,18 +136,18 @@ record UnitRefundReview(
         .reduce(Money.ZERO, Money::plus);
   }
 
-  private List<@Nullable Object> row(Order order, CreditNote note) {
+  private List<@Nullable Object> row(Order order, ListedStates states, CreditNote note) {
     PageContext context = html.context();
     boolean keepsFee =
         order.feeAmount().isPositive()
             && !(units.endsDelivery(order) && mayRefundFee(order, context));
     return Arrays.asList(
         Links.to(order.id()),
-        order.state(),
+        states.state(context, order),
         tag(
             "div",
             units.unitsOf(order).stream()
-                .map(each -> tag("div", each.count() + " × " + each.label(context)))
+                .map(each -> tag("div", units.count(order, each) + " × " + each.label(context)))
                 .toList(),
             note.deducted().isPositive()
                 ? tag(
@@ -159,23 +158,78 @@ record UnitRefundReview(
         paid(note));
   }
 
+  private BulkReview.Parts parts() {
+    boolean isMissing = units.scope() == UnitScope.MISSING;
+    return new BulkReview.Parts(
+        choice(),
+        Message.REFUND_UNITS_HINT,
+        isMissing ? shortageAdvice() : overRefundWarning(),
+        isMissing
+            ? List.of(html.note())
+            : List.of(
+                RestockField.dropDown(html, Message.STOCK, UnitRefund.restocks(html.context())),
+                html.note()));
+  }
+
   /** Renders the choice of units as links, so that the page always shows the chosen ones. */
   private Html choice() {
-    PageContext context = html.context();
-    boolean isAll = context.parameter(UnitRefund.SCOPE).equals(UnitRefund.ALL);
-    Map<String, String> unshipped = context.parameters(OrderListFilter.FIELDS);
-    Map<String, String> all = new TreeMap<>(unshipped);
-    all.put(UnitRefund.SCOPE, UnitRefund.ALL);
+    boolean findsMissing =
+        units.options().stream()
+            .limit(1)
+            .anyMatch(option -> new TolerantReads(engine).missingUnits(option).isPresent());
     return tag(
         "p",
         Map.of("class", "links count"),
-        link(unshipped, Message.UNSHIPPED_UNITS, !isAll),
-        link(all, Message.ALL_UNITS, isAll));
+        Stream.of(UnitScope.values())
+            .filter(scope -> scope != UnitScope.MISSING || findsMissing)
+            .map(
+                scope ->
+                    scope == units.scope()
+                        ? tag("b", html.context().translate(scope.label))
+                        : link(scope))
+            .toList());
   }
 
-  private Html link(Map<String, String> parameters, Message text, boolean isChosen) {
-    String address = Addresses.of("act", parameters, "do", BulkType.REFUND_UNITS.code);
-    String label = html.context().translate(text);
-    return isChosen ? tag("b", label) : tag("a", Map.of("href", address), label);
+  private Html link(UnitScope scope) {
+    Map<String, Object> parameters = scope.with(html.context().parameters(OrderListFilter.FIELDS));
+    return html.link(
+        Addresses.of("act", parameters, "do", BulkType.REFUND_UNITS.code), scope.label);
+  }
+
+  private @Nullable Html overRefundWarning() {
+    return UnitScope.suggested(engine, filter) == UnitScope.MISSING
+        ? Html.note("review", html.context().translate(Message.MORE_THAN_MISSING))
+        : null;
+  }
+
+  private Html shortageAdvice() {
+    PageContext context = html.context();
+    if (units.shortOrders().isEmpty()) {
+      return Html.note("review", context.translate(Message.NOTHING_MISSING));
+    }
+    Map<String, String> unpaid = context.parameters("option", "product");
+    unpaid.put("state", OrderState.AWAITING_PAYMENT.name());
+    OrderQuery query = OrderQuery.all().inState(OrderState.AWAITING_PAYMENT);
+    boolean hasUnpaid =
+        units.options().stream()
+            .filter(option -> !units.missing().getOrDefault(option, Map.of()).isEmpty())
+            .anyMatch(
+                option ->
+                    !engine
+                        .orders()
+                        .page(query.withOption(option), PageRequest.newestFirst(1))
+                        .items()
+                        .isEmpty());
+    return tag(
+        "div",
+        html.hint(Message.MISSING_HINT),
+        hasUnpaid
+            ? Html.note(
+                "review",
+                List.of(
+                    context.translate(Message.UNPAID_HOLD_UNITS),
+                    " ",
+                    html.link(Addresses.of("orders", unpaid), Message.UNPAID_ORDERS_LINK)))
+            : null);
   }
 }

@@ -50,10 +50,8 @@ record WholeOrders(OrderingEngine engine, Clock clock, PageContext context) {
         selected.orders().stream().filter(order -> !leftOut.containsKey(order)).toList();
     Html alternative =
         filter().hasGoods()
-            ? html.actionLink(
-                BulkType.REFUND_UNITS.code,
-                Message.REFUND_UNITS,
-                context.parameters(OrderListFilter.FIELDS))
+            ? UnitScope.suggested(engine, filter())
+                .link(html, context.parameters(OrderListFilter.FIELDS))
             : null;
     return new BulkReview(
         orders.stream().map(order -> DisplayedOrder.of(order, refund.apply(order))).toList(),

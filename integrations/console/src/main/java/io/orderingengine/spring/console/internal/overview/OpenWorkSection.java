@@ -8,7 +8,6 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
-import io.orderingengine.spring.console.internal.order.StockQueue;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.DashboardTile;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -70,41 +69,44 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
   }
 
   /**
-   * Counts the orders to ship, and those that wait for stock, until a limit or the time is reached.
+   * Counts the orders to ship, and those that wait for stock, up to a limit. A decorator may hide
+   * orders from {@code page}, so behind one, the count only pages until its time is up.
    */
   private List<Html> toShip() {
     long start = System.nanoTime();
+    var reads = new TolerantReads(engine);
+    boolean maySkip = !reads.isDecorated(OrderingEngine::orders);
     OrderQuery query = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
-    var queue = new StockQueue(engine);
     int ready = 0;
     int waiting = 0;
     Optional<PageRequest> next = Optional.of(PageRequest.oldestFirst(MAX_TO_SHIP));
     do {
       Page<Order> page = engine.orders().page(query, next.orElseThrow());
-      int waits = queue.waitingAmong(page.items()).size();
+      int waits = reads.waitingForStock(page.items()).size();
       waiting += waits;
       ready += page.items().size() - waits;
       next = page.next();
     } while (next.isPresent()
         && ready < MAX_TO_SHIP
+        && (waiting < MAX_TO_SHIP || !maySkip)
         && System.nanoTime() - start < COUNT_TIME.toNanos());
-    int shown = Math.min(ready, MAX_TO_SHIP);
-    List<Html> tiles = new ArrayList<>();
-    tiles.add(
-        DashboardTile.of(
-                context.label(OrderState.AWAITING_SHIPMENT),
-                shown,
-                next.isPresent() ? shown : MAX_TO_SHIP)
-            .link(Addresses.TO_SHIP, shown == 0 && next.isEmpty() ? "is-closed" : "is-open"));
-    if (waiting > 0) {
-      tiles.add(
-          DashboardTile.of(
-                  context.translate(Message.WAITING_FOR_STOCK),
-                  waiting,
-                  next.isPresent() ? waiting : Long.MAX_VALUE)
-              .link("orders?state=" + Addresses.WAITING_STATE, "is-notice"));
+    Html waitingTile =
+        tile(Message.WAITING_FOR_STOCK, waiting, next.isPresent())
+            .link("orders?state=" + Addresses.WAITING_STATE, "is-notice");
+    if (next.isPresent() && ready < MAX_TO_SHIP && waiting > 0 && maySkip) {
+      Page<Order> rest = engine.orders().readyToShip(query, next.orElseThrow());
+      ready += rest.items().size();
+      next = rest.next();
     }
-    return tiles;
+    Html readyTile =
+        tile(OrderState.AWAITING_SHIPMENT, ready, next.isPresent())
+            .link(Addresses.TO_SHIP, ready == 0 && next.isEmpty() ? "is-closed" : "is-open");
+    return new ArrayList<>(waiting > 0 ? List.of(readyTile, waitingTile) : List.of(readyTile));
+  }
+
+  private DashboardTile tile(Enum<?> label, int count, boolean hasMore) {
+    int shown = Math.min(count, MAX_TO_SHIP);
+    return DashboardTile.of(context.label(label), shown, hasMore ? shown : MAX_TO_SHIP);
   }
 
   /** Returns no tile if the application's own {@code Reports} do not list invoices. */

@@ -8,6 +8,7 @@ import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.SingleAction;
 import io.orderingengine.spring.console.internal.catalog.CatalogActions;
 import io.orderingengine.spring.console.internal.catalog.ExternalIdActions;
+import io.orderingengine.spring.console.internal.catalog.IncomingAction;
 import io.orderingengine.spring.console.internal.catalog.StockActions;
 import io.orderingengine.spring.console.internal.customer.CreditActions;
 import io.orderingengine.spring.console.internal.operations.EventActions;
@@ -66,9 +67,11 @@ final class ActionDispatcher implements FormPage {
     add("sale", Message.TAKE_OFF_SALE, catalog::changeSale);
     add("on-sale", Message.PUT_ON_SALE, catalog::changeSale);
     add("price", Message.CHANGE_PRICE, catalog::changePrice);
-    var stock = new StockActions(engine);
-    add("stock", Message.CHANGE_STOCK, stock::changeStock);
-    add(StockActions.INCOMING, Message.CHANGE_INCOMING, stock::changeIncoming);
+    add("stock", Message.CHANGE_STOCK, new StockActions(engine)::changeStock);
+    add(
+        IncomingAction.CODE,
+        Message.CHANGE_INCOMING,
+        context -> new IncomingAction(engine, context).prepare());
     var ids = new ExternalIdActions(engine);
     add("product-external-id", Message.CHANGE_EXTERNAL_ID, ids::ofProduct);
     add("option-external-id", Message.CHANGE_SKU, ids::ofOption);

@@ -1,0 +1,295 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.CountTooOld;
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductOptionNotFound;
+import io.orderingengine.catalog.StockEntry;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests shortages, counts with both figures, and the orders that are ready to ship. */
+@Tag("storage")
+public abstract class MissingUnitsContract extends StoreContract {
+  private UserId ada;
+  private ProductOptionId lp;
+  private int keys;
+
+  @BeforeEach
+  void addEmptyOption() {
+    ada = user(1_000_000);
+    lp = option(28, 0);
+  }
+
+  private StockLevel set(long onHand, long incoming) {
+    return set(engine, onHand, incoming, null);
+  }
+
+  private StockLevel set(OrderingEngine on, long onHand, long incoming, Instant time) {
+    return on.catalog().setStockLevel(lp, onHand, incoming, time).orElseThrow();
+  }
+
+  private void book(long units) {
+    tick();
+    engine.catalog().adjustStock(lp, units).orElseThrow();
+  }
+
+  private Instant tick() {
+    clock.advance(Duration.ofSeconds(1));
+    return clock.instant();
+  }
+
+  private OrderId buy(long units) {
+    return buy(cart(ada, lp, units));
+  }
+
+  private OrderId buy(Checkout cart) {
+    tick();
+    return engine.orders().checkout(cart).orElseThrow().id();
+  }
+
+  private Map<OrderId, Long> missing() {
+    return engine.orders().missingUnits(lp);
+  }
+
+  private void refund(OrderId order, long units) {
+    engine
+        .orders()
+        .refundItems(order, List.of(ReturnedItem.toStock(lp, units)), "key-" + ++keys)
+        .orElseThrow();
+  }
+
+  private List<OrderId> ready(OrderQuery query, PageRequest first) {
+    return Page.stream(first, page -> engine.orders().readyToShip(query, page))
+        .map(Order::id)
+        .toList();
+  }
+
+  private void assertLevel(long onHand, long incoming, long available, long shortage) {
+    StockLevel level = engine.catalog().stockLevel(lp).orElseThrow();
+    assertThat(List.of(level.onHand(), level.incoming(), level.available(), level.shortage()))
+        .as("on hand, incoming, available and shortage")
+        .containsExactly(onHand, incoming, available, shortage);
+  }
+
+  private OrderingEngine overtakenBy(Runnable other) {
+    var interleaving = new InterleavingStore(store);
+    interleaving.beforeNextCommit(other);
+    return engine(interleaving, clock);
+  }
+
+  @Test
+  void shortageFallsOnTheNewestUnitsWhoseRefundLeavesTheShelfAlone() {
+    book(9);
+    OrderId oldest = buy(3);
+    OrderId middle = buy(2);
+    engine.orders().ship(buy(1)).orElseThrow();
+    engine.orders().cancel(buy(1)).orElseThrow();
+    OrderId newest = buy(2);
+    assertThat(missing()).isEmpty();
+    tick();
+    engine.catalog().setStockOnHand(lp, 4).orElseThrow();
+
+    assertThat(missing()).containsExactly(Map.entry(newest, 2L), Map.entry(middle, 1L));
+    refund(middle, 1);
+    assertThat(missing()).isEqualTo(Map.of(newest, 2L));
+    refund(newest, 2);
+
+    assertThat(missing()).isEmpty();
+    assertLevel(4, 0, 0, 0);
+    assertThat(ready(OrderQuery.all(), PageRequest.oldestFirst(9))).containsExactly(oldest, middle);
+    assertThat(engine.orders().missingUnits(ProductOptionId.of(999_999))).isEmpty();
+  }
+
+  @Test
+  void lateUnitsAreMissingOnlyOnceTheyAreWithdrawn() {
+    set(0, 4);
+    buy(2);
+    OrderId second = buy(2);
+    book(3);
+    assertThat(missing()).isEmpty();
+
+    set(3, 0);
+
+    assertThat(missing()).isEqualTo(Map.of(second, 1L));
+  }
+
+  @Test
+  void cancellingAnOlderUnpaidOrderSavesAPaidOne() {
+    book(2);
+    OrderId unpaid = engine.orders().place(cart(ada, lp, 1)).orElseThrow().id();
+    OrderId paid = buy(1);
+    set(1, 0);
+    assertThat(missing()).isEqualTo(Map.of(paid, 1L));
+
+    engine.orders().cancel(unpaid).orElseThrow();
+
+    assertThat(missing()).isEmpty();
+  }
+
+  @Test
+  void shortageBeyondTheReservedUnitsNamesOnlyThose() {
+    book(3);
+    OrderId shipped = buy(2);
+    OrderId left = buy(1);
+    set(0, 0);
+    engine.orders().ship(shipped).orElseThrow();
+
+    assertThat(missing()).isEqualTo(Map.of(left, 1L));
+  }
+
+  @Test
+  void itemsOfOneMomentQueueByTheirIds() {
+    set(0, 6);
+    List<OrderId> orders =
+        Stream.generate(() -> engine.orders().checkout(cart(ada, lp, 1)).orElseThrow())
+            .limit(6)
+            .sorted(Comparator.comparing(order -> order.items().get(0).id()))
+            .map(Order::id)
+            .toList();
+    set(2, 2);
+
+    assertThat(engine.orders().waitingForStock(orders))
+        .containsExactlyInAnyOrderElementsOf(orders.subList(2, 6));
+    assertThat(missing()).containsOnlyKeys(orders.subList(4, 6));
+    assertThat(ready(OrderQuery.all(), PageRequest.newestFirst(1)))
+        .containsExactlyInAnyOrderElementsOf(orders.subList(0, 2));
+  }
+
+  @Test
+  void olderOrRepeatedFileChangesNeitherFigure() {
+    Instant yesterday = tick();
+    set(engine, 0, 10, yesterday);
+    buy(6);
+    Instant today = tick();
+    assertThat(set(engine, 4, 6, today)).isEqualTo(new StockLevel(lp, 4, 6, 4, 0));
+
+    set(engine, 0, 10, yesterday);
+    assertLevel(4, 6, 4, 0);
+    engine.catalog().adjustIncoming(lp, -6, "cancelled").orElseThrow();
+    set(engine, 4, 6, today);
+    assertLevel(4, 0, 0, 2);
+  }
+
+  @Test
+  void lateFileAllowsForDeliveriesButNotForLossesAndReturns() {
+    book(4);
+    OrderId returned = buy(1);
+    engine.orders().ship(returned).orElseThrow();
+    Instant written = tick();
+    book(5);
+    book(-2);
+    refund(returned, 1);
+
+    set(engine, 3, 6, written);
+
+    assertLevel(7, 1, 8, 0);
+    written = tick();
+    book(9);
+    set(engine, 7, 1, written);
+    assertLevel(16, 0, 16, 0);
+  }
+
+  @Test
+  void bothFiguresCorrectAMistypedArrival() {
+    set(0, 500);
+    buy(100);
+    book(500);
+
+    set(50, 450);
+
+    assertLevel(50, 450, 400, 0);
+    assertThat(engine.catalog().stockHistory(lp, PageRequest.oldestFirst(99)).items())
+        .extracting(StockEntry::reason)
+        .doesNotContain("shortage");
+  }
+
+  @Test
+  void twoCallersAnnounceOnce() {
+    set(overtakenBy(() -> set(0, 500)), 0, 500, null);
+    assertLevel(0, 500, 500, 0);
+    set(overtakenBy(() -> set(0, 600)), 0, 600, null);
+    assertLevel(0, 600, 600, 0);
+  }
+
+  @Test
+  void deliveryThatOvertakesItsAnnouncementIsNotSoldTwice() {
+    set(overtakenBy(() -> book(6)), 4, 6, tick());
+    assertLevel(10, 0, 10, 0);
+    tick();
+    set(overtakenBy(() -> book(6)), 10, 6, null);
+    assertLevel(10, 6, 16, 0);
+  }
+
+  @Test
+  void badFiguresChangeNothing() {
+    Catalog catalog = engine.catalog();
+    long most = NewProductOption.MAX_STOCK;
+    assertBadArgument(() -> set(-1, 0), "onHand", "-1");
+    assertBadArgument(() -> set(0, -1), "incoming", "-1");
+    assertBadArgument(() -> set(1, most), "incoming", "" + most);
+    assertBadArgument(
+        () -> set(engine, 1, 1, clock.instant().plusSeconds(301)), "countedAt", "future");
+    var unknown = ProductOptionId.of(999_999);
+    assertRejected(
+        () -> catalog.setStockLevel(unknown, 1, 1, null), new ProductOptionNotFound(unknown));
+    Instant old = tick();
+    clock.advance(Duration.ofDays(8));
+    assertRejected(() -> catalog.setStockLevel(lp, 1, 1, old), new CountTooOld(lp, old));
+  }
+
+  @Test
+  void readyOrdersAreFoundBehindWaitingOnesWithEveryFilter() {
+    ProductOptionId mug = option(5, 99);
+    UserId bob = user(1_000);
+    set(1, 30);
+    OrderId filled = buy(cart(ada, lp, 1).item(mug, 1));
+    Stream.generate(() -> buy(cart(ada, lp, 1).item(mug, 1))).limit(12).forEach(waiting -> {});
+    OrderId plain = buy(cart(bob, mug, 1));
+    OrderId dropped = buy(cart(ada, lp, 1).item(mug, 1));
+    refund(dropped, 1);
+    tick();
+    engine
+        .orders()
+        .acceptUnpaid(engine.orders().place(cart(ada, lp, 1)).orElseThrow().id())
+        .orElseThrow();
+    OrderId invoice = engine.orders().place(cart(ada, mug, 1)).orElseThrow().id();
+    engine.orders().acceptUnpaid(invoice).orElseThrow();
+    engine.orders().place(cart(ada, mug, 1)).orElseThrow();
+    engine.orders().ship(buy(cart(ada, mug, 1))).orElseThrow();
+    OrderQuery all = OrderQuery.all();
+
+    for (int size : List.of(1, 3, 100)) {
+      assertThat(ready(all, PageRequest.oldestFirst(size)))
+          .containsExactly(filled, plain, dropped, invoice);
+      assertThat(ready(all, PageRequest.newestFirst(size)))
+          .containsExactly(invoice, dropped, plain, filled);
+      assertThat(ready(all.withOption(lp), PageRequest.oldestFirst(size)))
+          .containsExactly(filled, dropped);
+      assertThat(ready(all.ofUser(ada), PageRequest.oldestFirst(size)))
+          .containsExactly(filled, dropped, invoice);
+    }
+    assertThat(ready(all.inState(OrderState.SHIPPED), PageRequest.oldestFirst(9))).isEmpty();
+  }
+}
