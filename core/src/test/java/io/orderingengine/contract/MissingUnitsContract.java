@@ -15,6 +15,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Page;
@@ -133,6 +134,26 @@ public abstract class MissingUnitsContract extends StoreContract {
     set(3, 0);
 
     assertThat(missing()).isEqualTo(Map.of(second, 1L));
+  }
+
+  @Test
+  void refundOfAWithdrawnPressingReadsNoOtherOrders() {
+    set(0, 9);
+    OrderId first = buy(2);
+    buy(2);
+    set(0, 0);
+    var watched = new InterleavingStore(store);
+    watched.beforeNextQuery(
+        "waitingUnits",
+        () -> {
+          throw new AssertionError("the refund has read the queue");
+        });
+    Orders orders = engine(watched, clock).orders();
+
+    orders.refundItems(first, List.of(ReturnedItem.discarded(lp, 1))).orElseThrow();
+    orders.refundItems(first, List.of(ReturnedItem.toStock(lp, 1))).orElseThrow();
+
+    assertLevel(0, 0, 0, 2);
   }
 
   @Test

@@ -60,9 +60,10 @@ record IncomingRules(ReferenceModel model) {
     return unshipped(order, option) - share(supply, order, option);
   }
 
-  /** The generator's orders are paid at once, and refunded only by units. */
+  /** The generator accepts no order unpaid, and refunds only units. */
   private boolean isReady(Order order) {
-    return order.items.stream().anyMatch(item -> unshipped(order, item.option()) > 0)
+    return order.is("PAID")
+        && order.items.stream().anyMatch(item -> unshipped(order, item.option()) > 0)
         && order.items.stream()
             .allMatch(item -> ready(order, item.option()) == unshipped(order, item.option()));
   }

@@ -149,7 +149,7 @@ final class BulkCancellationBenchmark {
     }
   }
 
-  /** Times the first page of the orders to ship. */
+  /** Times the first page of the orders to ship, behind {@code -Dwaiting} pre-orders. */
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void listsOrdersToShipBehindWaitingOrders() throws Exception {
@@ -163,10 +163,13 @@ final class BulkCancellationBenchmark {
       UserId ada = shop.user("Ada", 0).id();
       ProductOptionId lp = shop.product("LP", 2_800, 0).id();
       ProductOptionId shirt = shop.product("Shirt", 2_500, 100).id();
-      engine.catalog().adjustIncoming(lp, 6_000, "po").orElseThrow();
-      inParallel(5_000, () -> payByCard(engine, Checkout.by(ada).item(lp, 1)));
-      inParallel(100, () -> payByCard(engine, Checkout.by(ada).item(shirt, 1)));
-      time(visit, "orders?state=AWAITING_SHIPMENT", "Orders to ship: 100<");
+      ProductOptionId single = shop.product("Single", 900, 0).id();
+      int waiting = Integer.getInteger("waiting", 5_000);
+      engine.catalog().setStockLevel(lp, 0, waiting, null).orElseThrow();
+      engine.catalog().setStockLevel(single, 0, waiting, null).orElseThrow();
+      inParallel(waiting, () -> payByCard(engine, Checkout.by(ada).item(lp, 1).item(single, 1)));
+      inParallel(60, () -> payByCard(engine, Checkout.by(ada).item(shirt, 1)));
+      time(visit, "orders?state=AWAITING_SHIPMENT", "Orders to ship: 60<");
     }
   }
 

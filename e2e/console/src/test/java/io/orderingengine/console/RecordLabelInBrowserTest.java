@@ -9,10 +9,12 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -149,6 +151,30 @@ final class RecordLabelInBrowserTest {
           .doesNotContainPattern("\\d/\\d+/\\d|[Bb]alance|Store credit");
       assertFitsBothWidths(page.replaceAll("\\?.*", ""));
     }
+  }
+
+  @Test
+  void shortageRefundsItsMissingUnits() throws IOException {
+    engine.catalog().setStockLevel(lp, 0, 5, null).orElseThrow();
+    engine.orders().place(cart).orElseThrow();
+    OrderId older = pay(cart);
+    OrderId newer = pay(cart.item(lp, 2));
+    engine.catalog().adjustStock(lp, 3).orElseThrow();
+    engine.catalog().setStockLevel(lp, 3, 0, null).orElseThrow();
+
+    visit.open("/ordering-engine/shortages");
+    assertFitsBothWidths("shortages");
+    visit.follow("Refund only these units");
+    assertFitsBothWidths("missing-units");
+    visit.press("Refund 1 order");
+    visit.awaitText("Finished.");
+    engine.catalog().adjustIncoming(lp, 20, "repress").orElseThrow();
+    visit.open("/ordering-engine/find?of=option&q=" + lp);
+    assertFitsBothWidths("stock-history");
+
+    assertThat(engine.orders().readyToShip(OrderQuery.all(), PageRequest.oldestFirst(9)).items())
+        .map(Order::id)
+        .contains(older, newer);
   }
 
   @Test

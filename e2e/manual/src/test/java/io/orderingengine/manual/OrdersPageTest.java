@@ -226,11 +226,11 @@ final class OrdersPageTest {
     Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 1);
     Order shown = engine.orders().checkout(cart).orElseThrow();
     // tag::query[]
-    OrderQuery toShip = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
-    Page<Order> oldest = engine.orders().page(toShip, PageRequest.oldestFirst(50));
-    int backlog = engine.orders().count(toShip, 1_000); // stops at 1,000
+    Page<Order> toShip = engine.orders().readyToShip(OrderQuery.all(), PageRequest.oldestFirst(50));
+    OrderQuery unshipped = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
+    int backlog = engine.orders().count(unshipped, 1_000); // includes pre-orders; stops at 1,000
     // end::query[]
-    assertThat(oldest.items()).containsExactly(shown);
+    assertThat(toShip.items()).containsExactly(shown);
     assertThat(backlog).isEqualTo(1);
     NewRefund units =
         NewRefund.empty().item(ReturnedItem.toStock(shown.items().get(0).optionId(), 1));

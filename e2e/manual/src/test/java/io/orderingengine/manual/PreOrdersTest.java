@@ -2,19 +2,17 @@ package io.orderingengine.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
-import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventType;
-import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
-import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.SettableClock;
@@ -25,11 +23,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows the manual's pre-orders from the announcement to the warehouse. */
 @ExtendWith(OrderingEngineExtension.class)
@@ -78,29 +77,68 @@ final class PreOrdersTest {
     assertThat(catalog.stockLevel(lp)).contains(new StockLevel(lp, 480, 0, 480, 0));
   }
 
+  @Test
+  void feedSetsBothFiguresAndIgnoresAnOlderFile() {
+    Catalog catalog = engine.catalog();
+    Instant yesterday = clock.instant();
+    catalog.setStockLevel(lp, 0, 10, yesterday).orElseThrow();
+    Stream.generate(() -> buy(lp)).limit(6).forEach(order -> {});
+    clock.advance(Duration.ofDays(1));
+    Instant writtenAt = clock.instant();
+    // tag::feed[]
+    // 4 on the shelf and 6 on order; orders reserve 6 of these 10
+    StockLevel level = catalog.setStockLevel(lp, 4, 6, writtenAt).orElseThrow();
+    long forSale = level.available(); // 4
+    // end::feed[]
+
+    assertThat(forSale).isEqualTo(4);
+    assertThat(catalog.setStockLevel(lp, 0, 10, yesterday).orElseThrow()).isEqualTo(level);
+  }
+
+  @Test
+  void shortageRefundsOneOfFiveOrdersAlsoWhenRepeated() {
+    engine.catalog().adjustStock(lp, 5).orElseThrow();
+    List<Order> paid = Stream.generate(() -> buy(lp)).limit(5).toList();
+    engine.catalog().setStockOnHand(lp, 4).orElseThrow();
+    Orders orders = engine.orders();
+    for (String countId : List.of("count-1", "count-1", "count-2")) {
+      // tag::missing[]
+      for (var missing : orders.missingUnits(lp).entrySet()) {
+        ReturnedItem units = ReturnedItem.toStock(lp, missing.getValue()).neverShipped();
+        String key = countId + "/" + lp + "/" + missing.getKey();
+        orders.grantRefund(missing.getKey(), NewRefund.empty().item(units), key).orElseThrow();
+      }
+      // end::missing[]
+    }
+
+    assertThat(paid)
+        .map(order -> orders.find(order.id()).orElseThrow().refundedAmount().amount())
+        .containsExactly(0L, 0L, 0L, 0L, 2_800L);
+    assertThat(engine.catalog().stockLevel(lp)).contains(new StockLevel(lp, 4, 4, 0, 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 2, 6", "3, 0, 6", "4, 0, 5"})
+  void discardedUnitsComeFromTheShelfBeforeTheIncomingOnes(
+      long discarded, long onHand, long incoming) {
+    engine.catalog().setStockLevel(lp, 3, 6, null).orElseThrow();
+    Checkout cart = Checkout.by(shop.user("Ada", 99_000).id()).item(lp, 4);
+    OrderId order = engine.orders().checkout(cart).orElseThrow().id();
+
+    engine
+        .orders()
+        .refundItems(order, List.of(ReturnedItem.discarded(lp, discarded)))
+        .orElseThrow();
+
+    assertThat(engine.catalog().stockLevel(lp).orElseThrow())
+        .extracting(StockLevel::onHand, StockLevel::incoming)
+        .containsExactly(onHand, incoming);
+  }
+
   // tag::warehouse[]
-  void onEvent(OrderingEvent event) {
-    if (event.type() == EventType.ORDER_PAID) {
-      sendReady(engine.orders().find(event.orderId()).stream().toList());
-    }
-  }
-
-  void everyFewMinutes() {
-    var query = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
-    var next = Optional.of(PageRequest.oldestFirst(1_000));
-    while (next.isPresent()) {
-      Page<Order> page = engine.orders().page(query, next.get());
-      sendReady(page.items());
-      next = page.next();
-    }
-  }
-
-  void sendReady(List<Order> orders) {
-    Instant settled = clock.instant().minusSeconds(30);
-    Set<OrderId> waiting = engine.orders().waitingForStock(orders.stream().map(Order::id).toList());
-    orders.stream()
-        .filter(order -> order.state() == OrderState.AWAITING_SHIPMENT)
-        .filter(order -> order.createdAt().isBefore(settled) && !waiting.contains(order.id()))
+  void everyMinute() {
+    OrderQuery settled = OrderQuery.all().placedBefore(clock.instant().minusSeconds(30));
+    Page.stream(PageRequest.oldestFirst(1_000), page -> engine.orders().readyToShip(settled, page))
         .forEach(warehouse::sendOnce);
   }
 
@@ -112,21 +150,15 @@ final class PreOrdersTest {
     List<OrderId> preOrders = Stream.generate(() -> buy(lp).id()).limit(1_100).toList();
     OrderId shirt = buy(shop.product("Shirt", 2_500, 1).id()).id();
     clock.advance(Duration.ofMinutes(1));
-    everyFewMinutes();
-    assertThat(warehouse.orders).containsExactly(shirt);
-    warehouse.orders.clear();
-    MaintenanceSettings.of(engine.maintenance()).eventDelivery(Delivery.to(this::onEvent));
-    for (int i = 0; i < 20; i++) {
-      engine.maintenance().runOnce().orElseThrow();
-    }
+    everyMinute();
     assertThat(warehouse.orders).containsExactly(shirt);
 
     engine.catalog().adjustStock(lp, 2, "po-17/first").orElseThrow();
-    everyFewMinutes();
+    everyMinute();
     assertThat(warehouse.orders).containsExactly(shirt, preOrders.get(0), preOrders.get(1));
 
     engine.orders().cancel(preOrders.get(0)).orElseThrow();
-    everyFewMinutes();
+    everyMinute();
     assertThat(warehouse.orders).hasSize(4).contains(preOrders.get(2));
   }
 
@@ -147,12 +179,12 @@ final class PreOrdersTest {
     engine.catalog().adjustStock(lp, 1).orElseThrow();
     engine.catalog().adjustIncoming(lp, 5, "po-17").orElseThrow();
     buy(lp);
-    everyFewMinutes();
+    everyMinute();
     clock.set(clock.instant().minusSeconds(4));
     OrderId earlier = buy(lp).id();
 
     clock.advance(Duration.ofMinutes(1));
-    everyFewMinutes();
+    everyMinute();
 
     assertThat(warehouse.orders).containsExactly(earlier);
   }
