@@ -255,12 +255,26 @@ public abstract class MissingUnitsContract extends StoreContract {
   }
 
   @Test
-  void deliveryThatOvertakesItsAnnouncementIsNotSoldTwice() {
-    set(overtakenBy(() -> book(6)), 4, 6, tick());
-    assertLevel(10, 0, 10, 0);
-    tick();
-    set(overtakenBy(() -> book(6)), 10, 6, null);
-    assertLevel(10, 6, 16, 0);
+  void deliveryThatOvertakesItsAnnouncementIsNeverOnSaleTwice() {
+    for (int commit = 1; commit <= 3; commit++) {
+      lp = option(28, 0);
+      if (commit == 3) {
+        set(0, 1);
+        set(0, 0);
+      }
+      var interleaving = new InterleavingStore(store);
+      Runnable delivery = () -> book(6);
+      interleaving.beforeNextCommit(
+          commit == 2 ? () -> interleaving.beforeNextCommit(delivery) : delivery);
+
+      set(engine(interleaving, clock), 4, 6, tick());
+
+      assertLevel(10, 0, 10, 0);
+      assertThat(engine.catalog().stockHistory(lp, PageRequest.newestFirst(2)).items())
+          .as("the file announced nothing")
+          .extracting(StockEntry::units)
+          .containsExactly(4L, 6L);
+    }
   }
 
   @Test
@@ -269,7 +283,7 @@ public abstract class MissingUnitsContract extends StoreContract {
     long most = NewProductOption.MAX_STOCK;
     assertBadArgument(() -> set(-1, 0), "onHand", "-1");
     assertBadArgument(() -> set(0, -1), "incoming", "-1");
-    assertBadArgument(() -> set(1, most), "incoming", "" + most);
+    assertBadArgument(() -> set(1, most), "onHand + incoming", "" + most);
     assertBadArgument(
         () -> set(engine, 1, 1, clock.instant().plusSeconds(301)), "countedAt", "future");
     var unknown = ProductOptionId.of(999_999);

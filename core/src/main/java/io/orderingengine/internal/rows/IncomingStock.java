@@ -93,6 +93,12 @@ public final class IncomingStock {
     return stock.correct(units, reason == null ? INCOMING : reason);
   }
 
+  /** Gives the option its row, without units. The command must have read the setting. */
+  public void start() {
+    FEATURE.markInUse("incoming stock", stock.context());
+    add(0);
+  }
+
   /**
    * Lets new units on the shelf replace incoming units, and returns how many have. The stock stays
    * as it is.
@@ -105,6 +111,8 @@ public final class IncomingStock {
       add(-arrived);
       stock.record(-arrived, new StockEditor.Cause(null, INCOMING, 0));
       stock.record(arrived, new StockEditor.Cause(null, reason, isCounted ? 0 : arrived));
+    } else if (row != null && units > 0) {
+      add(0); // conflicts with a count that announces these very units
     } else if (row != null) {
       stock.context().guard(TABLE, row);
     }

@@ -1,7 +1,6 @@
 package io.orderingengine.internal.command.catalog;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.internal.rows.StockEditor;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StockMovements;
@@ -10,7 +9,6 @@ import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,39 +26,27 @@ public record StockCount(
     @Nullable String reason) {
   /**
    * Returns the incoming units less the deliveries that were booked since the count, or null if the
-   * count states none.
+   * count states none. Reads the history, because {@link StockMovements#adjusted} is net of losses.
    */
   @Nullable Long stillIncoming(Instant since, StoreQueries queries) {
-    if (incoming == null || incoming == 0 || countedAt == null) {
+    if (incoming == null || countedAt == null) {
       return incoming;
     }
-    return Math.max(0, incoming - arrivedAfter(since, row -> true, queries));
-  }
-
-  /**
-   * Returns the units of later deliveries, without the waiting units that orders have discarded.
-   */
-  public long deliveredAfter(Instant time, StoreQueries queries) {
-    return arrivedAfter(time, row -> !StockEditor.NOT_RESTOCKED.equals(row.reason()), queries);
-  }
-
-  /** Reads the history, because {@link StockMovements#adjusted} is net of losses. */
-  private long arrivedAfter(
-      Instant time, Predicate<StockAdjustmentRow> counts, StoreQueries queries) {
-    long units = 0;
-    var after = new Position(time, Long.MAX_VALUE);
-    while (true) {
+    long units = incoming;
+    var after = new Position(since, Long.MAX_VALUE);
+    while (units > 0) {
       var page = new Keyset(/* newestFirst= */ false, after, PageRequest.MAX_SIZE);
       List<StockAdjustmentRow> rows = queries.stockAdjustments(id.value(), page);
       for (StockAdjustmentRow row : rows) {
-        if (row.orderId() == null && row.shelfUnits() != null && counts.test(row)) {
-          units += Math.max(0, row.shelfUnits());
+        if (row.orderId() == null && row.shelfUnits() != null) {
+          units -= Math.max(0, row.shelfUnits());
         }
         after = new Position(row.createdAt(), row.id());
       }
       if (rows.size() < page.limit()) {
-        return units;
+        break;
       }
     }
+    return Math.max(0, units);
   }
 }
