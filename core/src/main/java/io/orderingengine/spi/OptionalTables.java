@@ -25,6 +25,9 @@ import java.util.function.Supplier;
 public final class OptionalTables {
   private static final int PROBES = 3;
 
+  /** A probe selects no row, because a damaged one would fail calls that do not need it. */
+  private static final long BEYOND_ALL_IDS = Long.MAX_VALUE - 1;
+
   private OptionalTables() {}
 
   /** Returns whether the store has the table. Throws the store's failure during an outage. */
@@ -34,14 +37,14 @@ public final class OptionalTables {
     }
     for (int i = 0; i < PROBES; i++) {
       try {
-        var unused = queries.chunk(table, 0, 1);
+        var unused = queries.chunk(table, BEYOND_ALL_IDS, 1);
         return true;
       } catch (RuntimeException | AssertionError failure) {
         if (isError(failure, table, queries)) {
           addRemedy(failure, table);
           throw failure;
         }
-        var unused = queries.chunk(Table.USERS, 0, 1);
+        var unused = queries.chunk(Table.USERS, BEYOND_ALL_IDS, 1);
       }
     }
     return false;

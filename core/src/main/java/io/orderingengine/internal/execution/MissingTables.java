@@ -1,5 +1,6 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreTimeoutException;
@@ -12,8 +13,10 @@ import io.orderingengine.spi.TablePresence;
 import io.orderingengine.support.SqlStates;
 import io.orderingengine.support.TransparentProxy;
 import java.lang.reflect.InvocationTargetException;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -21,6 +24,8 @@ import java.util.stream.Collectors;
  * a failed query aborts its transaction.
  */
 public record MissingTables(Set<Table<?>> tables) {
+  private static final long BEYOND_ALL_IDS = Long.MAX_VALUE - 1;
+
   public static boolean isOptional(Table<?> table) {
     return table.ordinal() >= Table.OPEN_PAYMENTS.ordinal();
   }
@@ -37,10 +42,12 @@ public record MissingTables(Set<Table<?>> tables) {
   /** Returns whether the database reports that the table does not exist. */
   static boolean isUndefined(Table<? extends Row> table, StoreQueries queries) {
     try {
-      var unused = queries.chunk(table, 0, 1);
+      var unused = queries.chunk(table, BEYOND_ALL_IDS, 1);
       return false;
     } catch (RuntimeException failure) {
-      var unused = queries.chunk(Table.USERS, 0, 1); // throws if no tables have been created yet
+      var unused =
+          queries.chunk(
+              Table.USERS, BEYOND_ALL_IDS, 1); // throws if no tables have been created yet
       return SqlStates.isUndefinedTable(failure);
     }
   }
@@ -50,7 +57,7 @@ public record MissingTables(Set<Table<?>> tables) {
     TablePresence presence = OptionalTables.presenceOf(table, queries);
     try {
       if (presence == TablePresence.UNKNOWN) {
-        var unused = queries.chunk(table, 0, 1);
+        var unused = queries.chunk(table, BEYOND_ALL_IDS, 1);
       }
       return presence == TablePresence.ABSENT && queries.isDenied(table);
     } catch (StoreUnavailableException
@@ -82,5 +89,14 @@ public record MissingTables(Set<Table<?>> tables) {
             throw e.getTargetException();
           }
         });
+  }
+
+  /** Returns whether a table has any row, even a damaged one. */
+  public static boolean hasRows(Supplier<List<?>> firstRow) {
+    try {
+      return !firstRow.get().isEmpty();
+    } catch (DamagedRowException damaged) {
+      return true;
+    }
   }
 }

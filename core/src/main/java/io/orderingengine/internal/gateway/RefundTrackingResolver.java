@@ -1,5 +1,6 @@
 package io.orderingengine.internal.gateway;
 
+import io.orderingengine.internal.execution.MissingTables;
 import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
@@ -60,7 +61,8 @@ public final class RefundTrackingResolver {
     // committed together, so reading in the opposite order could miss the setting and then find the
     // payment.
     boolean hasPayments =
-        !reader.readSetting(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
+        MissingTables.hasRows(
+            () -> reader.readSetting(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)));
     return isStored() || !hasPayments;
   }
 

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.report;
 
+import io.orderingengine.internal.execution.MissingTables;
 import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.history.MoneyWalk;
 import io.orderingengine.internal.history.OrderHistories;
@@ -109,9 +110,10 @@ public final class TotalsQuery {
   }
 
   public static boolean hasRates(StoreQueries queries) {
-    return !OptionalTables.read(
-            Table.ORDER_TAXES, queries, () -> queries.chunk(Table.ORDER_TAXES, 0, 1))
-        .isEmpty();
+    return MissingTables.hasRows(
+        () ->
+            OptionalTables.read(
+                Table.ORDER_TAXES, queries, () -> queries.chunk(Table.ORDER_TAXES, 0, 1)));
   }
 
   /** A shop without rates needs no query that an older store would answer with a scan. */

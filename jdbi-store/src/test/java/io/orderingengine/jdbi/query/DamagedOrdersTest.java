@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -115,6 +116,21 @@ class DamagedOrdersTest {
         .filteredOn(drift -> drift.subject().endsWith("order"))
         .extracting(Drift::id)
         .containsOnly(order.value());
+  }
+
+  @OnEachDatabase
+  void unreadableFirstRowOfATableStopsNoOtherOrder(DatabaseKind kind) {
+    open(kind);
+    OrderId damaged = place();
+    engine.orders().changeMetadata(damaged, Map.of("gift", "yes")).orElseThrow();
+    OrderId other = place();
+    execute("UPDATE $order_change SET kind = 'OF_A_LATER_VERSION'");
+
+    try (var restarted = OrderingEngine.builder().store(database.open()).clock(clock).build()) {
+      restarted.orders().changeMetadata(other, Map.of("gift", "no")).orElseThrow();
+      assertThat(restarted.orders().cancel(other).orElseThrow().state())
+          .isEqualTo(OrderState.CANCELLED);
+    }
   }
 
   @OnEachDatabase
