@@ -23,7 +23,13 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
     /**
      * Tax was added to the order's prices. Place the cart again with {@link Checkout#replacing}.
      */
-    TAX_ADDED
+    TAX_ADDED,
+
+    /**
+     * A {@linkplain io.orderingengine.payment.Payments#correctPayment correction} has made the
+     * order unpaid again, and an earlier day's totals have its price.
+     */
+    REOPENED
   }
 
   @Override
@@ -38,15 +44,17 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
 
   @Override
   public String message() {
-    if (cause == Cause.TAX_ADDED) {
-      return "The coupon of order %s cannot be changed, because tax was added to its prices; place the cart again, replacing the order."
-          .formatted(orderId);
+    String why;
+    if (cause == Cause.PARTLY_PAID) {
+      why =
+          "it is partly paid through a provider or waived; once it is paid, grant the discount as a reduction";
+    } else if (cause == Cause.TAX_ADDED) {
+      why = "tax was added to its prices; place the cart again, replacing the order";
+    } else if (cause == Cause.REOPENED) {
+      why = "it has already been paid once at its price; cancel it, and place a new order";
+    } else {
+      why = "it is unknown what the coupon has bought; place a cart that replaces the order";
     }
-    String why =
-        cause == Cause.PARTLY_PAID
-            ? "it is partly paid through a provider or waived; once it is paid, grant the"
-                + " discount as a reduction"
-            : "it is unknown what the coupon has bought; place a cart that replaces the order";
     return "The coupon of order %s cannot be changed, because %s.".formatted(orderId, why);
   }
 }

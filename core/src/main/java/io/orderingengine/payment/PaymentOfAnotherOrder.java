@@ -23,8 +23,8 @@ public record PaymentOfAnotherOrder(String paymentId, OrderId orderId) implement
 
   @Override
   public String message() {
-    return ("Payment '%s' belongs to order %s. If it was recorded there by mistake, reverse it there, and record it here"
-            + " under another id; see docs/operations/debts.md#a-payment-that-was-recorded-wrongly.")
+    return ("Payment '%s' belongs to order %s. If it was recorded there by mistake,"
+            + " see docs/operations/debts.md#a-payment-that-was-recorded-wrongly.")
         .formatted(Truncate.value(paymentId), orderId);
   }
 }

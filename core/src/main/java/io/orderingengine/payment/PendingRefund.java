@@ -28,6 +28,19 @@ public record PendingRefund(
     Instant createdAt,
     Status status,
     @Nullable String lastError) {
+  /**
+   * Returns whether this refunds a {@code manual-} payment, such as a bank transfer, and no attempt
+   * is running or can have sent the money. Unless your handler can transfer money, an operator pays
+   * the customer, and calls {@link Payments#recordManualRefund}.
+   */
+  public boolean awaitsTransfer() {
+    return paymentId.startsWith("manual-")
+        && status != Status.SENDING
+        && (lastError == null
+            ? status == Status.WAITING
+            : lastError.equals(new UnknownPaymentException(paymentId).getMessage()));
+  }
+
   /** The status of a pending refund. */
   public enum Status {
     /** The refund is waiting for its first attempt, or for a retry after a failure. */

@@ -160,6 +160,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class PaymentCorrection extends PaymentCorrectionContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class IncomingStock extends IncomingStockContract {
     @Override
     protected StoreFixture newFixture() {

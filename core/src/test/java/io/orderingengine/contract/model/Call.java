@@ -223,6 +223,8 @@ sealed interface Call {
   record RecordEvent(long order, PaymentEvent.Type type, String reference, String id, long amount)
       implements OnLedger {}
 
+  record CorrectPayment(long order, String reference, long total) implements OnLedger {}
+
   /** A call that configures, runs or intervenes in the sending of refunds. */
   sealed interface OnSending extends Call {}
 

@@ -78,13 +78,16 @@ final class CallSequenceGenerator {
     UNPAID,
     TRADE,
     CHECKOUT,
-    PRE_ORDERS;
+    PRE_ORDERS,
+    TRANSFERS;
 
     static Topic of(long seed) {
       if (seed % 16 == 10) {
         return CHECKOUT;
       } else if (seed % 16 == 6) {
         return PRE_ORDERS;
+      } else if (seed % 16 == 14) {
+        return TRANSFERS;
       }
       return seed % 8 == 0 ? SENDING : seed % 8 == 4 ? UNPAID : seed % 16 == 2 ? TRADE : ANYTHING;
     }
@@ -97,6 +100,7 @@ final class CallSequenceGenerator {
         switch (Topic.of(seed)) {
           case ANYTHING -> random.sequence();
           case PRE_ORDERS -> new PreOrderSequenceGenerator(random.random).sequence();
+          case TRANSFERS -> new TransferSequenceGenerator(random.random).sequence();
           case SENDING -> RefundSequenceGenerator.of(random.random);
           case TRADE -> new TradeSequenceGenerator(random.random).sequence();
           case CHECKOUT ->

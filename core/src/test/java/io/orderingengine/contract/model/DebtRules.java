@@ -37,7 +37,7 @@ record DebtRules(ReferenceModel model, OrderRules orders, PaymentRules payments)
     long due = payments.due(order);
     long price = payments.entitled(order);
     return order.is("PLACED") && due > price
-        ? price + Math.min(due - price, payments.debts(order))
+        ? price + Math.min(due - price, payments.debts(order) - PaymentRules.corrected(order))
         : due;
   }
 

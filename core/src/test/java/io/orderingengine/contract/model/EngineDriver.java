@@ -186,6 +186,8 @@ final class EngineDriver {
       return format(sending.execute(c));
     } else if (call instanceof Call.RecordEvent c) {
       return ifTracked(() -> format(payments.record(c), this::order));
+    } else if (call instanceof Call.CorrectPayment c) {
+      return ifTracked(() -> format(payments.correct(c), this::order));
     } else if (call instanceof Call.ReportPayment c) {
       return ifTracked(() -> format(payments.report(c), this::order));
     } else if (call instanceof Call.FindPendingRefunds) {

@@ -161,6 +161,7 @@ public abstract class ModelContract {
           "no NOT_AWAITING_PAYMENT",
           "no NOT_CANCELLABLE",
           "no NOT_COLLECTABLE",
+          "no NOT_CORRECTABLE",
           "no NOT_EXCHANGEABLE",
           "no NOT_FOR_SALE",
           "no NOT_PAYABLE",

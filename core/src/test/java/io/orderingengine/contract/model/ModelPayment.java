@@ -22,6 +22,9 @@ final class ModelPayment {
   /** The largest received total that the provider has reported. */
   long received;
 
+  /** The part of {@link #received} that never came. */
+  long corrected;
+
   /**
    * The total of the refunds that were marked as sent without a refund id, and that no payment
    * event has matched yet.

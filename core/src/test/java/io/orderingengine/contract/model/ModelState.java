@@ -209,6 +209,9 @@ final class ModelState {
     Instant shippedAt;
     Instant couponReturnedAt;
 
+    /** The time at which a correction last made the order unpaid again, or null. */
+    Instant reopenedAt;
+
     /**
      * The time of the last change to the order row. It can be later than the last change to the
      * payment row.

@@ -35,6 +35,10 @@ final class PaymentDriver {
     return engine.payments().record(id(c.order()), event);
   }
 
+  Outcome<Order> correct(Call.CorrectPayment c) {
+    return engine.payments().correctPayment(id(c.order()), c.reference(), Money.of(c.total()));
+  }
+
   Outcome<Order> report(Call.ReportPayment c) {
     return engine.orders().reportPayment(id(c.order()), c.reference(), Money.of(c.amount()));
   }

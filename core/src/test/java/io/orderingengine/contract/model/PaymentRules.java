@@ -4,6 +4,8 @@ import io.orderingengine.contract.model.ModelPayment.Identity;
 import io.orderingengine.contract.model.ModelState.Order;
 import io.orderingengine.payment.PaymentEvent;
 import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +38,21 @@ final class PaymentRules {
   }
 
   private long netReversals(Order order) {
-    return order.payments.stream().filter(model::hasEffect).mapToLong(model::reversed).sum();
+    long reversed =
+        order.payments.stream().filter(model::hasEffect).mapToLong(model::reversed).sum();
+    if (!order.is("PAID") || corrected(order) == 0) {
+      return reversed;
+    }
+    long missing = order.providerPart() - order.deducted - reallyReceived(order);
+    return reversed - corrected(order) + Math.max(0, Math.min(corrected(order), missing));
+  }
+
+  static long corrected(Order order) {
+    return order.payments.stream().mapToLong(payment -> payment.corrected).sum();
+  }
+
+  private static long reallyReceived(Order order) {
+    return accepted(order).stream().mapToLong(payment -> payment.received).sum() - corrected(order);
   }
 
   /** Returns whether a paid order has an amount due and a chargeback. */
@@ -233,6 +249,56 @@ final class PaymentRules {
           "order", order.id); // a REFUND_FAILED event has already recorded this refund
     }
     return changed(order, payment, true, true);
+  }
+
+  String correct(Order order, Call.CorrectPayment c) {
+    ModelPayment payment = model.rows.providerPayments.get(c.reference());
+    if (payment == null
+        || payment.order != order
+        || !c.reference().startsWith("manual-")
+        || c.total() > payment.received - model.reversed(payment)) {
+      return ResultFormat.rejection("NOT_CORRECTABLE", order.id, c.reference());
+    }
+    long missing = payment.received - model.reversed(payment) - c.total();
+    if (missing == 0) {
+      return ResultFormat.line("order", order.id);
+    }
+    payment.corrected += missing;
+    String id = "corrected-" + payment.events.size();
+    payment.events.put(new Identity(PaymentEvent.Type.REVERSED, id), missing);
+    if (!canBeReopened(order) || held(order) >= entitled(order) || wasReallyPaid(order)) {
+      return changed(order, payment, true, true);
+    }
+    if (order.accepted == null) {
+      Instant start = order.reopenedAt == null ? order.created : order.reopenedAt;
+      order.expires = model.now.plus(Duration.between(start, order.expires));
+    }
+    order.reopenedAt = model.now;
+    order.status = "PLACED";
+    order.paidAt = null;
+    order.reference = null;
+    order.isPaidByReturn = false;
+    order.change(model, "PENDING");
+    model.writeEvent("ORDER_MONEY_CHANGED", order, due(order));
+    order.version++;
+    model.writeEvent("ORDER_REOPENED", order, order.amount() - order.deducted);
+    return ResultFormat.line("order", order.id);
+  }
+
+  private boolean wasReallyPaid(Order order) {
+    return model.rows.providerPayments.get(order.reference).corrected == 0
+        && reallyReceived(order) >= entitled(order);
+  }
+
+  /** Returns whether nothing has happened to a paid order that an unpaid one could not do. */
+  private boolean canBeReopened(Order order) {
+    boolean hasMovedUnits = order.shippedItems > 0 || !order.returned.isEmpty();
+    return order.is("PAID")
+        && order.reference != null
+        && model.totalRefunds(order) == order.deducted
+        && order.withheld == 0
+        && order.settled == 0
+        && (order.accepted != null || !hasMovedUnits);
   }
 
   String report(Call.ReportPayment c) {

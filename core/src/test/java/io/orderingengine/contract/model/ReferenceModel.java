@@ -156,6 +156,10 @@ class ReferenceModel {
       return paymentRules.report(c);
     } else if (call instanceof Call.RecordEvent c) {
       return paymentRules.record(c);
+    } else if (call instanceof Call.CorrectPayment c) {
+      return tracksRefunds
+          ? onOrder("correct", null, c.order(), null, order -> paymentRules.correct(order, c))
+          : ResultFormat.NOT_TRACKED;
     } else if (call instanceof Call.Refund c) {
       return refundRules.refund(c);
     } else if (call instanceof Call.GrantRefund c) {

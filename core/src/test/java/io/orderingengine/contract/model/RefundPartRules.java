@@ -2,7 +2,9 @@ package io.orderingengine.contract.model;
 
 import io.orderingengine.contract.model.ModelState.Item;
 import io.orderingengine.contract.model.ModelState.Order;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,9 @@ final class RefundPartRules {
   }
 
   private String reduce(long option, long amount) {
-    List<Item> items = order.items.stream().filter(item -> item.option().id == option).toList();
+    List<Item> items = new ArrayList<>(order.items);
+    items.removeIf(item -> item.option().id != option);
+    Collections.reverse(items); // the latest replacement wins a tie for the last cent
     long[] values = items.stream().mapToLong(this::reducedValue).toArray();
     long value = Arrays.stream(values).sum();
     if (amount > limited(value)) {

@@ -393,6 +393,7 @@ final class StoreRowFormatter {
           ORDER_PARTLY_SHIPPED,
           ORDER_SHIPMENT_VOIDED,
           ORDER_EXCHANGED,
+          ORDER_REOPENED,
           ORDER_METADATA_CHANGED,
           ORDER_MONEY_CHANGED,
           ORDER_ACCEPTED ->

@@ -18,7 +18,8 @@ record TradeSequenceGenerator(Random random) {
           .filter(type -> type != PaymentEvent.Type.RECEIVED)
           .toList();
 
-  List<Call> sequence() {
+  /** Sets up the shop, and places its first order. */
+  List<Call> opening() {
     List<Call> calls = new ArrayList<>();
     calls.add(random.nextBoolean() ? new Call.UseAutoTracking() : new Call.EnableRefundTracking());
     calls.add(new Call.Register("Ada", null, 500, null));
@@ -41,6 +42,12 @@ record TradeSequenceGenerator(Random random) {
       calls.add(new Call.Limit(List.of(1L, 2L), 9L));
     }
     calls.add(claim());
+    return calls;
+  }
+
+  List<Call> sequence() {
+    List<Call> calls = opening();
+    boolean isLimited = calls.stream().anyMatch(Call.Limit.class::isInstance);
     calls.add(random.nextBoolean() ? receipt(1) : new Call.AcceptUnpaid(1));
     if (isLimited) {
       calls.add(new Call.Limit(List.of(1L, 2L), oneOf(1, 1, 5)));
@@ -56,7 +63,7 @@ record TradeSequenceGenerator(Random random) {
     return calls;
   }
 
-  private Call step(long order) {
+  Call step(long order) {
     return switch (random.nextInt(39)) {
       case 0, 1 -> claim();
       case 2, 3, 4, 5, 6 -> exchange(order);

@@ -113,6 +113,9 @@ final class UnpaidOrderRules {
     if (payments.held(order) > 0 || order.deducted > 0) {
       return ResultFormat.rejection("COUPON_NOT_CHANGEABLE", order.id, "PARTLY_PAID");
     }
+    if (order.reopenedAt != null) {
+      return ResultFormat.rejection("COUPON_NOT_CHANGEABLE", order.id, "REOPENED");
+    }
     return order.tax != null && !order.tax.rates.isIncluded()
         ? ResultFormat.rejection("COUPON_NOT_CHANGEABLE", order.id, "TAX_ADDED")
         : null;

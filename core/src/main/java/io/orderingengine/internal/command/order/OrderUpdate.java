@@ -27,6 +27,7 @@ import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,11 @@ public final class OrderUpdate {
 
   RefundParts refundParts() {
     return Objects.requireNonNull(prefetched.refundParts());
+  }
+
+  /** Returns when the order was placed, or last reopened. */
+  Instant termStart() {
+    return prefetched.corrections().reopenedAt().orElse(prefetched.rows().order().createdAt());
   }
 
   Disposal disposal() {

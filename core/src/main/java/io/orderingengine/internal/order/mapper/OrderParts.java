@@ -15,6 +15,7 @@ public record OrderParts(int bits) {
   public static final OrderParts WRITE_OFFS =
       of(OrderPart.LIKELY_WRITE_OFFS, OrderPart.WRITE_OFF_ENDS);
   public static final OrderParts TAX = of(OrderPart.TAXES, OrderPart.ITEM_TAXES);
+  public static final OrderParts REPRICING = TAX.and(OrderPart.REOPENINGS);
   public static final OrderParts CREDIT_NOTES =
       of(OrderPart.REFUNDS, OrderPart.REFUND_ITEMS, OrderPart.REFUND_PARTS);
 

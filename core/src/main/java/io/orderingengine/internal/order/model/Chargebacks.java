@@ -19,7 +19,8 @@ public record Chargebacks(@Nullable Losses losses, long count) {
   /**
    * The two kinds of loss.
    *
-   * @param reversed the chargebacks, plus any amount that an imported order never received
+   * @param reversed the chargebacks and the corrections that have left money missing, plus any
+   *     amount that an imported order never received
    * @param refundedTwice see {@link PaymentLedger#refundedTwice}
    */
   public record Losses(long reversed, long refundedTwice) {}
@@ -28,12 +29,12 @@ public record Chargebacks(@Nullable Losses losses, long count) {
     if (!order.lifecycle().wasPaid()) {
       return new Chargebacks(null, ledger.reversals());
     }
-    long neverReceived =
-        order.status() == OrderStatus.PAID
-            ? Math.max(0, order.money().providerPart() - ledger.received())
-            : 0;
+    boolean isPaid = order.status() == OrderStatus.PAID;
+    long price = order.money().providerPart();
+    long neverReceived = isPaid ? Math.max(0, price - ledger.received()) : 0;
+    long reversed = ledger.chargedBack() - (isPaid ? ledger.harmlessCorrections(price) : 0);
     return new Chargebacks(
-        new Losses(Math.addExact(ledger.chargedBack(), neverReceived), ledger.refundedTwice()),
+        new Losses(Math.addExact(reversed, neverReceived), ledger.refundedTwice(reversed)),
         ledger.reversals());
   }
 

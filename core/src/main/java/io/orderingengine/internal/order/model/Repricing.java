@@ -11,14 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** Calculates an order's discounts again, with another coupon. Single-use; not thread-safe. */
 final class Repricing {
   private final OrderFacts order;
-  private final boolean hasAddedTax;
+  private final CouponNotChangeable.@Nullable Cause priceLock;
   private final CustomerCoupon.Lookup coupons;
   private final CartPrice price;
   private @Nullable IssuedCouponId coupon;
 
-  Repricing(OrderFacts order, boolean hasAddedTax, CustomerCoupon.Lookup coupons) {
+  Repricing(
+      OrderFacts order,
+      CouponNotChangeable.@Nullable Cause priceLock,
+      CustomerCoupon.Lookup coupons) {
     this.order = order;
-    this.hasAddedTax = hasAddedTax;
+    this.priceLock = priceLock;
     this.coupons = coupons;
     List<Line> lines = order.goods().lines();
     price = new CartPrice(lines.size());
@@ -36,10 +39,8 @@ final class Repricing {
     if (order.funding().held() > 0 || order.refunds().deducted() > 0) {
       return new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.PARTLY_PAID);
     }
-    // Added tax is a part of the charges, the fee and the total, which released stores never
-    // update.
-    if (hasAddedTax) {
-      return new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.TAX_ADDED);
+    if (priceLock != null) {
+      return new CouponNotChangeable(order.id(), priceLock);
     }
     if (hasUnknownDiscounts()) {
       return new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.UNKNOWN_DISCOUNTS);

@@ -134,7 +134,7 @@ final class TestRows {
     ledger = TestLedgers.after(ledger, NOW);
     List<ShipmentItemRow> shipped = rows().shipmentItems(id -> shipmentRows);
     var shipments = new Shipments(shipped.stream().map(ShippingEncoding::line).toList());
-    var change = new SalesOrder(facts(), shipments, WriteOffs.NONE, List.of(), ledger, false);
+    var change = new SalesOrder(facts(), shipments, WriteOffs.NONE, List.of(), ledger, null);
     assertThat(verb.apply(change)).as("rejection").isNull();
     change.settle(new RefundRoute(true, false), () -> 0);
     writeGoods(change, shipped);

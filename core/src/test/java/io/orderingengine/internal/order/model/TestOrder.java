@@ -255,7 +255,7 @@ final class TestOrder {
     var funding =
         new Funding(was.balancePart(), chosen, was.settled(), was.held(), was.sharesRefunds());
     return new SalesOrder(
-        facts.with(funding).with(next), shipments, writeOffs, openPayments, next, false);
+        facts.with(funding).with(next), shipments, writeOffs, openPayments, next, null);
   }
 
   void end(SalesOrder order) {
