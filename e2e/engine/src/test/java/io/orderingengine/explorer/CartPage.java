@@ -54,6 +54,7 @@ record CartPage(SmallShop shop) {
   private boolean mustBeReplaceable(Order order) {
     return awaitsPayment(order)
         && shop.provider.received == 0
+        && !shop.hasCorrection
         && !shop.warehouse.hasLosses
         && (shop.bill.hasCouponDiscount || !shop.hasStoppedIssuing)
         && shop.cart != Cart.OFTEN_CHANGED;

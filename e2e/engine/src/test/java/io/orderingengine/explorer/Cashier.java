@@ -1,14 +1,21 @@
 package io.orderingengine.explorer;
 
 import io.orderingengine.MaintenanceTask;
+import io.orderingengine.order.Order;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Collects or writes off amounts due, and turns pending refunds into store credit and back. */
+/**
+ * Collects or writes off amounts due, corrects transfers, and turns pending refunds into store
+ * credit and back.
+ */
 record Cashier(SmallShop shop) {
+  static final String MISTYPED = "manual-mistyped";
+
   /** Bounds the wait for a refund to need an operator, and keeps the wait below an hour. */
   private static final int MAX_ROUNDS = 4;
 
@@ -40,6 +47,28 @@ record Cashier(SmallShop shop) {
     shop.mustAccept(shop.payments.collect(invoice.id, shop.newId()), "an invoice can be collected");
     invoice.paid += shop.pointsSpent() - points;
     invoice.collected += shop.pointsSpent() - points;
+  }
+
+  void type(String transfer, long amount) {
+    shop.payments.record(shop.id, PaymentEvent.received(transfer, Money.of(amount))).orElseThrow();
+  }
+
+  /** Records a transfer that never came, and corrects it. */
+  void mistypeAndCorrect(boolean isNextDay) {
+    String transfer = "manual-" + shop.newId();
+    Order before = shop.order();
+    List<Long> money = List.of(due(), shop.pointsSpent(), shop.owed());
+    type(transfer, due() + 100);
+    if (isNextDay) {
+      new Shopkeeper(shop).closeDay();
+    }
+    shop.mustAccept(
+        shop.payments.correctPayment(shop.id, transfer, Money.ZERO), "a transfer can be corrected");
+    shop.require(
+        before.state() == shop.order().state()
+            && money.equals(List.of(due(), shop.pointsSpent(), shop.owed())),
+        "a correction undoes a mistyped transfer");
+    shop.hasCorrection = true;
   }
 
   void writeOff() {

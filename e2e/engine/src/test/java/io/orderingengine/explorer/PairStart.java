@@ -12,6 +12,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,9 @@ final class PairStart {
               Explorer.SHALLOW_STARTS,
               List.of(
                   Path.of(Cart.CARD_ONLY, PAY_BY_CARD, DISPUTE_ALL),
-                  Path.of(Cart.CARD_ONLY, PAY_BY_CARD, REFUND_SOME)))
+                  Path.of(Cart.CARD_ONLY, PAY_BY_CARD, REFUND_SOME),
+                  Path.of(Cart.TAX_INCLUDED, ShopAction.MISTYPE_TRANSFER),
+                  Path.of(Cart.CARD_ONLY, ShopAction.MISTYPE_HALF_TRANSFER, ShopAction.NEXT_DAY)))
           .<Record>flatMap(List::stream)
           .toList();
 
@@ -39,6 +42,7 @@ final class PairStart {
       List.of(
           Explorer::inspect,
           SmallShop::state,
+          PairStart::correctOrPay,
           shop -> attempt(shop.orders.refunds(shop.id)),
           shop -> attempt(shop.orders.details(shop.id)),
           shop -> attempt(shop.engine.reports().charges(List.of(shop.id))),
@@ -154,6 +158,13 @@ final class PairStart {
     return argument instanceof PaymentEvent event && event.refundKey() != null && lastRefund != null
         ? event.withRefundKey(lastRefund.refundKey())
         : argument;
+  }
+
+  private static void correctOrPay(SmallShop shop) {
+    if (shop.payments.correctPayment(shop.id, Cashier.MISTYPED, Money.of(100)).isAccepted()) {
+      attempt(shop.payments.correctPayment(shop.id, Cashier.MISTYPED, Money.ZERO));
+      new Cashier(shop).type("manual-real", shop.bill.total());
+    }
   }
 
   private static Checkout oneMug(SmallShop shop) {

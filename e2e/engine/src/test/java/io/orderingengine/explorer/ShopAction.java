@@ -82,6 +82,10 @@ enum ShopAction {
   WRITE_OFF,
   COLLECT_SOME,
   COLLECT_ALL,
+  MISTYPE_AND_CORRECT,
+  MISTYPE_AND_CORRECT_NEXT_DAY,
+  MISTYPE_TRANSFER,
+  MISTYPE_HALF_TRANSFER,
   CREDIT_PENDING_REFUND,
   CREDIT_TO_CARD,
   SOME_CREDIT_TO_CARD,
@@ -163,6 +167,10 @@ enum ShopAction {
       case COLLECT_SOME, COLLECT_ALL -> shop.hasSchema(10) && isDue(shop);
       case CREDIT_PENDING_REFUND, REFUND_REQUEST_LOST, REFUND_RESPONSE_LOST ->
           shop.hasSchema(10) && shop.owed() > 0;
+      case MISTYPE_AND_CORRECT, MISTYPE_AND_CORRECT_NEXT_DAY ->
+          shop.hasSchema(7) && shop.provider.unrecorded.isEmpty() && !hasSettledChargeback(shop);
+      // These only begin a sweep, because no rule holds while the engine has a wrong fact.
+      case MISTYPE_TRANSFER, MISTYPE_HALF_TRANSFER -> false;
       case CREDIT_TO_CARD -> shop.bill.credit > 0;
       case SOME_CREDIT_TO_CARD -> shop.bill.credit > KEPT_CREDIT;
       case CONFIRM_REFUND_NOT_MADE -> provider.hasTimedOut && shop.owed() > 0;
@@ -242,6 +250,10 @@ enum ShopAction {
       case WRITE_OFF -> new Cashier(shop).writeOff();
       case COLLECT_SOME -> new Cashier(shop).collect(SOME);
       case COLLECT_ALL -> new Cashier(shop).collectAll();
+      case MISTYPE_AND_CORRECT, MISTYPE_AND_CORRECT_NEXT_DAY ->
+          new Cashier(shop).mistypeAndCorrect(this == MISTYPE_AND_CORRECT_NEXT_DAY);
+      case MISTYPE_TRANSFER -> new Cashier(shop).type(Cashier.MISTYPED, shop.bill.total());
+      case MISTYPE_HALF_TRANSFER -> new Cashier(shop).type(Cashier.MISTYPED, Cart.UNIT_PRICE);
       case CREDIT_PENDING_REFUND -> new Cashier(shop).creditRefund();
       case CREDIT_TO_CARD -> new Cashier(shop).refundCredit(0);
       case SOME_CREDIT_TO_CARD -> new Cashier(shop).refundCredit(KEPT_CREDIT);
@@ -257,6 +269,12 @@ enum ShopAction {
   /** Returns the amount of the open payment, which can be out of date, or else the amount due. */
   private static long askedAmount(SmallShop shop) {
     return shop.provider.open > 0 ? shop.provider.open : shop.order().toPay().amount();
+  }
+
+  /** Any further payment returns those points, and they are then due again after its correction. */
+  private static boolean hasSettledChargeback(SmallShop shop) {
+    return (shop.provider.disputed > 0 || shop.provider.refunded > 0)
+        && shop.pointsSpent() > shop.cart.points;
   }
 
   private static boolean isDue(SmallShop shop) {
@@ -309,6 +327,9 @@ enum ShopAction {
   }
 
   private static void cancelAndDiscard(SmallShop shop) {
+    if (shop.cart == Cart.PRE_ORDER) {
+      shop.clerk.recordParcels(); // or the units that wait are not known
+    }
     long units = shop.toShip();
     if (shop.orders.withoutRestocking().cancel(shop.id).isAccepted()) {
       if (shop.cart == Cart.PRE_ORDER) {

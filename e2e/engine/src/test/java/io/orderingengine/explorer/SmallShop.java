@@ -21,6 +21,7 @@ import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
@@ -69,7 +70,7 @@ final class SmallShop {
   /** The coupon whose benefit the application gives, or null. */
   final IssuedCouponId ownCoupon;
 
-  /** The order of each {@code ORDER_PAID} event. */
+  /** The order of each {@code ORDER_PAID} event that no {@code ORDER_REOPENED} has undone. */
   final List<OrderId> paidEvents = new ArrayList<>();
 
   /** The totals of each day that has ended, as they were reported at its end. */
@@ -84,6 +85,7 @@ final class SmallShop {
   OrderId successor;
 
   boolean hasStoppedIssuing;
+  boolean hasCorrection;
 
   /** Whether each command is compared with its dry run. */
   boolean rehearses;
@@ -330,6 +332,7 @@ final class SmallShop {
             pointsSpent(),
             successor != null,
             hasStoppedIssuing,
+            hasCorrection,
             warehouse.state(),
             provider.state(),
             bill.state(),
@@ -357,9 +360,13 @@ final class SmallShop {
     public void commit(Changes changes) {
       commits++;
       super.commit(changes);
-      changes.inserts(Table.EVENTS).stream()
-          .filter(event -> event.type() == EventType.ORDER_PAID)
-          .forEach(event -> paidEvents.add(OrderId.of(event.subjectId())));
+      for (EventRow event : changes.inserts(Table.EVENTS)) {
+        if (event.type() == EventType.ORDER_PAID) {
+          paidEvents.add(OrderId.of(event.subjectId()));
+        } else if (event.type() == EventType.ORDER_REOPENED) {
+          require(paidEvents.remove(OrderId.of(event.subjectId())), "only a paid order reopens");
+        }
+      }
     }
   }
 }

@@ -194,8 +194,10 @@ final class WayOut {
     }
   }
 
+  /** A delivery counts against the expected units first. */
   private void restock() {
-    long missing = shop.stock().shortage();
+    long missing = shop.stock().shortage() + shop.warehouse.expected;
+    shop.warehouse.expected = 0;
     shop.warehouse.shelf += missing;
     shop.engine.catalog().adjustStock(shop.mug, missing).orElseThrow();
   }
