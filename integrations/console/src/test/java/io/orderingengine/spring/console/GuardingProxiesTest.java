@@ -51,6 +51,8 @@ final class GuardingProxiesTest extends ProxiedConsole {
   /** The newest jar whose API applications may have written their proxies for. */
   private static final Path RELEASED = Path.of("../../e2e/compatibility/released/v13/core.jar");
 
+  private static final Set<String> NEWER_ACTIONS = Set.of("refund-store-credit", "correct-payment");
+
   private static final Set<String> ACTIONS_WITHOUT_MONEY =
       Set.of(
           "stop-coupon",
@@ -176,7 +178,7 @@ final class GuardingProxiesTest extends ProxiedConsole {
       isRefused = method -> isNewerThan(release, method);
       shop.engine.coupons().create(NewCoupon.percent(10, 9).named("Spring")).orElseThrow();
       for (MoneyForm form :
-          moneyForms().filter(each -> !each.action().equals("refund-store-credit")).toList()) {
+          moneyForms().filter(each -> !NEWER_ACTIONS.contains(each.action())).toList()) {
         assertThat(changesRows(form, form.input().apply(this))).as("%s", form).isTrue();
       }
       withCredit(0);

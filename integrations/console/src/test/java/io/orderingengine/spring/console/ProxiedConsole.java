@@ -191,6 +191,10 @@ abstract class ProxiedConsole {
         "" + shirts.get(1));
   }
 
+  private List<String> transfer() {
+    return on(shop.payByCard(cart, "manual-" + ++payments), "total", "0");
+  }
+
   private List<String> bulk() {
     paid();
     return List.of("option=" + mug);
@@ -225,6 +229,8 @@ abstract class ProxiedConsole {
                 on(
                     it.shop.payByCard(
                         it.cart.user(it.shop.customer("Bob", 0)), "manual-" + ++it.payments))),
+        new MoneyForm("correct-payment", "record(", ProxiedConsole::transfer),
+        new MoneyForm("correct-payment", "correctPayment(", ProxiedConsole::transfer),
         new MoneyForm("refund-items", "refundItems(", it -> onItem(it.paid(), "unshipped-", "1")),
         new MoneyForm("refund-items", "refund(", it -> onItem(it.paid(), "reduction-", "1")),
         new MoneyForm("refund-store-credit", wholeCredit, it -> on(it.withCredit(0))),

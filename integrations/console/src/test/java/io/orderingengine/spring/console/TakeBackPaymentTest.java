@@ -75,10 +75,11 @@ final class TakeBackPaymentTest {
 
   @Test
   void mistypedAmountLosesItsPendingRefundAndTheOrderStaysPaid() throws Exception {
-    record(wrong, "", "300");
+    record(wrong, "SEPA-7", "300");
     assertThat(shop.engine.payments().pendingRefunds(wrong.id())).hasSize(1);
 
-    shop.submitForm(review("270"));
+    shop.submitForm(review("200"));
+    shop.submitForm(review("70"));
 
     assertThat(shop.engine.payments().pendingRefunds(wrong.id())).isEmpty();
     assertThat(shop.find(wrong).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
@@ -125,7 +126,10 @@ final class TakeBackPaymentTest {
       String fields =
           "do=take-back-payment&note=x&id=%s&seen=%s&payment=%s"
               .formatted(order.id(), order.version(), order.payment().reference());
-      shop.send(post("/ordering-engine/act?" + fields));
+      String page = shop.send(post("/ordering-engine/act?" + fields)).getContentAsString();
+      if (page.contains(" effect\"")) {
+        shop.submitForm(page);
+      }
       assertThat(shop.find(order)).isEqualTo(order);
     }
   }
@@ -138,5 +142,15 @@ final class TakeBackPaymentTest {
 
     assertThat(textOf(shop.submitForm(form, "reference", "SEPA-7", "amount", "30")))
         .contains("was taken back from this order");
+  }
+
+  @Test
+  void releasedFormKeepsItsEffectOnAManualPayment() throws Exception {
+    record(wrong, "manual-7", "30");
+    assertThat(shop.orderPage(wrong.id())).doesNotContain("take-back-payment");
+
+    shop.reviewAndSubmit(shop.loadedPage("act?do=take-back-payment&id=" + wrong.id()), "note", "x");
+
+    assertThat(shop.find(wrong).state()).isEqualTo(OrderState.PAYMENT_REVERSED);
   }
 }

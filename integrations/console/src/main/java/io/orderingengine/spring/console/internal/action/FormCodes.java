@@ -15,6 +15,7 @@ public final class FormCodes {
       Map.ofEntries(
           entry("waive", "waive-v2"), // amount
           entry("incoming", "incoming-v2"), // onHand
+          entry("confirm", "confirm-v2"), // bankReference
           entry("ship", "ship-v2"), // tracking
           entry("already-left", "already-left-v2"), // tracking
           entry("refund-store-credit", "refund-store-credit-v2"), // amount

@@ -20,6 +20,8 @@ import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.ManualPayments;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.SubmissionCache;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -37,9 +39,10 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares the action that records a provider payment. */
+/** Prepares the action that records a payment. */
 public record PaymentActions(OrderingEngine engine) {
   private static final int MAX_MOVES = 10;
+  private static final String BANK_REFERENCE = "bankReference";
 
   /**
    * Prepares the action that records a provider payment. If the amount differs from the amount due,
@@ -63,7 +66,7 @@ public record PaymentActions(OrderingEngine engine) {
                     !alreadyRecorded.isPositive() || !wasTakenBack(reference, order.id(), form))
             .map(amount -> review(form, reference, alreadyRecorded, amount))
             .orElse("");
-    String entered = context.parameter("reference");
+    String entered = entered(context);
     if (!entered.isEmpty() && !entered.equals(reference) && !earlier.containsKey(reference)) {
       difference =
           (context.translate(Message.REFERENCE_MOVED, entered, reference) + " " + difference)
@@ -72,7 +75,10 @@ public record PaymentActions(OrderingEngine engine) {
     ActionResult repeat = ActionResult.of(ActionResultType.PAYMENT_KNOWN, alreadyRecorded.amount());
     return new PreparedAction(
             form.target(),
-            paymentInputs(form, earlier, isTracked),
+            tag(
+                "div",
+                isTracked ? wayOut(form, reference) : null,
+                paymentInputs(form, earlier, isTracked)),
             () -> record(form, reference, isTracked, repeat))
         .withReview(difference.isEmpty() ? plainReview(form) : Review.required(difference))
         .withReplay(
@@ -85,13 +91,57 @@ public record PaymentActions(OrderingEngine engine) {
   }
 
   /**
+   * Returns the entered payment id, or "". A provider's id gets no prefix, because its webhook
+   * would then be a second payment.
+   */
+  private static String entered(PageContext context) {
+    String bank = context.parameter(BANK_REFERENCE);
+    if (bank.isEmpty()) {
+      return context.parameter("reference");
+    }
+    return bank.startsWith(ManualPayments.MANUAL) ? bank : ManualPayments.MANUAL + bank;
+  }
+
+  /** Says how to move a payment that another order holds, with an action that that order offers. */
+  private static @Nullable Html wayOut(OrderForm form, String reference) {
+    PageContext context = form.context();
+    OrderId holder = entered(context).isEmpty() ? null : holderOf(reference, form);
+    Order order = holder == null ? null : form.engine().orders().find(holder).orElse(null);
+    if (order == null) {
+      return null;
+    }
+    var other = new OrderForm(form.engine(), context, order);
+    var correction = CorrectPaymentAction.read(other);
+    Message advice;
+    if (correction.offered().containsKey(reference)) {
+      advice = Message.MOVE_BY_CORRECTION;
+    } else if (new TakeBackPaymentAction(other)
+        .offered(correction.history())
+        .containsKey(reference)) {
+      advice = Message.MOVE_BY_TAKE_BACK;
+    } else if (!reference.startsWith(ManualPayments.MANUAL)
+        && context.mayTake("cancel")
+        && other.preview().cancel().isOffered()) {
+      advice = Message.MOVE_BY_CANCELLING;
+    } else {
+      return null;
+    }
+    return Html.note(
+        "review",
+        List.of(
+            Links.to(EntityType.ORDER, order.id().value(), other.name()),
+            ": ",
+            context.translate(advice)));
+  }
+
+  /**
    * Returns the entered reference, or else generates one. A repeated request gets the same
    * reference, which is derived from the displayed version, or from the key of a script that sends
    * no version.
    */
   private static String reference(OrderForm form, long version) {
     PageContext context = form.context();
-    String entered = context.parameter("reference");
+    String entered = entered(context);
     boolean hasOnlyKey = context.parameter(PageContext.SEEN).isEmpty() && !context.key().isEmpty();
     Object suffix = hasOnlyKey ? SubmissionCache.digest(context.key(), Map.of()) : version;
     return entered.isEmpty()
@@ -172,6 +222,7 @@ public record PaymentActions(OrderingEngine engine) {
         "div",
         notes,
         isTracked ? null : Html.note("review", context.translate(Message.EXACT_PAYMENT_ONLY)),
+        form.html().field(BANK_REFERENCE, Message.BANK_REFERENCE, ""),
         form.html().field("reference", Message.OPTIONAL_REFERENCE, ""),
         form.html().hint(Message.MANUAL_REFERENCE_HINT),
         // The amount is what has arrived, so an outdated form keeps it even if it is untouched.
@@ -237,18 +288,22 @@ public record PaymentActions(OrderingEngine engine) {
     PageContext context = form.context();
     Order order = form.order();
     Money amount = context.positiveAmount("amount");
-    if (Stream.of("reference", PageContext.KEY, PageContext.SEEN)
+    if (Stream.of("reference", BANK_REFERENCE, PageContext.KEY, PageContext.SEEN)
         .map(context::parameter)
         .allMatch(String::isEmpty)) {
       // Nothing would tell a repeated request from a second payment.
       throw new InvalidInputException("reference", context.translate(Message.REFERENCE_MISSING));
+    }
+    if (context.parameters("reference", BANK_REFERENCE).size() > 1) {
+      throw new InvalidInputException("reference", context.translate(Message.TWO_REFERENCES));
     }
     if (!isTracked && (order.status() != OrderStatus.PLACED || !amount.equals(order.toPay()))) {
       throw new InvalidInputException(context.translate(Message.EXACT_PAYMENT_ONLY));
     }
     if (repeat.value() > 0 && wasTakenBack(reference, order.id(), form)) {
       throw new InvalidInputException(
-          "reference", context.translate(Message.REFERENCE_TAKEN_BACK, reference));
+          context.parameter(BANK_REFERENCE).isEmpty() ? "reference" : BANK_REFERENCE,
+          context.translate(Message.REFERENCE_TAKEN_BACK, reference));
     }
     PaymentEvent payment = PaymentEvent.received(reference, amount);
     Outcome<Order> outcome =

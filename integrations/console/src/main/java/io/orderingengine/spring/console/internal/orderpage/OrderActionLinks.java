@@ -7,11 +7,13 @@ import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spring.console.internal.action.Preview;
+import io.orderingengine.spring.console.internal.order.ManualPayments;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderPreview;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.OrderWithAccount;
 import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
+import io.orderingengine.spring.console.internal.orderaction.CorrectPaymentAction;
 import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
 import io.orderingengine.spring.console.internal.orderaction.TakeBackPaymentAction;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -125,7 +127,12 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
         Message.RETURN_ALL);
     add(
         all,
-        !new TakeBackPaymentAction(form).correctable(history).isEmpty(),
+        !new CorrectPaymentAction(form, history).offered().isEmpty(),
+        CorrectPaymentAction.CODE,
+        Message.CORRECT_PAYMENT);
+    add(
+        all,
+        !new TakeBackPaymentAction(form).offered(history).isEmpty(),
         TakeBackPaymentAction.CODE,
         Message.TAKE_BACK_PAYMENT);
     return all;
@@ -143,7 +150,13 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
 
   private @Nullable Html advice(boolean canReturnAll) {
     if (OrderStates.canRecordLeft(form.order())) {
-      return Html.note("review", form.context().translate(Message.REVERSED_ADVICE));
+      return Html.note(
+          "review",
+          form.context()
+              .translate(
+                  new ManualPayments(history).hasOnlyCorrections()
+                      ? Message.CORRECTED_ADVICE
+                      : Message.REVERSED_ADVICE));
     }
     return canReturnAll ? form.html().hint(Message.RETURN_PARCELS_HINT) : null;
   }

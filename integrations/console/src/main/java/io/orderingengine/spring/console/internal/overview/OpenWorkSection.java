@@ -6,12 +6,14 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.DashboardTile;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.refund.RefundWork;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Page;
@@ -26,8 +28,9 @@ import java.util.Optional;
  * Renders the overview's warnings, and the counts of items that need an operator, such as stuck
  * refunds. Each count links to its list.
  */
-record OpenWorkSection(OrderingEngine engine, PageContext context) {
-  private static final int MAX_TO_SHIP = 1_000;
+record OpenWorkSection(
+    OrderingEngine engine, PageContext context, RefundWork refunds, List<PendingRefund> pending) {
+  private static final int MAX_ORDERS = 1_000;
   private static final int MAX_INVOICES = 100;
   private static final Duration COUNT_TIME = Duration.ofMillis(500);
 
@@ -35,9 +38,17 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
   Html html(List<Html> warnings, Html lastAudit, boolean isAudited) {
     OpenWork work = new TolerantReads(engine).openWork().orElse(null);
     List<Html> tiles = toShip();
+    tiles.add(awaitingPayment());
+    int transfers = (int) pending.stream().filter(refunds::isTransfer).count();
+    if (transfers > 0) {
+      tiles.add(
+          tile(Message.TRANSFERS, transfers, pending.size() == RefundWork.MAX_READ)
+              .link("repayments", "is-open"));
+    }
+    int stuck = work == null ? 0 : stuckRefunds(work, transfers);
     if (work != null) {
       unpaidInvoices().ifPresent(tiles::add);
-      tiles.add(problem(Message.STUCK_REFUNDS, work.stuckRefunds(), "repayments?stuck=true"));
+      tiles.add(problem(Message.STUCK_REFUNDS, stuck, "repayments?stuck=true"));
       tiles.add(problem(Message.REVERSED_ORDERS, work.reversedOrders(), "reversed-orders"));
       tiles.add(
           problem(
@@ -48,7 +59,11 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
       tiles.add(problem(Message.SHORTAGES, work.shortages(), "shortages"));
       tiles.add(problem(Message.DEAD_LETTERS, work.deadLetters(), "events"));
     }
-    boolean isAllClear = warnings.isEmpty() && new OpenWork(0, 0, 0, 0, 0, 0).equals(work);
+    boolean isAllClear =
+        warnings.isEmpty()
+            && work != null
+            && stuck == 0
+            && new OpenWork(work.stuckRefunds(), 0, 0, 0, 0, 0).equals(work);
     return new LocalizedHtml(context)
         .section(
             Message.OPEN_WORK,
@@ -79,7 +94,7 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
     OrderQuery query = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
     int ready = 0;
     int waiting = 0;
-    Optional<PageRequest> next = Optional.of(PageRequest.oldestFirst(MAX_TO_SHIP));
+    Optional<PageRequest> next = Optional.of(PageRequest.oldestFirst(MAX_ORDERS));
     do {
       Page<Order> page = engine.orders().page(query, next.orElseThrow());
       int waits = reads.waitingForStock(page.items()).size();
@@ -87,13 +102,13 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
       ready += page.items().size() - waits;
       next = page.next();
     } while (next.isPresent()
-        && ready < MAX_TO_SHIP
-        && (waiting < MAX_TO_SHIP || !maySkip)
+        && ready < MAX_ORDERS
+        && (waiting < MAX_ORDERS || !maySkip)
         && System.nanoTime() - start < COUNT_TIME.toNanos());
     Html waitingTile =
         tile(Message.WAITING_FOR_STOCK, waiting, next.isPresent())
             .link("orders?state=" + Addresses.WAITING_STATE, "is-notice");
-    if (next.isPresent() && ready < MAX_TO_SHIP && waiting > 0 && maySkip) {
+    if (next.isPresent() && ready < MAX_ORDERS && waiting > 0 && maySkip) {
       Page<Order> rest = engine.orders().readyToShip(query, next.orElseThrow());
       ready += rest.items().size();
       next = rest.next();
@@ -104,9 +119,25 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
     return new ArrayList<>(waiting > 0 ? List.of(readyTile, waitingTile) : List.of(readyTile));
   }
 
+  private int stuckRefunds(OpenWork work, int transfers) {
+    return work.stuckRefunds() == 0 || transfers == 0
+        ? work.stuckRefunds()
+        : Math.min(
+            OpenWork.MAX_COUNT,
+            refunds.stuck(PageRequest.oldestFirst(OpenWork.MAX_COUNT)).items().size());
+  }
+
+  private Html awaitingPayment() {
+    OrderState state = OrderState.AWAITING_PAYMENT;
+    Page<Order> page =
+        engine.orders().page(OrderQuery.all().inState(state), PageRequest.newestFirst(MAX_ORDERS));
+    return tile(state, page.items().size(), page.next().isPresent())
+        .link("orders?state=" + state, page.items().isEmpty() ? "is-closed" : "is-open");
+  }
+
   private DashboardTile tile(Enum<?> label, int count, boolean hasMore) {
-    int shown = Math.min(count, MAX_TO_SHIP);
-    return DashboardTile.of(context.label(label), shown, hasMore ? shown : MAX_TO_SHIP);
+    int shown = Math.min(count, MAX_ORDERS);
+    return DashboardTile.of(context.label(label), shown, hasMore ? shown : MAX_ORDERS);
   }
 
   /** Returns no tile if the application's own {@code Reports} do not list invoices. */

@@ -47,11 +47,12 @@ public record OverviewWarnings(
    */
   private static final Duration LATE_EVENT = Duration.ofSeconds(10);
 
-  List<Html> read(PageContext context, RecentOrderAnalyzer.OrderTrends orders) {
+  List<Html> read(
+      PageContext context, RecentOrderAnalyzer.OrderTrends orders, List<PendingRefund> pending) {
     return Stream.of(
             failingTasks(context).stream(),
             orders.surges().stream().map(surge -> surge(context, surge, orders.recent().size())),
-            Stream.of(events(context), failedRefund(context), audit(context))
+            Stream.of(events(context), failedRefund(context, pending), audit(context))
                 .flatMap(Optional::stream))
         .flatMap(warnings -> warnings)
         .toList();
@@ -176,12 +177,8 @@ public record OverviewWarnings(
    * Returns a warning if an attempt to send a refund has failed. The warning appears at once, even
    * if the engine does not yet count the refund as stuck.
    */
-  private Optional<Html> failedRefund(PageContext context) {
-    List<PendingRefund> due =
-        engine.payments().tracksRefunds()
-            ? engine.payments().pendingRefunds(OLDEST).items()
-            : List.of();
-    for (PendingRefund each : due) {
+  private Optional<Html> failedRefund(PageContext context, List<PendingRefund> pending) {
+    for (PendingRefund each : pending) {
       String reason = PendingRefundActions.lastError(each, attempts);
       if (reason != null) {
         String money = context.format(each.amount());

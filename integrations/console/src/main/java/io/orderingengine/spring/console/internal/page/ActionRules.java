@@ -1,5 +1,7 @@
 package io.orderingengine.spring.console.internal.page;
 
+import static java.util.Map.entry;
+
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Map;
@@ -21,27 +23,18 @@ public record ActionRules(
 
   /** The actions that repeat, rename or undo others, each with the codes that also hide it. */
   private static final Map<String, Set<String>> HIDDEN_WITH =
-      Map.of(
-          "cancel-orders",
-          Set.of("cancel"),
-          "refund-orders",
-          Set.of("refund"),
-          "refund-units",
-          Set.of("refund", "refund-items", "refund-orders"),
-          "ship-orders",
-          Set.of("ship"),
-          "incoming",
-          Set.of("stock"),
-          "retry-events",
-          Set.of("retry-event"),
-          "return-payout",
-          Set.of("credit-refund"),
-          "credit-refund",
-          Set.of(STORE_CREDIT),
-          "add-credit",
-          Set.of(STORE_CREDIT),
-          "take-back-payment",
-          Set.of("confirm"));
+      Map.ofEntries(
+          entry("cancel-orders", Set.of("cancel")),
+          entry("refund-orders", Set.of("refund")),
+          entry("refund-units", Set.of("refund", "refund-items", "refund-orders")),
+          entry("ship-orders", Set.of("ship")),
+          entry("incoming", Set.of("stock")),
+          entry("retry-events", Set.of("retry-event")),
+          entry("return-payout", Set.of("credit-refund")),
+          entry("credit-refund", Set.of(STORE_CREDIT)),
+          entry("add-credit", Set.of(STORE_CREDIT)),
+          entry("take-back-payment", Set.of("confirm")),
+          entry("correct-payment", Set.of("confirm", "take-back-payment")));
 
   private static final Set<String> REFUND_FORMS = Set.of("refund", "refund-items");
 

@@ -40,6 +40,7 @@ public record LocalizedHtml(PageContext context) {
           Message.REFUND_ORDERS,
           Message.REFUND_UNITS,
           Message.TAKE_BACK_PAYMENT,
+          Message.CORRECT_PAYMENT,
           Message.REFUND_ITEMS,
           Message.REFUND_CREDIT,
           Message.VOID_SHIPMENT,

@@ -55,15 +55,21 @@ public record PendingRefundActions(
 
   /** Renders the links for a refund whose last attempt has failed. */
   public static List<@Nullable Html> links(OrderForm form, PendingRefund refund) {
+    return Arrays.asList(
+        form.html()
+            .actionLink(
+                "try-again", Message.RETRY_REFUND, form.order(), Map.of(FIELD, refund.id())),
+        creditLink(form, refund));
+  }
+
+  public static @Nullable Html creditLink(OrderForm form, PendingRefund refund) {
     Map<String, Object> ids = Map.of(FIELD, refund.id());
     LocalizedHtml html = form.html();
-    return Arrays.asList(
-        html.actionLink("try-again", Message.RETRY_REFUND, form.order(), ids),
-        form.isCustomerErased() || !credit(form, refund).isKnown()
-            ? null
-            : form.order().topsUpBalance()
-                ? html.actionLink("return-payout", Message.RETURN_PAYOUT, form.order(), ids)
-                : html.actionLink("credit-refund", Message.SETTLE_AS_CREDIT, form.order(), ids));
+    return form.isCustomerErased() || !credit(form, refund).isKnown()
+        ? null
+        : form.order().topsUpBalance()
+            ? html.actionLink("return-payout", Message.RETURN_PAYOUT, form.order(), ids)
+            : html.actionLink("credit-refund", Message.SETTLE_AS_CREDIT, form.order(), ids);
   }
 
   /** Returns the label of a refund's reason. */
@@ -78,9 +84,21 @@ public record PendingRefundActions(
    */
   public static @Nullable String lastError(
       PendingRefund refund, @Nullable RepaymentAttempts attempts) {
-    return refund.lastError() != null || attempts == null
-        ? refund.lastError()
-        : attempts.failure(refund.id());
+    String error = refund.awaitsTransfer() ? null : refund.lastError();
+    return error != null || attempts == null ? error : attempts.failure(refund.id());
+  }
+
+  /** Returns whether a refund is ordinary work for an operator, who transfers the money. */
+  public static boolean isTransfer(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
+    return refund.awaitsTransfer() && lastError(refund, attempts) == null;
+  }
+
+  public static Enum<?> status(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
+    return isTransfer(refund, attempts) ? Message.TO_TRANSFER : refund.status();
+  }
+
+  public static String transfer(PageContext context, PendingRefund refund) {
+    return context.translate(Message.TRANSFER_REFUND, context.format(refund.amount()));
   }
 
   private static Preview<Order> credit(OrderForm form, PendingRefund refund) {
@@ -179,7 +197,7 @@ public record PendingRefundActions(
                 Message.ORDER, Links.to(order.id()),
                 Message.AMOUNT, refund.amount(),
                 Message.REFERENCE, refund.paymentId(),
-                Message.STATUS, refund.status(),
+                Message.STATUS, status(refund, attempts),
                 Message.LAST_ERROR, lastError(refund, attempts));
     ActionResult done = result.withDetail(amount() + ", " + refund.paymentId());
     return new PreparedAction(

@@ -58,11 +58,14 @@ public record RefundsPage(
     PageRequest request = html.pageRequest("from", OLDEST);
     Page<PendingRefund> pending =
         onlyStuck
-            ? engine.reports().stuckRefunds(request)
+            ? new RefundWork(engine, attempts).stuck(request)
             : engine.payments().pendingRefunds(request);
     return html.section(
         onlyStuck ? Message.STUCK_REFUNDS : Message.PENDING_REFUNDS,
-        pending.items().isEmpty() ? null : html.hint(Message.PENDING_REFUNDS_HINT),
+        pending.items().stream()
+                .allMatch(refund -> PendingRefundActions.isTransfer(refund, attempts))
+            ? null
+            : html.hint(Message.PENDING_REFUNDS_HINT),
         html.table(
             List.of(
                 Message.ORDER,
@@ -86,7 +89,9 @@ public record RefundsPage(
         PendingRefundActions.reason(order, refund),
         refund.paymentId(),
         refund.createdAt(),
-        refund.status(),
+        PendingRefundActions.isTransfer(refund, attempts)
+            ? PendingRefundActions.transfer(html.context(), refund)
+            : refund.status(),
         error,
         refund.status() == PendingRefund.Status.SENDING
             ? null
@@ -94,10 +99,15 @@ public record RefundsPage(
                 "div",
                 Map.of("class", "links"),
                 markRefunded(html, order, refund, error != null),
-                error == null
-                    ? null
-                    : PendingRefundActions.links(
-                        new OrderForm(engine, html.context(), order), refund)));
+                otherWays(new OrderForm(engine, html.context(), order), refund, error != null)));
+  }
+
+  private static @Nullable Object otherWays(
+      OrderForm form, PendingRefund refund, boolean hasFailed) {
+    if (hasFailed) {
+      return PendingRefundActions.links(form, refund);
+    }
+    return refund.lastError() == null ? null : PendingRefundActions.creditLink(form, refund);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.order.ManualPayments;
 import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
@@ -127,7 +128,10 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
               ? OrderHistoryType.REFUND_PAID_MANUALLY
               : OrderHistoryType.REFUND_SENT;
       case REFUND_FAILED -> OrderHistoryType.REFUND_FAILED;
-      case REVERSED -> OrderHistoryType.CHARGED_BACK;
+      case REVERSED ->
+          ManualPayments.isCorrection(recorded.event())
+              ? OrderHistoryType.PAYMENT_CORRECTED
+              : OrderHistoryType.CHARGED_BACK;
       case REINSTATED -> OrderHistoryType.REINSTATED;
     };
   }

@@ -14,6 +14,7 @@ import io.orderingengine.spring.console.internal.customer.CreditActions;
 import io.orderingengine.spring.console.internal.operations.EventActions;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
+import io.orderingengine.spring.console.internal.orderaction.CorrectPaymentAction;
 import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
 import io.orderingengine.spring.console.internal.orderaction.MetadataAction;
 import io.orderingengine.spring.console.internal.orderaction.OrderActions;
@@ -107,6 +108,10 @@ final class ActionDispatcher implements FormPage {
     add("void-shipment", Message.VOID_SHIPMENT, shipments::voidShipment);
     add("tracking", Message.CHANGE_TRACKING, shipments::changeTracking);
     add("confirm", Message.RECORD_PAYMENT, new PaymentActions(engine)::recordPayment);
+    add(
+        CorrectPaymentAction.CODE,
+        Message.CORRECT_PAYMENT,
+        form.andThen(CorrectPaymentAction::read).andThen(CorrectPaymentAction::prepare));
     add(
         TakeBackPaymentAction.CODE,
         Message.TAKE_BACK_PAYMENT,
