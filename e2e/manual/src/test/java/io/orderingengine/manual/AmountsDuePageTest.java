@@ -9,6 +9,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
@@ -23,6 +24,7 @@ import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -181,8 +183,10 @@ final class AmountsDuePageTest {
 
     for (int attempt = 0; attempt < 2; attempt++) {
       // tag::correction[]
-      var mistake = PaymentEvent.reversed("manual-SEPA-7", "correction-1", amount);
-      payments.withReason("belongs to order " + right).record(wrong, mistake).orElseThrow();
+      payments
+          .withReason("belongs to order " + right)
+          .correctPayment(wrong, "manual-SEPA-7", Money.ZERO)
+          .orElseThrow();
       payments.record(right, PaymentEvent.received("manual-SEPA-7/2", amount)).orElseThrow();
       // end::correction[]
     }
@@ -193,7 +197,8 @@ final class AmountsDuePageTest {
     assertThat(orders.ship(right).isAccepted()).isTrue();
     LocalDate today = LocalDate.ofInstant(shop.clock().instant(), ZoneOffset.UTC);
     Totals totals = engine.reports().totals(today, today, ZoneOffset.UTC).total();
-    assertThat(List.of(totals.chargebacks(), totals.net().total())).containsOnly(PRICE);
+    assertThat(totals.chargebacks()).isEqualTo(Money.ZERO);
+    assertThat(totals.net().total()).isEqualTo(PRICE);
     assertThat(
             engine
                 .reports()
@@ -201,5 +206,33 @@ final class AmountsDuePageTest {
                 .mapToLong(line -> line.manual().amount())
                 .sum())
         .isEqualTo(1_000);
+  }
+
+  @Test
+  void prepaidTransferArrivesAfterDaysAndIsRefundedByHand() {
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
+    String requestId = "cart-1";
+    // tag::prepayment[]
+    Order order = orders.place(cart.payWithin(Duration.ofDays(10)), requestId).orElseThrow();
+    String reference = order.id().toString(); // show it with toPay() and expiresAt()
+    // end::prepayment[]
+    shop.clock().advance(Duration.ofDays(9));
+    engine.maintenance().runOnce().orElseThrow();
+    String statementLineId = "2026-0042";
+    Money amount = order.toPay();
+
+    // tag::transfer[]
+    var transfer = PaymentEvent.received("manual-" + statementLineId, amount);
+    payments.record(OrderId.of(reference), transfer).orElseThrow();
+    // end::transfer[]
+
+    assertThat(orders.find(order.id()).orElseThrow().state())
+        .isEqualTo(OrderState.AWAITING_SHIPMENT);
+    orders.cancel(order.id()).orElseThrow();
+    engine.maintenance().runOnce().orElseThrow();
+    PendingRefund refund = payments.pendingRefunds(order.id()).get(0);
+    assertThat(refund.awaitsTransfer()).isTrue();
+    payments.recordManualRefund(refund.id()).orElseThrow();
+    assertThat(payments.pendingRefunds(order.id())).isEmpty();
   }
 }
