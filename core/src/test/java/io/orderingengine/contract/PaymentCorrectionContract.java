@@ -287,6 +287,29 @@ public abstract class PaymentCorrectionContract extends StoreContract {
   }
 
   @Test
+  void duplicateThatAFasterClockHasRecordedStillCoversTheOrder() {
+    receive(engine, id, TRANSFER, 2_800);
+    clock.advance(Duration.ofMinutes(10));
+    receive(engine, id, "pi_1", 2_800);
+    clock.advance(Duration.ofSeconds(-4));
+
+    correct(0);
+
+    assertDay(0, 1, 2_800, 0);
+  }
+
+  @Test
+  void duplicateThatWasRefundedDoesNotKeepTheOrderPaid() {
+    receive(engine, id, TRANSFER, 2_800);
+    receive(engine, id, "pi_1", 2_800);
+    engine.payments().sendRefunds(request -> "re_1", 9);
+    correct(400);
+    receive(engine, id, "pi_2", 2_400);
+
+    assertThat(correct(0).state()).isEqualTo(OrderState.AWAITING_PAYMENT);
+  }
+
+  @Test
   void clockThatIsBehindOrStandsStillCausesNoChargeback() {
     engine.orders().payFromBalance(id, Money.of(300)).orElseThrow();
     for (int step = 0; step < 6; step++) {

@@ -5,14 +5,16 @@ import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderChangeRow.Kind;
-import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Stores the corrections of an order's payments. A correction is a reversal in the ledger, which a
@@ -29,10 +31,20 @@ public record CorrectionRows(List<OrderChangeRow> changes) {
         && rows.payment().modifiedAt().isAfter(rows.payment().createdAt());
   }
 
-  /** Dates a correction after the order's last change, so that the history can split there. */
-  public static void dateAfterLastChange(OrderRow order, DecisionContext context) {
-    if (!context.now().isAfter(order.modifiedAt())) {
-      context.dateAfter(order.modifiedAt());
+  /**
+   * Dates a correction after the order's last change, so that the history can split there. A
+   * duplicate payment and a sent refund do not change the order's own time.
+   */
+  public static void dateAfterLastChange(PrefetchedOrder order, DecisionContext context) {
+    Instant last =
+        Stream.concat(
+                order.ledger().payments().stream().map(OutsidePaymentRow::modifiedAt),
+                order.ledger().entries().stream()
+                    .flatMap(entry -> Stream.ofNullable(entry.doneAt())))
+            .reduce(
+                order.rows().order().modifiedAt(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+    if (!context.now().isAfter(last)) {
+      context.dateAfter(last);
     }
   }
 
