@@ -88,7 +88,7 @@ public final class Outbox {
     var recovery = new RecoveryDetector();
     retries = new RetryFinder(store, recovery);
     undelayedEvents = new UndelayedEventReader(store);
-    probe = new OutboxProbe(store, clock);
+    probe = new OutboxProbe(store, clock, recovery);
     results = new DeliveryResults(store, clock, ids, retry, recovery, probe);
   }
 

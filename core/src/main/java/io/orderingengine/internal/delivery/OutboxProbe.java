@@ -15,12 +15,14 @@ public final class OutboxProbe {
 
   private final OrderingStore store;
   private final InstantSource clock;
+  private final RecoveryDetector recovery;
 
   // Values of System.nanoTime.
   private volatile long expectsRetriesUntil = System.nanoTime();
   private volatile long nextRetryCheck = System.nanoTime();
 
-  OutboxProbe(OrderingStore store, InstantSource clock) {
+  OutboxProbe(OrderingStore store, InstantSource clock, RecoveryDetector recovery) {
+    this.recovery = recovery;
     this.store = store;
     this.clock = clock;
   }
@@ -34,7 +36,8 @@ public final class OutboxProbe {
     long now = System.nanoTime();
     if (now - nextRetryCheck >= 0) {
       Instant soon = clock.instant().plus(RETRY_CHECK_INTERVAL.multipliedBy(2));
-      if (!store.queries().dueEventDelays(soon, 1).isEmpty()) {
+      if (recovery.mayHaveEarlyRetries(clock.instant())
+          || !store.queries().dueEventDelays(soon, 1).isEmpty()) {
         expectRetries();
       }
       nextRetryCheck = now + RETRY_CHECK_INTERVAL.toNanos();

@@ -363,6 +363,36 @@ class BadItemsTest {
   }
 
   @Test
+  void eventsFollowSoonAfterAHaltingRecovery() {
+    Set<OrderId> delivered = new HashSet<>();
+    var successesLeft = new AtomicInteger();
+    Delivery halting =
+        Delivery.to(
+            event -> {
+              if (successesLeft.getAndUpdate(left -> Math.max(0, left - 1)) == 0) {
+                throw new IOException("HTTP 503");
+              }
+              delivered.add(event.orderId());
+            });
+    run(
+        it -> it.eventDelivery(halting),
+        () -> {
+          List<OrderId> orders = Stream.generate(this::place).limit(300).toList();
+          engine.maintenance().start(MaintenanceTask.EVENTS);
+          pause(3.2 * HOUR);
+          place();
+          pause(10);
+          successesLeft.set(1);
+          place();
+          pause(10);
+          successesLeft.set(Integer.MAX_VALUE);
+          pause(3 * MINUTE);
+
+          assertThat(delivered).containsAll(orders);
+        });
+  }
+
+  @Test
   void secondServerWithASlowClockDoesNotUseUpTheAttempts() {
     Delivery down =
         Delivery.to(
