@@ -8,6 +8,7 @@ import java.util.Currency;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -25,8 +26,6 @@ import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.ModelAndView;
-import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
-import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /**
@@ -98,7 +97,7 @@ final class StripeAutoConfiguration {
   @ConditionalOnProperty(name = PREFIX + "enabled", matchIfMissing = true)
   static final class EndpointObservers {
     @Bean
-    ArrivalObserver stripeWebhookArrivals() {
+    static ArrivalObserver stripeWebhookArrivals() {
       return new ArrivalObserver();
     }
 
@@ -108,11 +107,19 @@ final class StripeAutoConfiguration {
     }
   }
 
-  /** Sees a request after the application's interceptors, which may refuse it like a filter. */
-  static final class ArrivalObserver implements WebMvcConfigurer, HandlerInterceptor {
+  /**
+   * Sees a request after the application's interceptors, which may refuse it like a filter. It
+   * joins the handler mappings itself, because an application that extends {@code
+   * WebMvcConfigurationSupport} ignores every {@code WebMvcConfigurer}.
+   */
+  static final class ArrivalObserver
+      implements InstantiationAwareBeanPostProcessor, HandlerInterceptor {
     @Override
-    public void addInterceptors(InterceptorRegistry registry) {
-      registry.addInterceptor(this).order(Ordered.LOWEST_PRECEDENCE);
+    public boolean postProcessAfterInstantiation(Object bean, String name) {
+      if (bean instanceof RequestMappingHandlerMapping mapping) {
+        mapping.setInterceptors(this); // appends
+      }
+      return true;
     }
 
     @Override

@@ -8,6 +8,7 @@ import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -26,6 +27,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Profile;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.access.AccessDeniedException;
@@ -35,6 +37,9 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurationSupport;
 import org.springframework.web.servlet.view.RedirectView;
 
 /**
@@ -146,11 +151,36 @@ final class ApplicationWebhookEndpointTest {
     }
   }
 
+  /**
+   * Configures Spring MVC itself, with an interceptor that refuses the query string {@code deny}.
+   */
+  @Profile("subscriptions")
+  @Configuration
+  static class OwnMvc extends WebMvcConfigurationSupport implements HandlerInterceptor {
+    @Override
+    protected void addInterceptors(InterceptorRegistry registry) {
+      registry.addInterceptor(this);
+    }
+
+    @Override
+    public boolean preHandle(
+        HttpServletRequest request, HttpServletResponse response, Object handler) {
+      if ("deny".equals(request.getQueryString())) {
+        response.setStatus(403);
+        return false;
+      }
+      return true;
+    }
+  }
+
   @BeforeAll
   static void start() {
-    context =
-        SpringApplication.run(
-            Subscriptions.class,
+    context = run(Subscriptions.class);
+  }
+
+  private static ConfigurableApplicationContext run(Class<?>... sources) {
+    return new SpringApplication(sources)
+        .run(
             "--spring.profiles.active=subscriptions",
             "--server.address=127.0.0.1",
             "--server.port=0",
@@ -200,6 +230,21 @@ final class ApplicationWebhookEndpointTest {
 
     assertThat(send("", refused, MockStripe.SECRET)).isEqualTo(403);
     assertThat(send("?cached", refused, MockStripe.SECRET)).isEqualTo(403);
+  }
+
+  @Test
+  void refusalOfApplicationEndpointReachesStripeIfTheApplicationConfiguresMvc() throws Exception {
+    String refused = MockStripe.event("invoice.finalized", "pi_1");
+    ConfigurableApplicationContext usual = context;
+    try (ConfigurableApplicationContext own = run(Subscriptions.class, OwnMvc.class)) {
+      context = own;
+
+      assertThat(send("", refused, MockStripe.SECRET)).isEqualTo(403);
+      assertThat(send("?cached", refused, MockStripe.SECRET)).isEqualTo(403);
+      assertThat(send("?deny", refused, MockStripe.SECRET)).isEqualTo(200);
+    } finally {
+      context = usual;
+    }
   }
 
   @Test
