@@ -162,6 +162,21 @@ final class GuardingProxiesTest extends ProxiedConsole {
   }
 
   @Test
+  void exactAddressComesBeforeNewerOnesThatContainIt() {
+    shop.engine.users().register(NewUser.named("Ann").email("ann@example.org")).orElseThrow();
+    for (int i = 0; i < 60; i++) {
+      shop.advanceTime(Duration.ofSeconds(1));
+      shop.engine
+          .users()
+          .register(NewUser.named("Joann").email(i + "joann@example.org"))
+          .orElseThrow();
+    }
+
+    assertThat(ConsoleFixture.textOf(shop.loadedPage("find?q=Ann@example.org")))
+        .containsSubsequence("|ann@example.org|", "|59joann@example.org|");
+  }
+
+  @Test
   void everyActionIsAMoneyFormOrMovesNoMoney() {
     assertThat(actionCodes())
         .containsOnly(
