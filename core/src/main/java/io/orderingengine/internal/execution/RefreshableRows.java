@@ -8,6 +8,7 @@ import io.orderingengine.spi.LockingReads;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import java.time.Instant;
@@ -79,12 +80,21 @@ final class RefreshableRows implements RowsWithSnapshot {
     keys.uniqueKeys().stream().filter(key -> find(key) != null).forEach(key -> add(key, wanted));
     for (Table<? extends Row> table : keys.tables()) {
       for (long id : keys.ids(table).toArray()) {
-        if (!READ_ONLY_TABLES.contains(table) || find(table, id) == null) {
+        if (!READ_ONLY_TABLES.contains(table)
+            || (find(table, id) == null && !isOnlyMarked(table, id))) {
           add(table, id, wanted);
         }
       }
     }
     return refresh(wanted.build());
+  }
+
+  /**
+   * Returns whether a command reads this row only to insert it if it is missing. The commit
+   * tolerates a row that is newer than the snapshot, and locking the gap could deadlock.
+   */
+  private static boolean isOnlyMarked(Table<?> table, long id) {
+    return table == Table.SETTINGS && id != SettingRow.REFUND_TRACKING;
   }
 
   /**

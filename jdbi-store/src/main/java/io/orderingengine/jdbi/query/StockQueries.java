@@ -36,6 +36,17 @@ record StockQueries(SelectRunner runner) {
             new StockMovements(stock(row, 5), row.getLong(2), row.getLong(3), row.getLong(4)));
   }
 
+  /** Completes the sums of an option's orders, and reads no order. */
+  StockMovements withAdjustments(StockRows stock, long shipped, Instant since) {
+    long id = stock.option().id();
+    return runner
+        .search(
+            "SELECT " + adjusted() + ", " + writtenOff(),
+            List.of(id, since, since, id, since),
+            (row, context) -> new StockMovements(stock, shipped, row.getLong(1), row.getLong(2)))
+        .get(0);
+  }
+
   private StockRows stock(ResultSet row, int option) throws SQLException {
     return new StockRows(runner.mapping(Table.PRODUCT_OPTIONS).read(row, option), row.getLong(1));
   }

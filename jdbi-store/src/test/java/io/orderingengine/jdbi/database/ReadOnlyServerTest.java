@@ -3,21 +3,35 @@ package io.orderingengine.jdbi.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.contract.support.FakeProvider;
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.jdbi.DatabaseException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.MySqlServer;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.RequiresMySql;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.value.Money;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Tests a server that has become read-only, as after a failover. */
+/**
+ * Tests a server that has become read-only, as after a failover, or because an operator has frozen
+ * it.
+ */
 @Isolated("it changes a setting of the server")
 @Tag("everything")
 class ReadOnlyServerTest {
@@ -42,6 +56,82 @@ class ReadOnlyServerTest {
       }
       shop.assertSells();
       shop.assertSold(verificationStore, 1);
+    }
+  }
+
+  @OnEachDatabase({
+    DatabaseKind.POSTGRESQL,
+    DatabaseKind.MARIADB,
+    DatabaseKind.MYSQL,
+    DatabaseKind.MYSQL_PLAIN_URL
+  })
+  void frozenDatabaseNeitherSellsNorRefundsUntilItIsThawed(DatabaseKind kind) {
+    DataSource database = kind.newDatabase();
+    TestDatabase.createTables(database);
+    var provider = new FakeProvider();
+    try (var shop = new MugShopFixture(JdbiStore.of(database).build(), Duration.ofSeconds(2))) {
+      Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
+      OrderId id = shop.engine.orders().place(cart).orElseThrow().id();
+      shop.engine
+          .payments()
+          .record(id, provider.add(PaymentEvent.received("pi_1", Money.of(1))))
+          .orElseThrow();
+      shop.engine.orders().cancel(id).orElseThrow();
+
+      freeze(kind, database, true);
+      try {
+        assertRefused(shop);
+        assertThatThrownBy(() -> shop.engine.payments().sendRefunds(provider, 9))
+            .isInstanceOf(StoreException.class);
+        Schema.in(database).migrate();
+        try (MugShopFixture restarted = shop.restartedWith(JdbiStore.of(database).build())) {
+          assertRefused(restarted);
+          assertThat(restarted.engine.payments().pendingRefunds(id))
+              .map(PendingRefund::status)
+              .containsExactly(PendingRefund.Status.WAITING);
+        }
+      } finally {
+        freeze(kind, database, false);
+      }
+
+      shop.assertSells();
+      shop.engine.payments().sendRefunds(provider, 9);
+      assertThat(shop.engine.payments().pendingRefunds(id)).isEmpty();
+    }
+  }
+
+  @Test
+  @RequiresMySql
+  void readOnlySchemaLeavesNoDoubt() {
+    DataSource database = MySqlServer.newDatabase();
+    TestDatabase.createTables(database);
+    try (var shop = new MugShopFixture(JdbiStore.of(database).build())) {
+      TestSql.execute(database, "ALTER DATABASE READ ONLY = 1");
+      try {
+        assertRefused(shop);
+      } finally {
+        TestSql.execute(database, "ALTER DATABASE READ ONLY = 0");
+      }
+      shop.assertSells();
+    }
+  }
+
+  private static void assertRefused(MugShopFixture shop) {
+    assertThatThrownBy(shop::buy)
+        .isInstanceOfAny(StoreUnavailableException.class, DatabaseException.class)
+        .hasMessageFindingMatch("(?i)read.only");
+  }
+
+  private static void freeze(DatabaseKind kind, DataSource database, boolean isFrozen) {
+    if (kind == DatabaseKind.POSTGRESQL) {
+      TestSql.execute(
+          database,
+          "SET default_transaction_read_only = off",
+          "DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET default_transaction_read_only = "
+              + isFrozen
+              + "', current_database()); END $$");
+    } else {
+      TestSql.execute(database, "SET GLOBAL transaction_read_only = " + isFrozen);
     }
   }
 }

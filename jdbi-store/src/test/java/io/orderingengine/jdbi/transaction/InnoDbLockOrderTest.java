@@ -7,14 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.transaction.TransactionDefinition.ISOLATION_READ_COMMITTED;
 
+import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.CustomerLimitRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -26,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionStatus;
@@ -260,6 +265,94 @@ class InnoDbLockOrderTest {
     assertThat(shop.rows(Table.CUSTOMER_LIMITS)).hasSize(3);
   }
 
+  /** The first cart fails its guard of the mug, and must not go on to lock the cup. */
+  @OnEachDatabase({MARIADB, MYSQL, MYSQL_PLAIN_URL})
+  void cartsOfTwoOptionsMeetAPriceChangeAtReadCommitted(DatabaseKind kind) {
+    open(kind);
+    definition.setIsolationLevel(ISOLATION_READ_COMMITTED);
+    ProductOptionId cup = shop.option(10).id();
+    Transaction pricing = begin();
+    Transaction delivery = begin();
+    Transaction second = begin();
+
+    pricing.run(() -> shop.engine.catalog().changePrice(mug, Money.of(90)).orElseThrow());
+    delivery.run(restock(cup));
+    begin().run(place(cart(mug).item(cup, 1), "a"));
+    pricing.finish(/* commits= */ true);
+    second.run(place(Checkout.by(shop.user(0)).item(mug, 1).item(cup, 1), "b"));
+    commitAll();
+
+    assertThat(shop.rows(Table.ORDERS)).hasSize(2);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void firstAnnouncementsWaitForOneThatIsRolledBack(DatabaseKind kind) {
+    open(kind);
+    List<Transaction> all = List.of(begin(), begin(), begin());
+
+    for (Transaction each : all) {
+      ProductOptionId lp = shop.option(0).id();
+      each.run(() -> shop.engine.catalog().adjustIncoming(lp, 5, "po " + lp).orElseThrow());
+    }
+    all.get(0).finish(/* commits= */ false);
+    commitAll();
+
+    assertThat(shop.rows(Table.INCOMING_STOCK)).hasSize(2);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void feedsCountTwoOptionsAndThenAnnounceTheirFirstUnits(DatabaseKind kind) {
+    open(kind);
+    Catalog catalog = shop.engine.catalog();
+    Map<ProductOptionId, Transaction> feeds = Map.of(shop.option(0).id(), begin(), mug, begin());
+
+    feeds.forEach(
+        (option, feed) -> feed.run(() -> catalog.setStockOnHand(option, 1).orElseThrow()));
+    feeds.forEach(
+        (option, feed) -> feed.run(() -> catalog.setStockLevel(option, 1, 5, null).orElseThrow()));
+    commitAll();
+
+    assertThat(shop.rows(Table.INCOMING_STOCK)).hasSize(2);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void firstPaymentsWaitForOneThatIsRolledBack(DatabaseKind kind) {
+    shop = TransactionalShopFixture.withoutRefundTracking(kind);
+    ada = shop.user(0);
+    List<Order> orders =
+        Stream.generate(() -> shop.engine.orders().place(cart(shop.option(1).id())).orElseThrow())
+            .limit(3)
+            .toList();
+
+    for (Order order : orders) {
+      PaymentEvent payment = PaymentEvent.received("pi_" + order.id(), order.toPay());
+      begin().run(() -> shop.engine.payments().record(order.id(), payment).orElseThrow());
+    }
+    transactions.get(0).finish(/* commits= */ false);
+    commitAll();
+
+    assertThat(shop.rows(Table.OUTSIDE_PAYMENTS)).hasSize(2);
+  }
+
+  /** The buyer holds her order, and then wants the option that is being counted. */
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void countsLockNoOrders(DatabaseKind kind) {
+    open(kind);
+    OrderId id = shop.engine.orders().place(cart(mug)).orElseThrow().id();
+    Catalog catalog = shop.engine.catalog();
+    Transaction buyer = begin();
+    Transaction feed = begin();
+
+    buyer.run(() -> shop.engine.orders().pay(id).orElseThrow());
+    feed.run(() -> catalog.setStockOnHand(mug, 8).orElseThrow());
+    feed.run(() -> catalog.changePrice(mug, Money.of(90)).orElseThrow());
+    feed.run(() -> catalog.setStockLevel(mug, 7, 5, null).orElseThrow());
+    buyer.run(place(cart(mug), "b"));
+    commitAll();
+
+    assertThat(catalog.stockLevel(mug)).contains(new StockLevel(mug, 7, 2, 10, 0));
+  }
+
   private Runnable restock(ProductOptionId option) {
     return () -> shop.engine.catalog().adjustStock(option, 1).orElseThrow();
   }
@@ -319,6 +412,13 @@ class InnoDbLockOrderTest {
           .pollDelay(Duration.ofMillis(20))
           .pollInterval(POLL_INTERVAL)
           .until(() -> all.isDone() || isWaiting());
+    }
+
+    /** Ends the transaction before the others. */
+    void finish(boolean commits) {
+      run(commits ? () -> {} : status::setRollbackOnly);
+      transactions.remove(this);
+      assertThat(end()).succeedsWithin(Duration.ofMinutes(2));
     }
 
     private boolean isWaiting() {

@@ -68,17 +68,12 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
     return begin("REPEATABLE READ", "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY");
   }
 
-  @Override
-  public List<Simple> beginWrite(Timeouts timeouts) {
-    return begin("READ COMMITTED", "START TRANSACTION READ WRITE");
-  }
-
   /**
    * Returns the statements that begin a transaction. The first statement is a ROLLBACK, because a
    * failed compound statement may have left an earlier transaction open. Its changes must not
    * become part of the new transaction.
    */
-  private static List<Simple> begin(String isolation, String start) {
+  static List<Simple> begin(String isolation, String start) {
     return List.of(
         Simple.ROLLBACK,
         new Simple("SET TRANSACTION ISOLATION LEVEL " + isolation),

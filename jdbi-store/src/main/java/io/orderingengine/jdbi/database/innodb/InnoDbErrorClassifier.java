@@ -6,6 +6,8 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Interprets the error codes of MariaDB or MySQL.
@@ -15,11 +17,14 @@ import java.util.Set;
 record InnoDbErrorClassifier(
     Map<SqlErrorKind, Set<Integer>> errorKinds, Set<Integer> notCommittedCodes)
     implements SqlErrorClassifier {
+  /** A table, the transaction, InnoDB or the schema is read-only, so a statement was refused. */
+  private static final Set<Integer> READ_ONLY = Set.of(1015, 1036, 1792, 1874, 3989);
+
   /**
-   * A file cannot be written, the disk or a table is full, the storage engine has failed, or a
-   * table, the transaction or InnoDB is read-only.
+   * Also, a file cannot be written, or the disk or a table is full. A failure of the storage engine
+   * (1030) is left out, because it can concern one unreadable page.
    */
-  private static final Set<Integer> NO_WRITES = Set.of(3, 1021, 1026, 1030, 1036, 1114, 1792, 1874);
+  private static final Set<Integer> NO_WRITES = orReadOnly(3, 1021, 1026, 1114);
 
   static final SqlErrorClassifier MARIADB =
       new InnoDbErrorClassifier(
@@ -41,7 +46,7 @@ record InnoDbErrorClassifier(
               NO_WRITES),
           // Nothing was committed after a deadlock, a lock timeout, an out-of-range or overlong
           // value, a constraint violation, or a write to a read-only server or transaction.
-          Set.of(1213, 1205, 1264, 1690, 1406, 1062, 4025, 1451, 1452, 1290, 1792));
+          orReadOnly(1213, 1205, 1264, 1690, 1406, 1062, 4025, 1451, 1452, 1290));
 
   static final SqlErrorClassifier MYSQL =
       new InnoDbErrorClassifier(
@@ -65,7 +70,7 @@ record InnoDbErrorClassifier(
           // Nothing was committed after a deadlock, a lock timeout, a conflict with another node,
           // an out-of-range or overlong value, a constraint violation, a failed guard, or a write
           // to a read-only server or transaction.
-          Set.of(1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1290, 1792, 1836));
+          orReadOnly(1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1290, 1836));
 
   private static final int ACCESS_DENIED = 1142;
 
@@ -77,6 +82,11 @@ record InnoDbErrorClassifier(
    * This error quotes a part of the SQL text, in which the store writes strings as hex literals.
    */
   private static final int SYNTAX_ERROR = 1064;
+
+  private static Set<Integer> orReadOnly(Integer... codes) {
+    return Stream.concat(Stream.of(codes), READ_ONLY.stream())
+        .collect(Collectors.toUnmodifiableSet());
+  }
 
   /** Also drops the SQL text, which MariaDB's driver can append in a line of its own. */
   @Override
@@ -97,12 +107,23 @@ record InnoDbErrorClassifier(
 
   @Override
   public SqlErrorKind classify(SQLException e) {
-    return SqlErrorKind.of(e, e.getErrorCode(), errorKinds);
+    return isRefusedByDriver(e)
+        ? SqlErrorKind.WRITES_REFUSED
+        : SqlErrorKind.of(e, e.getErrorCode(), errorKinds);
   }
 
   @Override
   public boolean provesNotCommitted(SQLException e) {
-    return notCommittedCodes.contains(e.getErrorCode()) || SqlErrorKind.isNotSent(e);
+    return notCommittedCodes.contains(e.getErrorCode())
+        || SqlErrorKind.isNotSent(e)
+        || isRefusedByDriver(e);
+  }
+
+  /** Connector/J sends no single update on a session that began while the server was frozen. */
+  private static boolean isRefusedByDriver(SQLException e) {
+    return SqlErrorKind.isReadOnly(e)
+        && e.getCause() == null
+        && String.valueOf(e.getMessage()).contains("read-only");
   }
 
   /**

@@ -33,6 +33,9 @@ public final class MariaDb extends InnoDb {
           + " REFERENCED_COLUMN_NAME AS PKCOLUMN_NAME FROM INFORMATION_SCHEMA.KEY_COLUMN_USAGE"
           + " WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? AND REFERENCED_TABLE_NAME IS NOT NULL";
 
+  /** The name of {@code transaction_read_only} before version 11.1, which has deprecated it. */
+  private static final String OLD_READ_ONLY = "tx_read_only";
+
   private static final int OLDEST_MAJOR = 10;
   private static final int OLDEST_MINOR = 11;
 
@@ -56,15 +59,21 @@ public final class MariaDb extends InnoDb {
 
   private final SqlSyntax syntax;
   private final PacketLimit packets;
+  private final String readOnlyVariable;
   private final boolean isCluster;
   private final boolean hasSnapshotIsolation;
 
   /** Creates an instance that has not inspected the server's settings yet. */
   public MariaDb() {
-    this(false, false, PacketLimit.UNKNOWN);
+    this(false, false, OLD_READ_ONLY, PacketLimit.UNKNOWN);
   }
 
-  private MariaDb(boolean isCluster, boolean hasSnapshotIsolation, PacketLimit packets) {
+  private MariaDb(
+      boolean isCluster,
+      boolean hasSnapshotIsolation,
+      String readOnlyVariable,
+      PacketLimit packets) {
+    this.readOnlyVariable = readOnlyVariable;
     this.packets = packets;
     syntax = new MariaDbSyntax(isCluster, hasSnapshotIsolation);
     this.isCluster = isCluster;
@@ -74,6 +83,17 @@ public final class MariaDb extends InnoDb {
   @Override
   public SqlSyntax syntax() {
     return syntax;
+  }
+
+  /**
+   * Takes the server's access mode, because the application may have left the session read-only.
+   */
+  @Override
+  public List<Simple> beginWrite(Timeouts timeouts) {
+    return begin(
+        "READ COMMITTED",
+        "IF @@GLOBAL.%s THEN START TRANSACTION READ ONLY; ELSE START TRANSACTION READ WRITE; END IF"
+            .formatted(readOnlyVariable));
   }
 
   @Override
@@ -116,6 +136,7 @@ public final class MariaDb extends InnoDb {
     return new MariaDb(
         settings.returnsRow(CLUSTER),
         settings.returnsRow(SNAPSHOT_ISOLATION),
+        major > 11 || (major == 11 && minor >= 1) ? "transaction_read_only" : OLD_READ_ONLY,
         PacketLimit.of(handle.getConnection()));
   }
 

@@ -94,6 +94,19 @@ public final class MySql extends InnoDb {
     return SYNTAX;
   }
 
+  /**
+   * Takes the server's access mode, because the application may have left the session read-only.
+   * Without a scope, these variables apply only to the next transaction.
+   */
+  @Override
+  public List<Simple> beginWrite(Timeouts timeouts) {
+    return List.of(
+        Simple.ROLLBACK,
+        new Simple(
+            "SET @@transaction_isolation = 'READ-COMMITTED', @@transaction_read_only = @@GLOBAL.transaction_read_only"),
+        new Simple("START TRANSACTION"));
+  }
+
   @Override
   public SqlErrorClassifier errors() {
     return InnoDbErrorClassifier.MYSQL;
@@ -142,7 +155,9 @@ public final class MySql extends InnoDb {
         "SELECT 'off' FROM DUAL WHERE NOT @@foreign_key_checks",
         "foreign keys would not be enforced: set foreign_key_checks to 1");
     boolean multiQueries = supportsMultiQueries(connection);
-    if (!multiQueries && connection.isReadOnly()) {
+    if (!multiQueries
+        && connection.isReadOnly()
+        && !settings.returnsRow("SELECT 1 FROM DUAL WHERE @@GLOBAL.transaction_read_only")) {
       throw new IllegalStateException(
           "the pool's connections are read-only, so Connector/J sends no updates: add"
               + " allowMultiQueries=true to the URL, or make the connections writable");

@@ -45,9 +45,9 @@ final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
           // A lock wait timed out, or the statement was cancelled.
           SqlErrorKind.TIMEOUT,
           Set.of(LOCK_TIMEOUT, "57014"),
-          // The server lacks resources, disk space or memory, or cannot write a file.
+          // The server lacks resources, disk space or memory. An I/O error can concern one block.
           SqlErrorKind.WRITES_REFUSED,
-          Set.of("53000", "53100", "53200", "58030"));
+          Set.of("53000", "53100", "53200"));
 
   @Override
   public boolean isAccessDenied(SQLException e) {

@@ -51,6 +51,13 @@ final class PostgreSqlSettings {
 
   private static final Simple RESTORE = new Simple(copy("ordering_engine.", ""));
 
+  /**
+   * Applies the access mode of the server, the database or the role. Setting a default to null
+   * returns the value that it had before the application changed it for its session.
+   */
+  private static final String OBEY_FREEZE =
+      "set_config('transaction_read_only', set_config('default_transaction_read_only', NULL, true), true)";
+
   private static final String BLOCKS_OTHERS =
       "SELECT EXISTS (SELECT 1 FROM pg_locks"
           + " GROUP BY locktype, database, relation, page, tuple, virtualxid,"
@@ -76,11 +83,16 @@ final class PostgreSqlSettings {
 
   /**
    * Returns the settings of a transaction that the store commits. They enable warnings, which
-   * {@link PostgreSqlStandbys#requireConfirmed} needs.
+   * {@link PostgreSqlStandbys#requireConfirmed} needs, and make the transaction read-only if the
+   * database is frozen.
    */
   static Simple setForCommit(Timeouts timeouts) {
     return new Simple(
-        set(Duration.ZERO, timeouts).sql() + ", " + local("client_min_messages", "warning"));
+        String.join(
+            ", ",
+            set(Duration.ZERO, timeouts).sql(),
+            local("client_min_messages", "warning"),
+            OBEY_FREEZE));
   }
 
   static String local(String setting, String value) {
