@@ -34,6 +34,13 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - run: ./mvnw -B -ntp verify
+      - name: Run the README's other commands
+        if: runner.os == 'Windows'
+        run: |
+          $PSNativeCommandUseErrorActionPreference = $true
+          ./mvnw -q -P flash-sale
+          ./mvnw -q -DskipTests install
+          ./mvnw -q -P javadoc
       - name: Keep the test reports
         if: failure()
         uses: actions/upload-artifact@v7
