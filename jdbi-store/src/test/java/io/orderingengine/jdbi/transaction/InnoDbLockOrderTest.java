@@ -271,14 +271,15 @@ class InnoDbLockOrderTest {
     open(kind);
     definition.setIsolationLevel(ISOLATION_READ_COMMITTED);
     ProductOptionId cup = shop.option(10).id();
-    Transaction pricing = begin();
+    Transaction topUp = begin();
     Transaction delivery = begin();
     Transaction second = begin();
 
-    pricing.run(() -> shop.engine.catalog().changePrice(mug, Money.of(90)).orElseThrow());
+    topUp.run(() -> shop.engine.balances().topUp(ada, Money.of(1)).orElseThrow());
     delivery.run(restock(cup));
-    begin().run(place(cart(mug).item(cup, 1), "a"));
-    pricing.finish(/* commits= */ true);
+    begin().run(() -> shop.engine.orders().checkout(cart(mug).item(cup, 1)).orElseThrow());
+    shop.otherProcess.catalog().changePrice(mug, Money.of(90)).orElseThrow();
+    topUp.finish(/* commits= */ true);
     second.run(place(Checkout.by(shop.user(0)).item(mug, 1).item(cup, 1), "b"));
     commitAll();
 
