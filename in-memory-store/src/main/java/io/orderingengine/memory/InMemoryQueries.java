@@ -40,6 +40,7 @@ import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.WaitingUnits;
 import io.orderingengine.spi.WriteOffRow;
+import io.orderingengine.support.UnfilteredQueries;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -53,7 +54,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The queries of the in-memory store. Each query reads one consistent snapshot. */
-final class InMemoryQueries implements StoreQueries {
+final class InMemoryQueries implements StoreQueries, UnfilteredQueries {
   private final InMemoryTables tables;
   private final ReadIsolation isolation;
 

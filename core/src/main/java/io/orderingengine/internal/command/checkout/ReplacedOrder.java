@@ -80,6 +80,7 @@ record ReplacedOrder(
     var cancellation =
         new OrderCommand<>(
             keepsClaim ? old.withoutClaim() : old,
+            /* isRecalled= */ false,
             OrderOperation.replace(cart.replacesPaidOrder()),
             owner,
             next.tracking(),

@@ -21,10 +21,12 @@ import java.time.Instant;
 /**
  * A command that applies an {@link OrderOperation} to a prefetched order.
  *
+ * @param isRecalled whether the order was remembered instead of looked up. It may then be gone
  * @param scope the scope of the idempotency key: the user's id, or 0 for the shop
  */
 public record OrderCommand<T>(
     PrefetchedOrder prefetched,
+    boolean isRecalled,
     OrderOperation<T> operation,
     long scope,
     RefundTrackingMode tracking,
@@ -60,10 +62,13 @@ public record OrderCommand<T>(
   public Decision<T> decide(DecisionContext context) {
     RowKeys keys = keys();
     context.followRows(keys);
-    if (!prefetched.isCurrent(context) || hasUnknownPayment(keys, context)) {
+    OrderRow known = prefetched.rows().order();
+    if ((isRecalled && !known.equals(context.find(Table.ORDERS, known.id())))
+        || !prefetched.isCurrent(context)
+        || hasUnknownPayment(keys, context)) {
       return Decision.outdated();
     }
-    OrderRow row = context.get(Table.ORDERS, prefetched.rows().order().id());
+    OrderRow row = context.get(Table.ORDERS, known.id());
     if (options.version() != null && options.version() != row.version()) {
       return Decision.reject(
           new OrderChanged(OrderId.of(row.id()), options.version(), row.version()));
