@@ -13,10 +13,13 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.ShopFixtures;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +27,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.interactions.Actions;
 
 /** Follows the staff of a card shop. The pages of both widths are saved in {@code target}. */
 @Tag("everything")
@@ -117,17 +123,85 @@ final class RecordLabelInBrowserTest {
     OrderId right = place(cart);
     recordTransfer(wrong);
 
-    visit.follow("Take back payment");
+    visit.follow("Reverse payment");
     visit.fill("note", "belongs to order " + right);
-    visit.follow("Take back payment");
+    visit.follow("Reverse payment");
     assertFitsBothWidths("take-back");
-    visit.follow("Take back payment");
+    visit.follow("Reverse payment");
     assertFitsBothWidths("taken-back");
     recordTransfer(right);
     visit.follow("Record payment");
 
     assertThat(List.of(stateOf(wrong), stateOf(right)))
         .containsExactly(OrderState.PAYMENT_REVERSED, OrderState.AWAITING_SHIPMENT);
+  }
+
+  @Test
+  void mistypedTransferIsCorrectedAndAnotherIsRefunded() throws IOException {
+    engine.catalog().adjustStock(lp, 10).orElseThrow();
+    OrderId wrong = place(cart);
+    OrderId overpaid = place(cart);
+    engine
+        .payments()
+        .record(overpaid, PaymentEvent.received("manual-8", Money.of(52_70)))
+        .orElseThrow();
+    visit.open("/ordering-engine/act?do=confirm&id=" + wrong);
+    visit.fill("bankReference", "SEPA-7");
+    assertFitsBothWidths("record-transfer");
+    visit.follow("Record payment");
+
+    visit.follow("Correct payment");
+    visit.fill("total", "0");
+    visit.fill("note", "belongs to another order");
+    visit.follow("Correct payment");
+    assertFitsBothWidths("correct");
+    visit.follow("Correct payment");
+    assertFitsBothWidths("corrected");
+    visit.open("/ordering-engine/repayments");
+    visit.awaitText("Transfer $19.80 to the customer");
+    assertFitsBothWidths("transfers");
+
+    assertThat(stateOf(wrong)).isEqualTo(OrderState.AWAITING_PAYMENT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en, Ship 3 orders, Another order", "de, 3 Bestellungen versenden, Diese Nummer"})
+  void scannerFillsOneFieldAfterTheOtherAndSubmitsNothing(
+      String language, String button, String twice) throws IOException {
+    engine.catalog().adjustStock(lp, 10).orElseThrow();
+    UserId grace =
+        engine
+            .users()
+            .register(NewUser.named("Grace").email("grace@example.org"))
+            .orElseThrow()
+            .id();
+    List<OrderId> orders = Stream.generate(() -> pay(cart.user(grace))).limit(3).toList();
+    visit.emulateLanguage(language);
+    try {
+      visit.open("/ordering-engine/packing-slips");
+      visit.click("[name=tracking-" + orders.get(0) + "]");
+
+      new Actions(visit.browser).sendKeys("1Z-1\n1Z-2\n1Z-1\n1Z-4\n").perform();
+
+      visit.awaitText(twice);
+      assertFitsBothWidths("scanned-" + language);
+      assertThat(orders).map(this::stateOf).containsOnly(OrderState.AWAITING_SHIPMENT);
+      visit.press(button);
+      visit.awaitText("Check the marked tracking numbers");
+      assertFitsBothWidths("duplicate-" + language);
+      visit.fill("tracking-" + orders.get(2), "1Z-3");
+      visit.press(button);
+      visit.awaitText("Finished.");
+      visit.open("/ordering-engine/find?of=order&q=" + orders.get(0));
+      assertFitsBothWidths("shipped-" + language);
+      assertThat(visit.text())
+          .contains("grace@example.org", language.equals("de") ? "32,90" : "32.90");
+    } finally {
+      visit.emulateLanguage("en");
+    }
+    assertThat(orders)
+        .map(id -> engine.orders().shipments(id).get(0).reference())
+        .containsExactly("1Z-1", "1Z-2", "1Z-3");
   }
 
   private void recordTransfer(OrderId order) {

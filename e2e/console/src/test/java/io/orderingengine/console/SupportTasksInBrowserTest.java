@@ -193,8 +193,7 @@ final class SupportTasksInBrowserTest {
   void mistypedCreditForALateParcel() throws IOException {
     Order order = shipped(10_000);
     settle(order.userId(), "Add credit", () -> visit.fill("amount", "50"), "$50.00 was credited");
-    settle(
-        order.userId(), "Take back credit", () -> visit.fill("amount", "20"), "$20.00 was taken");
+    settle(order.userId(), "Deduct credit", () -> visit.fill("amount", "20"), "$20.00 was taken");
 
     assertThat(balance(order)).isEqualTo(3_000);
   }

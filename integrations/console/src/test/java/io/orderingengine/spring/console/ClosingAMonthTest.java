@@ -268,7 +268,7 @@ final class ClosingAMonthTest {
     record(id, PaymentEvent.received("twice", Money.of(700)));
     record(id, PaymentEvent.refunded("twice", "re_1", Money.of(700)));
 
-    assertThat(export("orders.csv").lines().get(1)).endsWith("2026-04-02 21:00:00", "rest");
+    assertThat(export("orders.csv").lines().get(1)).endsWith("2026-04-02 21:00:00", "rest", "");
     assertThat(export("payments.csv").lines().stream().skip(1))
         .map(row -> String.join("|", row).replace("|" + id + "||", "|"))
         .containsExactly(

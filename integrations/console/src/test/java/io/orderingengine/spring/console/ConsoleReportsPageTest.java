@@ -43,9 +43,9 @@ final class ConsoleReportsPageTest {
     String page = shop.page("reports" + PERIOD);
     assertThat(ConsoleFixture.textOf(page))
         .contains(
-            "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks|$5.00|Recovered|$0.00|Net sales|$63.00|",
+            "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks|$5.00|Recovered|$0.00|Net sales incl. tax|$63.00|",
             "|Balance|Providers|Sales|$38.00|$40.00|",
-            "|Chargebacks|$0.00|$5.00|Recovered|$0.00|$0.00|Net sales|$28.00|$35.00|",
+            "|Chargebacks|$0.00|$5.00|Recovered|$0.00|$0.00|Net sales incl. tax|$28.00|$35.00|",
             "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|$0.00|2026-03-03|0|",
             "|2026-03-02|1|$38.00|",
             "Asia/Seoul");
@@ -71,7 +71,8 @@ final class ConsoleReportsPageTest {
   void overflowOfBalancesLeavesTheOtherFigures() throws Exception {
     shop.customer("House account", Long.MAX_VALUE);
 
-    assertThat(shop.text("reports")).contains("|Net sales|$63.00|", "balances could not be loaded");
+    assertThat(shop.text("reports"))
+        .contains("|Net sales incl. tax|$63.00|", "balances could not be loaded");
     assertThat(shop.page("reports.csv")).endsWith(",15.00,,,,,,,\r\n");
   }
 

@@ -82,7 +82,7 @@ final class CorrectPaymentTest {
             "from $28.00 to $0.00", "await payment again, with $28.00 due", "New payment deadline");
     assertThat(done)
         .contains("corrected to $0.00", "|Payment corrected|-$28.00|", "unpaid again", "mistyped")
-        .doesNotContain("Correct payment", "Take back payment", "Charge");
+        .doesNotContain("Correct payment", "Reverse payment", "Charge");
     assertThat(store.queries().chunk(Table.EVENTS, 0, 99))
         .map(EventRow::type)
         .containsSubsequence(EventType.ORDER_PAID, EventType.ORDER_REOPENED, EventType.ORDER_PAID);
@@ -205,7 +205,7 @@ final class CorrectPaymentTest {
 
     assertThat(record(right, "bankReference", "SEPA-7", "amount", "28"))
         .contains("choose Correct payment on that order")
-        .doesNotContain("Take back");
+        .doesNotContain("Reverse payment");
     correct("0");
     record(right, "bankReference", "SEPA-7", "amount", "28");
 
@@ -222,11 +222,11 @@ final class CorrectPaymentTest {
 
     assertThat(record(right, "reference", "pi_1", "amount", "28"))
         .contains("cancel that order")
-        .doesNotContain("Take back", "Correct payment");
+        .doesNotContain("Reverse payment", "Correct payment");
     orders.ship(wrong.id()).orElseThrow();
     assertThat(record(right, "reference", "pi_1", "amount", "28"))
         .contains("already identifies")
-        .doesNotContain("cancel that order", "Take back", "Correct payment");
+        .doesNotContain("cancel that order", "Reverse payment", "Correct payment");
   }
 
   @ParameterizedTest

@@ -162,6 +162,20 @@ final class GuardingProxiesTest extends ProxiedConsole {
   }
 
   @Test
+  void orderAndExportHaveTheEmailAddressUnlessItsUserIsHidden() throws Exception {
+    shop.engine.users().change(ada, "Ada", "=ada+lp?cc=x@example.org").orElseThrow();
+    Order order = paid();
+
+    assertThat(shop.orderPage(order.id()))
+        .contains("href=\"mailto:%3Dada%2Blp%3Fcc%3Dx@example.org\"");
+    assertThat(shop.page("orders.csv"))
+        .contains(",\"Email\"\r\n")
+        .endsWith(",\"'=ada+lp?cc=x@example.org\"\r\n");
+    hidesUsers = true;
+    assertThat(shop.orderPage(order.id()) + shop.page("orders.csv")).doesNotContain("example.org");
+  }
+
+  @Test
   void exactAddressComesBeforeNewerOnesThatContainIt() {
     shop.engine.users().register(NewUser.named("Ann").email("ann@example.org")).orElseThrow();
     for (int i = 0; i < 60; i++) {

@@ -49,7 +49,7 @@ final class MoneyFormatTest {
       none|3,800|3800
       """)
   void unambiguousAmountIsParsed(String currency, String text, long amount) {
-    assertThat(format(currency).parse(text)).contains(Money.of(amount));
+    assertThat(format(currency).parse(text, Locale.ENGLISH)).contains(Money.of(amount));
   }
 
   @ParameterizedTest
@@ -78,7 +78,7 @@ final class MoneyFormatTest {
       none|$38
       """)
   void ambiguousOrInvalidAmountIsRejected(String currency, String text) {
-    assertThat(format(currency).parse(text)).isEmpty();
+    assertThat(format(currency).parse(text, Locale.ENGLISH)).isEmpty();
   }
 
   @ParameterizedTest
@@ -93,7 +93,8 @@ final class MoneyFormatTest {
                   format.plain(amount),
                   format.format(amount, Locale.ENGLISH),
                   format.format(amount, Locale.KOREAN)))
-          .allSatisfy(text -> assertThat(format.parse(text)).as(text).contains(amount));
+          .allSatisfy(
+              text -> assertThat(format.parse(text, Locale.ENGLISH)).as(text).contains(amount));
     }
   }
 }

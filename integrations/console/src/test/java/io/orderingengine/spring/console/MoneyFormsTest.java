@@ -122,7 +122,7 @@ final class MoneyFormsTest {
                   assertThat(row)
                       .endsWith(
                           file.startsWith("orders")
-                              ? ",20.00,,0.00,0.00,0.00,,,,,,"
+                              ? ",20.00,,0.00,0.00,0.00,,,,,,,"
                               : ",20.00" + ",0.00".repeat(10)));
     }
   }

@@ -266,7 +266,7 @@ final class OlderApplicationsTest {
       assertThat(shop.page(page)).contains("" + order.id()).doesNotContain("Error");
     }
     assertThat(shop.text("reports"))
-        .contains("|Net sales|")
+        .contains("|Net sales incl. tax|")
         .doesNotContain("Tax", "could not be loaded");
   }
 
@@ -305,7 +305,7 @@ final class OlderApplicationsTest {
     assertThat(shop.exported("Net sales")).isEqualTo("30");
     assertThat(shop.exported("Charges collected")).as("unknown, and not zero").isEmpty();
     assertThat(shop.page("reports.csv")).endsWith(",".repeat(11) + "\r\n");
-    assertThat(shop.text("reports")).contains("|Net sales|30|");
+    assertThat(shop.text("reports")).contains("|Net sales incl. tax|30|");
   }
 
   @Test
@@ -319,7 +319,7 @@ final class OlderApplicationsTest {
         .contains("|Goods|200|Charges|38|Fees|119|Total|357|")
         .doesNotContain("Tax");
     assertThat(shop.text("reports"))
-        .contains("|Net sales|357|")
+        .contains("|Net sales incl. tax|357|")
         .doesNotContain("Tax", "Export provider payments", "Export journal");
     assertThat(shop.text("orders")).doesNotContain("Export tax");
     assertThat(shop.send(get("/ordering-engine/journal.csv")).getStatus()).isEqualTo(501);

@@ -66,7 +66,7 @@ final class OrderExportTest {
     assertThat(file.getContentAsString())
         .contains("\"주문\",\"외부 번호\",\"생성 일시 (Asia/Seoul)\",")
         .endsWith(
-            "\r\n%s,,\"2026-03-01 21:00:00\",\"발송 대기\",%s,\"김민지, \"\"MJ\"\"\",\"1 × Mug\",0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,\"1 × Mug\",0.00,0.00,0.00,,,,,\"2026-03-01 21:00:00\",\r\n"
+            "\r\n%s,,\"2026-03-01 21:00:00\",\"발송 대기\",%s,\"김민지, \"\"MJ\"\"\",\"1 × Mug\",0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,38.50,0.00,0.00,\"1 × Mug\",0.00,0.00,0.00,,,,,\"2026-03-01 21:00:00\",,\r\n"
                 .formatted(order.id(), order.userId()));
   }
 
@@ -109,8 +109,8 @@ final class OrderExportTest {
     assertThat(ConsoleFixture.withRules(store, rules).page("orders.csv"))
         .contains(
             "to items\",\"Tax\",\"Tax in credit notes\",\"street\",\"postcode\",\"city\",\"Tax in net sales\","
-                + "\"Paid in full (Asia/Seoul)\",\"Payment reference\"\r\n")
-        .endsWith(",770,385,\"'=1 Main St, rear\",\"01234\",,385,\"2026-03-01 21:00:00\",\r\n");
+                + "\"Paid in full (Asia/Seoul)\",\"Payment reference\",\"Email\"\r\n")
+        .endsWith(",770,385,\"'=1 Main St, rear\",\"01234\",,385,\"2026-03-01 21:00:00\",,\r\n");
     assertThat(shop.page("orders.csv"))
         .contains("\"Address and details\",", ",7.70,3.85,\"", "postcode: 01234");
   }

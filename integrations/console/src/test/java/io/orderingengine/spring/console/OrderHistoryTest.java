@@ -103,7 +103,7 @@ class OrderHistoryTest {
             "|Received 423 (card-1). The order is paid.|",
             "|Received 423 (card-2).|",
             "|Shipped 2 units.|",
-            "|Took back 1 × Mug. 250 goes back through the payment provider.|",
+            "|Returned: 1 × Mug. 250 goes back through the payment provider.|",
             "|The provider refunded 5 (card-0).|",
             "Connected systems have received every change.|");
   }

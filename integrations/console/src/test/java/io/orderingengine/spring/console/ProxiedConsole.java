@@ -15,6 +15,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
+import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -25,6 +26,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -44,6 +46,9 @@ abstract class ProxiedConsole {
 
   /** The orders that the proxy removes from the result of {@code Orders.page}. */
   volatile Predicate<Order> isHidden = order -> false;
+
+  /** Whether the proxy finds no user. */
+  volatile boolean hidesUsers;
 
   final ConsoleFixture shop =
       new ConsoleFixture(
@@ -75,6 +80,11 @@ abstract class ProxiedConsole {
               return new Page<>(
                   page.items().stream().filter(order -> !isHidden.test((Order) order)).toList(),
                   page.next());
+            }
+            if (hidesUsers
+                && result instanceof Optional<?> found
+                && found.orElse(null) instanceof User) {
+              return Optional.empty();
             }
             return view.isInterface()
                     && !view.isSealed()

@@ -103,7 +103,7 @@ final class RecordedFactsActionsTest {
     assertThat(shop.text("unpaid-invoices")).doesNotContain("Ada");
     assertThat(shop.text("orders?state=SHIPPED_UNPAID")).contains("|Written off|");
     assertThat(shop.page("orders.csv"))
-        .endsWith(",10.00,0.00,10.00,0.00,0.00,0.00,0.00,10.00,0.00,,0.00,0.00,0.00,,,,,,\r\n")
+        .endsWith(",10.00,0.00,10.00,0.00,0.00,0.00,0.00,10.00,0.00,,0.00,0.00,0.00,,,,,,,\r\n")
         .contains(",\"Net sales\",\"Written off\"");
 
     record(order, PaymentEvent.received("late", Money.of(1_000)));
@@ -249,7 +249,7 @@ final class RecordedFactsActionsTest {
         .isEqualTo(IssuedCouponStatus.ISSUED);
     assertThat(shop.engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(1_000);
     assertThat(shop.page("orders.csv"))
-        .endsWith(",12.00" + ",0.00".repeat(8) + ",,0.00,0.00,0.00,,,,,,\r\n");
+        .endsWith(",12.00" + ",0.00".repeat(8) + ",,0.00,0.00,0.00,,,,,,,\r\n");
   }
 
   @ParameterizedTest

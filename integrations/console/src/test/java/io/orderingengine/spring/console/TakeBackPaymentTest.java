@@ -34,7 +34,7 @@ final class TakeBackPaymentTest {
   }
 
   private String review(String amount) throws Exception {
-    String form = shop.loadedPage(linkOf(shop.orderPage(wrong.id()), "Take back payment"));
+    String form = shop.loadedPage(linkOf(shop.orderPage(wrong.id()), "Reverse payment"));
     return shop.review(form, "amount", amount, "note", "wrong order");
   }
 
@@ -42,7 +42,7 @@ final class TakeBackPaymentTest {
   void wrongOrderStopsAndTheRightOneTakesTheReference() throws Exception {
     record(wrong, "SEPA-7", "30");
     assertThat(record(right, "SEPA-7", "30"))
-        .contains("order " + wrong.id(), "choose Take back payment");
+        .contains("order " + wrong.id(), "choose Reverse payment");
     String closedDay = shop.page("journal.csv?first=2026-03-01&last=2026-03-01");
     shop.engine
         .orders()
@@ -56,10 +56,10 @@ final class TakeBackPaymentTest {
     assertThat(textOf(review))
         .contains("$30.00 of the payment “SEPA-7”", "amount due will be $30.00", "cannot ship");
     assertThat(done)
-        .contains("|Taken back|-$30.00|", "recorded wrongly (SEPA-7)", "wrong order")
-        .doesNotContain("Take back payment", "balance|$0.00");
+        .contains("|Reversed by staff|-$30.00|", "recorded wrongly (SEPA-7)", "wrong order")
+        .doesNotContain("Reverse payment", "balance|$0.00");
     assertThat(shop.engine.orders().ship(wrong.id()).isAccepted()).isFalse();
-    assertThat(record(wrong, "SEPA-7", "30")).contains("was taken back from this order");
+    assertThat(record(wrong, "SEPA-7", "30")).contains("was corrected or reversed on this order");
     shop.engine.orders().cancel(wrong.id()).orElseThrow();
     assertThat(shop.engine.payments().pendingRefunds(wrong.id())).isEmpty();
     record(right, "SEPA-7", "30");
@@ -96,9 +96,9 @@ final class TakeBackPaymentTest {
     String second = review("5");
     ConsoleFixture other = ConsoleFixture.inDollars(store);
 
-    assertThat(shop.submitForm(first)).contains("$10.00 was taken back.");
+    assertThat(shop.submitForm(first)).contains("$10.00 was reversed.");
     assertThat(other.submitForm(first))
-        .contains("$10.00 was taken back.", Message.APPLIED_ONCE.in(Locale.ENGLISH));
+        .contains("$10.00 was reversed.", Message.APPLIED_ONCE.in(Locale.ENGLISH));
     assertThat(other.send(ConsoleFixture.form(second)).getStatus()).isEqualTo(409);
     assertThat(shop.find(wrong).toPay()).isEqualTo(Money.of(10_00));
   }
@@ -141,7 +141,7 @@ final class TakeBackPaymentTest {
     String form = shop.loadedPage("act?do=confirm&id=" + wrong.id());
 
     assertThat(textOf(shop.submitForm(form, "reference", "SEPA-7", "amount", "30")))
-        .contains("was taken back from this order");
+        .contains("was corrected or reversed on this order");
   }
 
   @Test

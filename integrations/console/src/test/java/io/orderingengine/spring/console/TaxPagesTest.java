@@ -95,7 +95,7 @@ final class TaxPagesTest {
     String page = shop.page("reports?first=2026-03-01");
     assertThat(ConsoleFixture.textOf(page))
         .contains(
-            "|Net sales|19,884|",
+            "|Net sales incl. tax|19,884|",
             "|7%|70|2,140|140|1,070|70|0|0|1,000|1,070|"
                 + "8.875%|639|8,710|710|0|0|871|71|7,200|7,839|"
                 + "19%|475|2,975|475|0|0|0|0|2,500|2,975|"

@@ -17,6 +17,7 @@ public final class FormCodes {
           entry("incoming", "incoming-v2"), // onHand
           entry("confirm", "confirm-v2"), // bankReference
           entry("ship", "ship-v2"), // tracking
+          entry("ship-orders", "ship-orders-v2"), // tracking
           entry("already-left", "already-left-v2"), // tracking
           entry("refund-store-credit", "refund-store-credit-v2"), // amount
           entry("refund", "refund-v3"), // v2: refundTo and preview; v3: the review

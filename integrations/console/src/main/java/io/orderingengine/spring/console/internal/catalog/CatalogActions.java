@@ -90,7 +90,7 @@ public record CatalogActions(OrderingEngine engine) {
     String change =
         context
             .money()
-            .parse(context.parameter("price"))
+            .parse(context.parameter("price"), context.language())
             .filter(price -> !price.equals(option.price()))
             .map(
                 price ->
@@ -99,9 +99,7 @@ public record CatalogActions(OrderingEngine engine) {
             .orElse("");
     return new PreparedAction(
             target(context, option, option.price().amount()),
-            tag(
-                "div",
-                html.prefilled("price", Message.NEW_PRICE, context.money().plain(option.price()))),
+            tag("div", html.prefilled("price", Message.NEW_PRICE, context.plain(option.price()))),
             () ->
                 context.amount("price").equals(option.price())
                     ? UNCHANGED

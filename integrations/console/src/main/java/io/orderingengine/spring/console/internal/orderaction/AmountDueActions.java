@@ -53,7 +53,7 @@ public record AmountDueActions(OrderForm form) {
         tag(
             "div",
             form.html().hint(Message.COLLECT_HINT, context.format(balance)),
-            form.html().prefilled(AMOUNT, Message.AMOUNT, context.money().plain(most)),
+            form.html().prefilled(AMOUNT, Message.AMOUNT, context.plain(most)),
             form.html().note());
     PreparedAction action =
         new PreparedAction(form.target(), inputs, this::takeFromBalance).withEngineReplay();
@@ -86,7 +86,7 @@ public record AmountDueActions(OrderForm form) {
             Html.note("review", context.translate(Message.WAIVE_HINT, context.format(most))),
             form.html().hint(Message.WAIVE_OR_WRITE_OFF),
             limit == null ? null : form.html().hint(Message.WAIVE_LIMIT, context.format(limit)),
-            form.html().prefilled(AMOUNT, Message.AMOUNT, context.money().plain(most)),
+            form.html().prefilled(AMOUNT, Message.AMOUNT, context.plain(most)),
             form.html().requiredNote());
     return new PreparedAction(form.target(), inputs, () -> waive(most))
         .offeredIf(whole, context)

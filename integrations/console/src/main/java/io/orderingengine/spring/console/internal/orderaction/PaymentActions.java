@@ -57,7 +57,10 @@ public record PaymentActions(OrderingEngine engine) {
     Money alreadyRecorded = earlier.getOrDefault(reference, Money.ZERO);
     boolean isTracked = engine.payments().tracksRefunds();
     Optional<Money> typed =
-        context.money().parse(context.parameter("amount")).filter(Money::isPositive);
+        context
+            .money()
+            .parse(context.parameter("amount"), context.language())
+            .filter(Money::isPositive);
     String difference =
         typed
             .filter(amount -> isTracked && amount.compareTo(alreadyRecorded) > 0)
@@ -227,8 +230,7 @@ public record PaymentActions(OrderingEngine engine) {
         form.html().hint(Message.MANUAL_REFERENCE_HINT),
         // The amount is what has arrived, so an outdated form keeps it even if it is untouched.
 
-        form.html()
-            .field("amount", Message.AMOUNT, due.isPositive() ? context.money().plain(due) : ""),
+        form.html().field("amount", Message.AMOUNT, due.isPositive() ? context.plain(due) : ""),
         form.html().note());
   }
 

@@ -95,7 +95,7 @@ public record BulkAction(
         shown.isEmpty()
             ? null
             : List.of(
-                review.leftOut().isEmpty()
+                review.leftOut().isEmpty() || review.table().equals(Html.NOTHING)
                     ? Html.NOTHING
                     : tag("h3", context.translate(Message.ORDERS)),
                 review.table()));
@@ -128,8 +128,16 @@ public record BulkAction(
           Html.alert("notice", context.translate(Message.REVIEW)),
           content(context));
     }
-    run.runBatch(context.parameter("brief").isEmpty() ? BATCH_TIME : SHORT_BATCH_TIME);
     var html = new LocalizedHtml(context);
+    Html objection = command.objection(run.remaining);
+    if (objection != null) {
+      Map<String, Object> state = run.fields();
+      state.keySet().removeAll(command.choices().keySet());
+      var form = new BulkForm(type, html, run.remaining, html.link(command.list(), Message.BACK));
+      return PageResponse.page(
+          HttpStatus.BAD_REQUEST, html.section(type.title, form.first(state, List.of(objection))));
+    }
+    run.runBatch(context.parameter("brief").isEmpty() ? BATCH_TIME : SHORT_BATCH_TIME);
     String summary =
         context.translate(
             Message.BULK_SUMMARY,

@@ -4,10 +4,12 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
+import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.value.Outcome;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** One bulk action during one request. {@link BulkAction} has the steps that all actions share. */
 interface BulkCommand {
@@ -22,6 +24,11 @@ interface BulkCommand {
    */
   default Predicate<DisplayedOrder> admission(Collection<DisplayedOrder> remaining) {
     return order -> true;
+  }
+
+  /** Returns the inputs to show again if the operator must check them first, and otherwise null. */
+  default @Nullable Html objection(Collection<DisplayedOrder> remaining) {
+    return null;
   }
 
   /**

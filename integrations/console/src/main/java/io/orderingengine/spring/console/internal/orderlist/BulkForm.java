@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console.internal.orderlist;
 
+import io.orderingengine.spring.console.internal.action.FormCodes;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -26,7 +27,7 @@ record BulkForm(BulkType type, LocalizedHtml html, Collection<DisplayedOrder> or
     Map<String, Object> fields = new TreeMap<>(context.parameters(OrderListFilter.FIELDS));
     fields.putAll(state);
     fields.put("orders", DisplayedOrder.encode(List.copyOf(orders)));
-    fields.put("do", type.code);
+    fields.put("do", FormCodes.posted(type.code));
     String count =
         orders.size() == 1
             ? context.translate(Message.ONE_ORDER)

@@ -1,7 +1,6 @@
 package io.orderingengine.spring.console.internal.orderlist;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
@@ -20,10 +19,12 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Ships what is left of the orders that an operator has selected or printed. */
 record BulkShipment(OrderingEngine engine, Clock clock, PageContext context)
@@ -47,11 +48,15 @@ record BulkShipment(OrderingEngine engine, Clock clock, PageContext context)
     }
     return new BulkReview(
         displayed(orders),
-        BulkReview.firstOf(new LocalizedHtml(context), orders, this::table),
+        Html.NOTHING,
         leftOut,
         null,
         Map.of(),
-        new BulkReview.Parts(null, Message.SHIP_ORDERS_HINT, null, List.of()));
+        new BulkReview.Parts(
+            null,
+            Message.SHIP_ORDERS_HINT,
+            null,
+            List.of(TrackingFields.scannerSupport(), table(orders))));
   }
 
   static List<DisplayedOrder> displayed(List<Order> orders) {
@@ -61,21 +66,36 @@ record BulkShipment(OrderingEngine engine, Clock clock, PageContext context)
   private Html table(List<Order> orders) {
     return new LocalizedHtml(context)
         .table(
-            List.of(Message.ORDER, Message.CUSTOMER, Message.LEFT_TO_SHIP),
+            List.of(
+                Message.ORDER, Message.CUSTOMER, Message.LEFT_TO_SHIP, Message.OPTIONAL_TRACKING),
             orders.stream()
                 .map(
                     order ->
                         List.of(
                             Links.to(order.id()),
                             Links.toCustomer(engine, order),
-                            ShippingList.items(order)))
+                            ShippingList.items(order),
+                            new TrackingFields(context).field(order.id(), null)))
                 .toList());
   }
 
   @Override
   public Outcome<ActionResult> run(
       Orders orders, DisplayedOrder shown, String key, boolean tracksRefunds) {
-    return orders.ship(shown.id(), NewShipment.ofRest(), key).map(ActionResult::of);
+    return orders
+        .ship(shown.id(), new TrackingFields(context).shipment(shown.id()), key)
+        .map(ActionResult::of);
+  }
+
+  @Override
+  public @Nullable Html objection(Collection<DisplayedOrder> remaining) {
+    return new TrackingFields(context)
+        .objection(remaining.stream().map(DisplayedOrder::id).toList());
+  }
+
+  @Override
+  public Map<String, String> choices() {
+    return new TrackingFields(context).entered();
   }
 
   @Override

@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
     titles.add(context.translate(Message.NET_SALES_TAX));
     titles.add(context.label(OrderHistoryType.PAID) + " (" + zone + ")");
     titles.add(context.translate(Message.REFERENCE));
+    titles.add(context.translate(Message.EMAIL));
     return new CsvFile(
         "orders-" + LocalDate.ofInstant(clock.instant(), zone) + ".csv",
         titles,
@@ -85,19 +87,22 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
     Map<OrderId, OrderTax> taxes = reads.taxes(batch);
     Map<OrderId, Money> netTax = reads.netTax(taxes.keySet());
     Map<OrderId, Map<String, String>> metadata = reads.metadata(batch);
-    Map<UserId, String> names = new HashMap<>();
+    Map<UserId, Optional<User>> customers = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
         .map(
             each -> {
               OrderId id = each.order().id();
-              String customer = names.computeIfAbsent(each.order().userId(), this::name);
+              Optional<User> customer =
+                  customers.computeIfAbsent(each.order().userId(), engine.users()::find);
+              String name = customer.map(User::name).orElse("");
               List<@Nullable Object> cells =
-                  ChargeColumns.append(row(each, customer, waived.get(id)), charges.get(id));
+                  ChargeColumns.append(row(each, name, waived.get(id)), charges.get(id));
               addTax(each, taxes.get(id), cells);
               addAddress(metadata.getOrDefault(id, Map.of()), context.rules().addressKeys(), cells);
               cells.add(netTax.get(id));
               cells.add(paidAt(each));
               cells.add(each.order().payment().reference());
+              cells.add(customer.map(User::email).orElse(null));
               return cells;
             });
   }
@@ -141,10 +146,6 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
               .reduce((first, second) -> first + ", " + second)
               .orElse(null));
     }
-  }
-
-  private String name(UserId customer) {
-    return engine.users().find(customer).map(User::name).orElse("");
   }
 
   private List<@Nullable Object> row(

@@ -98,10 +98,13 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
       return back;
     }
     List<DisplayedOrder> printed = BulkShipment.displayed(orders);
+    Html tracking =
+        new TrackingFields(html.context())
+            .table(orders.stream().map(Order::id).toList(), id -> null);
     return tag(
         "div",
         html.hint(Message.SHIP_SLIPS_HINT),
-        new BulkForm(BulkType.SHIP, html, printed, back).first(Map.of(), List.of()));
+        new BulkForm(BulkType.SHIP, html, printed, back).first(Map.of(), List.of(tracking)));
   }
 
   private Map<ProductOptionId, ProductOption> options(List<Order> orders) {

@@ -18,8 +18,10 @@ import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
+import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an order's page: its heading and actions, then items, metadata, receipt and history. */
@@ -66,9 +68,12 @@ public record OrderView(
   private Html subtitle() {
     boolean expires =
         order.state() == OrderState.AWAITING_PAYMENT && summary.openPayments().isEmpty();
+    Optional<User> customer = engine.users().find(order.userId());
     return html.definitionList(
         Message.CUSTOMER,
-        Links.toCustomer(engine, order),
+        Links.toCustomer(customer, order),
+        Message.EMAIL,
+        customer.map(User::email).map(Links::toMail).orElse(null),
         Message.CREATED,
         order.createdAt(),
         Message.EXTERNAL_ID,

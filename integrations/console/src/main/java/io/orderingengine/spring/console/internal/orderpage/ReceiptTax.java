@@ -44,7 +44,8 @@ record ReceiptTax(OrderForm form, TaxBreakdown tax, List<OrderContents.TaxedRefu
 
   private String describe(TaxedAmount amount) {
     Message text = tax.pricesIncludeTax() ? Message.TAX_INCLUDED : Message.TAX_ADDED;
-    return form.context().translate(text, MoneyFormat.percent(amount.percent()));
+    return form.context()
+        .translate(text, MoneyFormat.percent(amount.percent(), form.context().language()));
   }
 
   Html table() {
@@ -74,7 +75,7 @@ record ReceiptTax(OrderForm form, TaxBreakdown tax, List<OrderContents.TaxedRefu
   private List<List<Object>> rows(Object title, TaxBreakdown all, int sign) {
     List<List<Object>> rows = new ArrayList<>();
     for (TaxedAmount rate : all.rates()) {
-      String percent = MoneyFormat.percent(rate.percent());
+      String percent = MoneyFormat.percent(rate.percent(), form.context().language());
       rows.add(
           row(rows.isEmpty() ? title : "", percent, sign, rate.net(), rate.tax(), rate.gross()));
     }

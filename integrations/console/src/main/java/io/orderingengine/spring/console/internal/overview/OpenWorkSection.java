@@ -137,7 +137,7 @@ record OpenWorkSection(
 
   private DashboardTile tile(Enum<?> label, int count, boolean hasMore) {
     int shown = Math.min(count, MAX_ORDERS);
-    return DashboardTile.of(context.label(label), shown, hasMore ? shown : MAX_ORDERS);
+    return DashboardTile.of(context, label, shown, hasMore ? shown : MAX_ORDERS);
   }
 
   /** Returns no tile if the application's own {@code Reports} do not list invoices. */
@@ -147,12 +147,12 @@ record OpenWorkSection(
         .map(page -> page.items().size())
         .map(
             count ->
-                DashboardTile.of(context.translate(Message.UNPAID_INVOICES), count, MAX_INVOICES)
+                DashboardTile.of(context, Message.UNPAID_INVOICES, count, MAX_INVOICES)
                     .link("unpaid-invoices", count == 0 ? "is-closed" : "is-notice"));
   }
 
   private Html problem(Message label, int count, String list) {
-    return DashboardTile.of(context.translate(label), count, OpenWork.MAX_COUNT)
+    return DashboardTile.of(context, label, count, OpenWork.MAX_COUNT)
         .link(list, count == 0 ? "is-closed" : "is-problem");
   }
 }

@@ -40,10 +40,7 @@ record SalesSection(
           engine.catalog().bestSellers(HOUR, MAX_PRODUCTS).stream()
               .collect(Collectors.toMap(each -> each.product().id(), BestSeller::units));
     } catch (IllegalStateException notCounted) {
-      return tag(
-          "div",
-          new LowStockSection(engine, context, Map.of()).html(List.of()),
-          Html.note("hint", context.translate(Message.TURN_ON_SALES)));
+      return new LowStockSection(engine, context, Map.of()).html(List.of());
     }
     var lowStock = new LowStockSection(engine, context, durations(lastDay, lastHour));
     return tag("div", Map.of("class", "columns"), bestSellers(lastDay), lowStock.html(lastDay));

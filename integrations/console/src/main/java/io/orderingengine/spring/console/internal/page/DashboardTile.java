@@ -6,7 +6,6 @@ import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -23,9 +22,9 @@ public record DashboardTile(String label, String value) {
    * Returns a tile that shows a number of items. Appends a plus sign if the number has reached
    * {@code limit}.
    */
-  public static DashboardTile of(String label, long count, long limit) {
+  public static DashboardTile of(PageContext context, Enum<?> label, long count, long limit) {
     return new DashboardTile(
-        label, String.format(Locale.ENGLISH, count < limit ? "%,d" : "%,d+", count));
+        context.label(label), context.format(count) + (count < limit ? "" : "+"));
   }
 
   public static Html row(List<Html> tiles) {

@@ -10,7 +10,10 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.user.User;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 
 /** Renders links to the pages of entities. */
 public final class Links {
@@ -55,13 +58,19 @@ public final class Links {
    * name has been erased.
    */
   public static Html toCustomer(OrderingEngine engine, Order order) {
+    return toCustomer(engine.users().find(order.userId()), order);
+  }
+
+  public static Html toCustomer(Optional<User> customer, Order order) {
     String name =
-        engine
-            .users()
-            .find(order.userId())
-            .filter(user -> !Names.isErased(user))
-            .map(User::name)
-            .orElse("" + order.userId());
+        customer.filter(user -> !Names.isErased(user)).map(User::name).orElse("" + order.userId());
     return to(EntityType.CUSTOMER, order.userId().value(), name);
+  }
+
+  /** Encodes the address, so that it cannot add recipients or a subject. */
+  public static Html toMail(String address) {
+    String encoded =
+        URLEncoder.encode(address, StandardCharsets.UTF_8).replace("+", "%20").replace("%40", "@");
+    return tag("a", Map.of("href", "mailto:" + encoded), address);
   }
 }

@@ -15,7 +15,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -65,6 +64,10 @@ public record LocalizedHtml(PageContext context) {
           Message.VOID_SHIPMENT,
           Message.EXCHANGE);
 
+  /** The titles that say more on a page than in an export, whose columns programs find by name. */
+  private static final Map<Message, Message> ON_PAGES =
+      Map.of(Message.NET_SALES, Message.NET_SALES_WITH_TAX, Message.NET, Message.NET_WITHOUT_TAX);
+
   /** The id of a page's filter form. */
   public static final String FILTER = "filter";
 
@@ -80,7 +83,9 @@ public record LocalizedHtml(PageContext context) {
 
   /** Formats a value for a table cell or a definition list. Returns null for a null value. */
   private @Nullable Object format(@Nullable Object value) {
-    if (value instanceof Enum<?> constant) {
+    if (value instanceof Message title && ON_PAGES.containsKey(title)) {
+      return context.translate(ON_PAGES.get(title));
+    } else if (value instanceof Enum<?> constant) {
       return StatusBadge.orLabel(constant, context);
     } else if (value instanceof Boolean is) {
       return context.translate(is ? Message.YES : Message.NO);
@@ -91,7 +96,7 @@ public record LocalizedHtml(PageContext context) {
     } else if (value instanceof StockFigure stock) {
       return stock.formatted(context);
     } else if (value instanceof Number number) {
-      return String.format(Locale.ENGLISH, "%,d", number.longValue());
+      return context.format(number.longValue());
     }
     return value;
   }
@@ -124,7 +129,9 @@ public record LocalizedHtml(PageContext context) {
    * Renders a table. Each cell carries its column's name, so that the stylesheet can stack the
    * cells on a narrow screen.
    */
-  public Html table(List<Message> columns, List<? extends List<? extends @Nullable Object>> rows) {
+  public Html table(List<Message> titles, List<? extends List<? extends @Nullable Object>> rows) {
+    List<Message> columns =
+        titles.stream().map(title -> ON_PAGES.getOrDefault(title, title)).toList();
     if (rows.isEmpty()) {
       return tag("p", context.translate(Message.EMPTY));
     }

@@ -95,6 +95,15 @@ public record PageContext(
     return money.format(amount, language);
   }
 
+  public String format(long number) {
+    return String.format(MoneyFormat.numbersOf(language), "%,d", number);
+  }
+
+  /** Formats an amount for a form's field. */
+  public String plain(Money amount) {
+    return MoneyFormat.swapSeparators(money.plain(amount), language);
+  }
+
   /** Returns a trimmed request parameter, or an empty string if the parameter is missing. */
   public String parameter(String name) {
     return SearchText.trim(parameters.getOrDefault(name, ""));
@@ -130,12 +139,11 @@ public record PageContext(
   /** Returns a parameter that must be an amount of money. */
   public Money amount(String name) {
     return money
-        .parse(parameter(name))
+        .parse(parameter(name), language)
         .orElseThrow(
             () ->
                 new InvalidInputException(
-                    name,
-                    translate(Message.INVALID_AMOUNT, parameter(name), money.plain(EXAMPLE))));
+                    name, translate(Message.INVALID_AMOUNT, parameter(name), plain(EXAMPLE))));
   }
 
   public Money positiveAmount(String name) {
@@ -149,7 +157,7 @@ public record PageContext(
   /** Returns a parameter that must be a whole number, zero or more. */
   public long quantity(String name) {
     return new MoneyFormat(null)
-        .parse(parameter(name))
+        .parse(parameter(name), language)
         .orElseThrow(
             () ->
                 new InvalidInputException(

@@ -2,9 +2,9 @@ package io.orderingengine.spring.console.internal.page;
 
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.spring.console.internal.text.Languages;
 import io.orderingengine.spring.console.internal.text.Message;
 import java.util.List;
-import java.util.Locale;
 
 /** A stock, or a change of a stock. The console shows an unlimited stock as a word. */
 public record StockFigure(long units) {
@@ -25,7 +25,7 @@ public record StockFigure(long units) {
    */
   public static long parse(PageContext context, String field, long current) {
     String typed = context.parameter(field).strip();
-    if (Message.LANGUAGES.stream()
+    if (Languages.ON_CLASS_PATH.all().stream()
         .noneMatch(language -> Message.UNLIMITED_STOCK.in(language).equalsIgnoreCase(typed))) {
       return context.quantity(field);
     }
@@ -34,7 +34,7 @@ public record StockFigure(long units) {
 
   /** Returns the text for a table, with thousands separators. */
   String formatted(PageContext context) {
-    return isUnlimited() ? plain(context) : String.format(Locale.ENGLISH, "%,d", units);
+    return isUnlimited() ? plain(context) : context.format(units);
   }
 
   /** Returns the text for a form field, without thousands separators. */

@@ -51,7 +51,7 @@ record RefundAmounts(OrderForm form) {
   private Html input(Part part) {
     PageContext context = form.context();
     Map<String, String> fill =
-        Map.of("type", "button", "hidden", "", "data-fee", context.money().plain(part.left()));
+        Map.of("type", "button", "hidden", "", "data-fee", context.plain(part.left()));
     return tag(
         "div",
         form.html().amount(field(part.option()), label(part.option())),

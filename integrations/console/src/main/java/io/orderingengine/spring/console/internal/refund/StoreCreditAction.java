@@ -94,7 +94,7 @@ public record StoreCreditAction(OrderForm form, Money credit) {
             tag(
                 "div",
                 tag("p", Map.of("class", "hint"), hint),
-                form.html().field(AMOUNT, Message.AMOUNT, context.money().plain(left))));
+                form.html().field(AMOUNT, Message.AMOUNT, context.plain(left))));
     try {
       Money most = hasAmount() ? context.positiveAmount(AMOUNT) : left;
       Preview<Order> part = preview(most);

@@ -59,11 +59,11 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
   public static List<DashboardTile> tiles(Totals totals, PageContext context) {
     return List.of(
         DashboardTile.of(context, Message.SALES, totals.sales().total()),
-        DashboardTile.of(context.translate(Message.PAID_ORDERS), totals.orders(), Long.MAX_VALUE),
+        DashboardTile.of(context, Message.PAID_ORDERS, totals.orders(), Long.MAX_VALUE),
         DashboardTile.of(context, Message.REFUNDS, totals.refunds().total()),
         DashboardTile.of(context, Message.CHARGEBACKS, totals.chargebacks()),
         DashboardTile.of(context, Message.RECOVERED, totals.recovered().total()),
-        DashboardTile.of(context, Message.NET_SALES, totals.net().total()));
+        DashboardTile.of(context, Message.NET_SALES_WITH_TAX, totals.net().total()));
   }
 
   @Override

@@ -74,7 +74,7 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
     SHOWN.forEach(column -> titles.add(column.title()));
     return html.section(
         Message.TAX_BY_RATE,
-        Html.wide(html.table(titles, rates.stream().map(TaxReport::shown).toList())),
+        Html.wide(html.table(titles, rates.stream().map(this::shown).toList())),
         html.hint(Message.TAX_REPORT_HINT),
         export(html));
   }
@@ -101,9 +101,12 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
         "taxes-" + period.first() + "-" + period.last() + ".csv", titles, rows.stream());
   }
 
-  private static List<@Nullable Object> shown(TaxTotals totals) {
+  private List<@Nullable Object> shown(TaxTotals totals) {
     BigDecimal rate = totals.percent();
-    return row(SHOWN, totals, rate == null ? Message.NO_TAX_RATE : MoneyFormat.percent(rate));
+    return row(
+        SHOWN,
+        totals,
+        rate == null ? Message.NO_TAX_RATE : MoneyFormat.percent(rate, context.language()));
   }
 
   private static List<@Nullable Object> row(

@@ -1,11 +1,10 @@
 package io.orderingengine.spring.console.internal.text;
 
-import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.ResourceBundle;
 
-/** The keys of the console's localized texts. Each language has its own resource bundle. */
+/** The keys of the console's localized texts. {@link Languages} has the texts. */
 public enum Message {
   CONSOLE,
   OVERVIEW,
@@ -37,7 +36,6 @@ public enum Message {
   MOSTLY,
   BEST_SELLERS,
   RUNS_OUT_NEXT,
-  TURN_ON_SALES,
   SOLD,
   SOLD_OUT,
   LASTS_AT_LEAST,
@@ -107,6 +105,8 @@ public enum Message {
   CHARGEBACKS,
   RECOVERED,
   NET_SALES,
+  NET_SALES_WITH_TAX,
+  NET_WITHOUT_TAX,
   PROVIDERS,
   CHARGES_COLLECTED,
   CHARGES_REFUNDED,
@@ -586,6 +586,10 @@ public enum Message {
   CREDIT_TAKEN_BY,
   PAYMENT_RECORDS,
   OPTIONAL_TRACKING,
+  TRACKING_OF_ORDER,
+  TRACKING_TWICE,
+  TRACKING_INVALID,
+  CHECK_TRACKING,
   SAME_OPTION,
   RESTOCKS_SAME_OPTION,
   WRITE_OFF_HINT,
@@ -688,13 +692,9 @@ public enum Message {
   SIGNED_OUT,
   SIGN_IN;
 
-  public static final List<Locale> LANGUAGES = List.of(Locale.ENGLISH, Locale.KOREAN);
-
-  private static final String TEXTS = "io.orderingengine.spring.console.messages";
-
   public String in(Locale language, Object... values) {
-    String text = ResourceBundle.getBundle(TEXTS, language).getString(name());
-    return values.length == 0 ? text : String.format(Locale.ENGLISH, text, values);
+    String text = Objects.requireNonNull(Languages.ON_CLASS_PATH.text(name(), language));
+    return values.length == 0 ? text : String.format(MoneyFormat.numbersOf(language), text, values);
   }
 
   /** Returns the cause of a rejection whose label does not state it. */
@@ -707,7 +707,7 @@ public enum Message {
    * there is no label.
    */
   public static String label(String type, String code, Locale language) {
-    ResourceBundle texts = ResourceBundle.getBundle(TEXTS, language);
-    return texts.containsKey(type + "." + code) ? texts.getString(type + "." + code) : code;
+    return Objects.requireNonNullElse(
+        Languages.ON_CLASS_PATH.text(type + "." + code, language), code);
   }
 }

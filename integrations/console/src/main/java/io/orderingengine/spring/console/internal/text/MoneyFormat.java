@@ -3,6 +3,7 @@ package io.orderingengine.spring.console.internal.text;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.value.Money;
 import java.math.BigDecimal;
+import java.text.DecimalFormatSymbols;
 import java.text.Normalizer;
 import java.text.NumberFormat;
 import java.util.Currency;
@@ -39,6 +40,8 @@ public record MoneyFormat(@Nullable Currency currency) {
    */
   private static final Pattern AMBIGUOUS = Pattern.compile("\\d*[.,]\\d{3}");
 
+  private static final Pattern SEPARATOR = Pattern.compile("[.,]");
+
   private static final Map<String, String> LOCAL_UNITS = Map.of("KRW", "원", "JPY", "円", "CNY", "元");
 
   /** The code for "no currency", which has no minor units. */
@@ -52,19 +55,39 @@ public record MoneyFormat(@Nullable Currency currency) {
     return currency == null ? 0 : Math.max(0, currency.getDefaultFractionDigits());
   }
 
+  /**
+   * Returns the locale of a language's numbers. It has Latin digits, which are what the forms
+   * accept.
+   */
+  public static Locale numbersOf(Locale language) {
+    if (language.equals(Locale.ENGLISH) || language.equals(Locale.KOREAN)) {
+      return language.equals(Locale.KOREAN) ? Locale.KOREA : Locale.US;
+    }
+    return new Locale.Builder().setLocale(language).setUnicodeLocaleKeyword("nu", "latn").build();
+  }
+
+  /**
+   * Swaps points and commas if the language has a decimal comma. Doing so twice changes nothing.
+   */
+  public static String swapSeparators(String number, Locale language) {
+    if (DecimalFormatSymbols.getInstance(numbersOf(language)).getDecimalSeparator() != ',') {
+      return number;
+    }
+    return SEPARATOR.matcher(number).replaceAll(each -> each.group().equals(".") ? "," : ".");
+  }
+
   public String format(Money amount, Locale language) {
     if (currency == null) {
-      return String.format(Locale.ENGLISH, "%,d", amount.amount());
+      return String.format(numbersOf(language), "%,d", amount.amount());
     }
-    NumberFormat format =
-        NumberFormat.getCurrencyInstance(language.equals(Locale.KOREAN) ? Locale.KOREA : Locale.US);
+    NumberFormat format = NumberFormat.getCurrencyInstance(numbersOf(language));
     format.setCurrency(currency);
     format.setMinimumFractionDigits(digits());
     format.setMaximumFractionDigits(digits());
     return format.format(amount.toDecimal(currency));
   }
 
-  /** Formats an amount in a form that {@link #parse} accepts. */
+  /** Formats an amount with a decimal point and nothing else. */
   public String plain(Money amount) {
     return amount.toDecimal(currencyOrNone()).toPlainString();
   }
@@ -74,12 +97,15 @@ public record MoneyFormat(@Nullable Currency currency) {
    * full-width characters. Returns empty if the text is ambiguous, has too many decimals, or names
    * another currency.
    */
-  public Optional<Money> parse(String input) {
+  public Optional<Money> parse(String input, Locale language) {
     if (input.length() > MAX_LENGTH
         || input.chars().anyMatch(each -> Character.getType(each) == Character.OTHER_NUMBER)) {
       return Optional.empty(); // normalization would turn superscripts into digits
     }
-    String text = withoutCurrency(Normalizer.normalize(input, Normalizer.Form.NFKC).strip());
+    String text =
+        swapSeparators(
+            withoutCurrency(Normalizer.normalize(input, Normalizer.Form.NFKC).strip(), language),
+            language);
     if (AMBIGUOUS.matcher(text).matches()) {
       // The separator is ambiguous, so accept only the notation that the console itself displays.
       // That is 1.200 for currencies with three or more decimals, such as dinars, and 1,200 for all
@@ -110,7 +136,7 @@ public record MoneyFormat(@Nullable Currency currency) {
   }
 
   /** Removes the shop's currency code or symbol from the start or end of the text. */
-  private String withoutCurrency(String text) {
+  private String withoutCurrency(String text, Locale language) {
     if (currency == null) {
       return text;
     }
@@ -121,6 +147,7 @@ public record MoneyFormat(@Nullable Currency currency) {
                 code,
                 symbol,
                 currency.getSymbol(Locale.KOREA),
+                currency.getSymbol(language),
                 symbol.replaceAll("[A-Z]", ""),
                 LOCAL_UNITS.getOrDefault(code, ""))
             .filter(unit -> !unit.isEmpty())
@@ -129,8 +156,8 @@ public record MoneyFormat(@Nullable Currency currency) {
     return text.replaceFirst("^" + units + " ?| ?" + units + "$", "");
   }
 
-  public static String percent(BigDecimal rate) {
-    return rate.toPlainString() + "%";
+  public static String percent(BigDecimal rate, Locale language) {
+    return swapSeparators(rate.toPlainString(), language) + "%";
   }
 
   public static @Nullable Money nullIfZero(Money money) {

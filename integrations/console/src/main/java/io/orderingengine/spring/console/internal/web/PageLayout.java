@@ -55,7 +55,7 @@ record PageLayout(
   Html render(Html content, int refreshSeconds) {
     return tag(
         "html",
-        Map.of("lang", context.language()),
+        Map.of("lang", context.language().toLanguageTag()),
         tag(
             "head",
             tag("meta", Map.of("charset", "utf-8")),

@@ -1,0 +1,68 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.ConsoleFixture.textOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the tracking numbers of a bulk shipment. */
+final class BulkTrackingTest {
+  private final ConsoleFixture shop = new ConsoleFixture();
+  private final Checkout cart = Checkout.by(shop.customer("Ada", 0)).item(shop.mug(50), 1);
+  private final List<Order> orders =
+      IntStream.range(0, 3).mapToObj(i -> shop.payByCard(cart, "pi_" + i)).toList();
+
+  private String[] numbers(String... typed) {
+    return IntStream.range(0, typed.length)
+        .boxed()
+        .flatMap(i -> Stream.of("tracking-" + orders.get(i).id(), typed[i]))
+        .toArray(String[]::new);
+  }
+
+  private List<String> shipped() {
+    return orders.stream()
+        .flatMap(order -> shop.engine.orders().shipments(order.id()).stream())
+        .map(parcel -> String.valueOf(parcel.reference()))
+        .toList();
+  }
+
+  @Test
+  void eachOrderGetsItsOwnNumberOnce() throws Exception {
+    String ids = orders.stream().map(order -> "" + order.id()).collect(Collectors.joining("_"));
+    String review = shop.loadedPage("act?do=ship-orders&page=" + ids);
+
+    shop.submitForm(review, numbers(" 1Z-1 ", "", "1Z-3"));
+    shop.submitForm(review, numbers(" 1Z-1 ", "", "1Z-3"));
+
+    assertThat(review).contains("value=\"ship-orders-v2\"");
+    assertThat(shipped()).containsExactly("1Z-1", "null", "1Z-3");
+  }
+
+  @Test
+  void duplicateIsPointedOutAndCanBeConfirmed() throws Exception {
+    String again = shop.submitForm(shop.loadedPage("packing-slips"), numbers("1z 1", "1Z1", "1Z3"));
+    String other = shop.submitForm(again, numbers("1Z3", "1Z1", "1Z3"));
+
+    assertThat(textOf(again).split("Another order has this number too", -1)).hasSize(3);
+    assertThat(shipped()).isEmpty();
+    shop.submitForm(other);
+    assertThat(shipped()).containsExactly("1Z3", "1Z1", "1Z3");
+  }
+
+  @Test
+  void invalidNumberShipsNothingAndLosesNoOther() throws Exception {
+    String again =
+        shop.submitForm(shop.loadedPage("packing-slips"), numbers("1Z1", "9".repeat(300), "1Z3"));
+
+    assertThat(textOf(shop.submitForm(again))).contains("too long");
+    assertThat(shipped()).isEmpty();
+    shop.submitForm(again, numbers("1Z1", "1Z2"));
+    assertThat(shipped()).containsExactly("1Z1", "1Z2", "1Z3");
+  }
+}
