@@ -16,7 +16,7 @@ def pom = new File(basedir, 'pom.xml')
 def dependencies = snippets('integrations/spring-boot.md', 'xml')[0] + snippets('guide/testing.md', 'xml')[0]
 pom.text = pom.text.replaceFirst('(?=  </dependencies>)', java.util.regex.Matcher.quoteReplacement(dependencies))
 
-['integrations/spring-boot.md', 'reference/spring-boot-settings.md'].collectMany { snippets(it, 'java') }.each { code ->
+['integrations/spring-boot.md', 'integrations/spring-boot-in-depth.md', 'reference/spring-boot-settings.md'].collectMany { snippets(it, 'java') }.each { code ->
   def name = (code =~ /(?m)^(?:public )?class (\w+)/)[0][1]
   write("src/main/java/com/example/manual/${name}.java", code.replace('com.example.shop', 'com.example.manual'))
 }

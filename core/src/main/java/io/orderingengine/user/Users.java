@@ -15,6 +15,10 @@ public interface Users {
    * Registers a user and opens the user's balance. If a user with the same external id exists, that
    * user is returned unchanged.
    *
+   * <p>A guest is a user too. Register her when her order form arrives, with her {@linkplain
+   * NewUser#email email address} and a random external id that you keep in her web session.
+   * Purchase limits and coupons count per user, so a guest gets them again in each session.
+   *
    * <p>Rejections: {@link ExternalIdTaken}, only if the {@linkplain NewUser#id(UserId) assigned id}
    * belongs to a different user.
    */

@@ -36,8 +36,8 @@ public final class TestShop extends ShopFixtures implements AutoCloseable {
    * Opens an empty shop with custom engine settings.
    *
    * @param settings configures the engine's builder, such as {@code engine ->
-   *     engine.repayments(true)}; the shop always uses its own store and clock, and logs a warning
-   *     if you set one
+   *     engine.sharedRefunds(true)}; the shop always uses its own store and clock, and logs a
+   *     warning if you set one
    */
   public static TestShop open(UnaryOperator<OrderingEngineBuilder> settings) {
     var clock = SettableClock.at(START);

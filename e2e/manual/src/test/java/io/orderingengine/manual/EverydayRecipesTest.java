@@ -57,7 +57,6 @@ final class EverydayRecipesTest {
     application.close();
   }
 
-  // tag::maximumBalance[]
   /** Tops up a balance, or rolls back if the result exceeds the maximum. */
   void topUp(UserId userId, Money amount, Money maximum, String key) {
     jdbi.useTransaction(
@@ -70,8 +69,6 @@ final class EverydayRecipesTest {
           }
         });
   }
-
-  // end::maximumBalance[]
 
   // tag::recoverTopUp[]
   /** Cancels a debtor's unshipped purchases, and collects as much as her balance then holds. */

@@ -12,6 +12,8 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.RaceReport;
 import io.orderingengine.testing.TestShop;
@@ -28,7 +30,7 @@ final class KoreanPageTest {
   /** The application code that the page's concurrency test calls. */
   private record OrderService(OrderingEngine engine) {
     Outcome<Order> order(User buyer, ProductOption option) {
-      return engine.orders().checkout(Checkout.by(buyer.id()).item(option.id(), 1));
+      return engine.orders().place(Checkout.by(buyer.id()).item(option.id(), 1));
     }
   }
 
@@ -37,21 +39,18 @@ final class KoreanPageTest {
     OrderingEngine engine = shop.engine();
     // tag::order[]
     User ada = engine.users().register(NewUser.named("김에이다")).orElseThrow();
-    engine.balances().topUp(ada.id(), Money.of(50_000), "충전-1").orElseThrow();
 
     NewProduct mugs = NewProduct.of("아크메", "머그컵").option("빨강", Money.of(12_000), 5);
     Product mug = engine.catalog().add(mugs).orElseThrow();
 
     Checkout cart = Checkout.by(ada.id()).item(mug.option("빨강").id(), 2);
-    String message =
-        engine
-            .orders()
-            .checkout(cart, "주문-17") // 같은 키로 다시 보내도 주문은 하나입니다
-            .fold(
-                order -> order.state() + ": " + order.paymentAmount() + "원 결제",
-                reason -> reason.code());
+    Order order = engine.orders().place(cart, "주문-17").orElseThrow(); // 같은 키는 한 주문입니다
+
+    // order.toPay()만큼 결제를 요청하고, PG사의 웹훅이 오면 기록합니다.
+    PaymentEvent paid = PaymentEvent.received("pay-1", Money.of(24_000));
+    order = engine.payments().record(order.id(), paid).orElseThrow();
     // end::order[]
-    assertEquals("AWAITING_SHIPMENT: 24000원 결제", message);
+    assertEquals(OrderState.AWAITING_SHIPMENT, order.state());
 
     // tag::coupon[]
     Coupon coupon = engine.coupons().create(NewCoupon.of(Money.of(3_000), 100)).orElseThrow();

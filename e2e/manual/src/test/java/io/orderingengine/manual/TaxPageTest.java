@@ -21,6 +21,8 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -32,6 +34,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -237,5 +240,20 @@ final class TaxPageTest {
 
     record(id, PaymentEvent.received("late transfer", Money.of(452)));
     assertThat(closeDay()).containsExactly("7: 214/14 0/0 0/0", "19: 238/38 0/0 0/0");
+  }
+
+  @Test
+  void guestIsRegisteredOnceWithHerEmailAddress() {
+    String name = "Ada";
+    String email = "ada@example.org";
+    String guestId = UUID.randomUUID().toString();
+    // tag::guest[]
+    NewUser guest = NewUser.named(name).email(email).externalId(guestId + "/0");
+    UserId userId = engine.users().register(guest).orElseThrow().id();
+    // end::guest[]
+
+    User again = engine.users().register(guest.email("other@example.org")).orElseThrow();
+
+    assertThat(again).returns(userId, User::id).returns(email, User::email);
   }
 }

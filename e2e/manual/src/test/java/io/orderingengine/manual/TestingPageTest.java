@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.balance.Balances;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.coupon.CouponId;
@@ -168,10 +167,6 @@ final class TestingPageTest {
   @Test
   void anyCallCanBeRaced() {
     // tag::raceAnything[]
-    Balances balances = shop.engine().balances();
-    RaceReport topUps = shop.race(20).run(user -> balances.topUp(ada.id(), Money.of(100), "gift"));
-    assertEquals(19, topUps.replayed()); // one key, so one top-up
-
     Coupons coupons = shop.engine().coupons();
     CouponId saleId = coupons.create(NewCoupon.of(Money.of(500), 10)).orElseThrow().id();
     RaceReport claims = shop.race(100).run(user -> coupons.issue(saleId, user.id()));
@@ -210,9 +205,9 @@ final class TestingPageTest {
     Orders orders = shop.engine().orders();
     // tag::assertions[]
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 3);
-    Order order = assertThatOutcome(orders.checkout(cart, "request-1")).isAccepted().value();
-    assertThatOutcome(orders.checkout(cart, "request-1")).isReplayed();
-    assertThatOutcome(orders.checkout(cart, "request-2"))
+    Order order = assertThatOutcome(orders.place(cart, "request-1")).isAccepted().value();
+    assertThatOutcome(orders.place(cart, "request-1")).isReplayed();
+    assertThatOutcome(orders.place(cart, "request-2"))
         .isRejectedWith(OutOfStock.class)
         .returns(2L, OutOfStock::available);
     // end::assertions[]

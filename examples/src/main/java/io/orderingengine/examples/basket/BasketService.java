@@ -19,9 +19,9 @@ public final class BasketService {
   public Outcome<Order> buy(User user, ProductOption option, String requestId) {
     Checkout cart = Checkout.by(user.id()).item(option.id(), 1);
     try {
-      return engine.orders().checkout(cart, requestId);
+      return engine.orders().place(cart, requestId);
     } catch (OutcomeUnknownException unknown) {
-      return engine.orders().checkout(cart, requestId); // the same key, so at most one order
+      return engine.orders().place(cart, requestId); // the same key, so at most one order
     }
   }
 }

@@ -25,7 +25,7 @@ record TransactionJoinCheck(ObjectProvider<OrderingStore> stores, ListableBeanFa
       "the ordering engine does not join the transactions of %s, so an order survives the rollback"
           + " of a @Transactional method. If both use the same database, build the store with the"
           + " JdbiStoreBuilder bean; behind an AbstractRoutingDataSource, also set"
-          + " ordering-engine.primary-data-source. See docs/integrations/spring-boot.md#transactions";
+          + " ordering-engine.primary-data-source. See docs/integrations/spring-boot-in-depth.md#transactions";
 
   @Override
   public void afterSingletonsInstantiated() {

@@ -29,7 +29,6 @@ class DailyLimitRecipeTest {
   private OrderingEngine engine;
   private UserId ada;
 
-  // tag::dailyLimit[]
   /** Tops up a balance, or rolls back if the day's top-ups exceed the limit. */
   void topUp(UserId userId, Money amount, LocalDate today, Money limit, String key) {
     String add =
@@ -49,8 +48,6 @@ class DailyLimitRecipeTest {
           }
         });
   }
-
-  // end::dailyLimit[]
 
   @OnEachDatabase
   void limitHoldsAlthoughTheSnapshotMissesAConcurrentTopUp(DatabaseKind kind) {

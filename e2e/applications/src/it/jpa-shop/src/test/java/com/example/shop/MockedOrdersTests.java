@@ -26,14 +26,12 @@ import org.mockito.exceptions.base.MockitoException;
 class MockedOrdersTests {
   @Test
   void equalCartsMatchStubsAndVerifications(TestShop shop) {
-    // tag::mockedOrders[]
     UserId adaId = shop.user("Ada", 50_000).id();
     ProductOptionId mugId = shop.product("Mug", 4_000, 5).id();
     Outcome<Order> paid = shop.engine().orders().checkout(Checkout.by(adaId).item(mugId, 1));
 
     Orders orders = mock(Orders.class);
     when(orders.checkout(Checkout.by(adaId).item(mugId, 1), "k")).thenReturn(paid);
-    // end::mockedOrders[]
 
     assertThat(orders.checkout(Checkout.by(adaId).item(mugId, 1), "k")).isSameAs(paid);
     assertThat(orders.checkout(Checkout.by(adaId).item(mugId, 2), "k")).isNull();
@@ -43,12 +41,10 @@ class MockedOrdersTests {
   @Test
   void deepStubsNeedDoReturn() {
     Checkout cart = Checkout.by(UserId.of(1)).item(ProductOptionId.of(2), 1);
-    // tag::deepStubs[]
     OrderingEngine engine = mock(OrderingEngine.class, RETURNS_DEEP_STUBS);
     Orders orders = engine.orders(); // call this before doReturn
     Outcome<Order> soldOut = Outcome.rejected(new OutOfStock(ProductOptionId.of(2), 1, 0));
     doReturn(soldOut).when(orders).checkout(cart, "k");
-    // end::deepStubs[]
 
     assertThat(engine.orders().checkout(cart, "k")).isSameAs(soldOut);
     assertThatThrownBy(() -> engine.orders().checkout(cart, "unstubbed"))
