@@ -302,7 +302,10 @@ public abstract class PaymentCorrectionContract extends StoreContract {
   void duplicateThatWasRefundedDoesNotKeepTheOrderPaid() {
     receive(engine, id, TRANSFER, 2_800);
     receive(engine, id, "pi_1", 2_800);
-    engine.payments().sendRefunds(request -> "re_1", 9);
+    engine
+        .payments()
+        .recordManualRefund(engine.payments().pendingRefunds(id).get(0).id())
+        .orElseThrow();
     correct(400);
     receive(engine, id, "pi_2", 2_400);
 
