@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -12,10 +13,12 @@ import io.orderingengine.jdbi.fixture.RoundTripCounter;
 import io.orderingengine.jdbi.fixture.TcpProxy;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.OrderState;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
@@ -97,6 +100,24 @@ class RecentOrdersTest {
       other.orders().cancel(id).orElseThrow();
       assertThat(engine.orders().ship(id).isAccepted()).isFalse();
       assertThat(engine.payments().pendingRefunds(id)).hasSize(2);
+    }
+  }
+
+  @Test
+  void replacementThatAnotherProcessHasAddedIsShipped() {
+    try (OrderingEngine engine = engine(database.open())) {
+      OrderId id = engine.orders().place(cart).orElseThrow().id();
+      ProductOptionId cup = shop.product("Cup", 900, 1).id();
+      other.orders().acceptUnpaid(id).orElseThrow();
+      other
+          .orders()
+          .exchange(id, ReturnedItem.toStock(cart.items().get(0).optionId(), 1), cup, "exchange")
+          .orElseThrow();
+
+      engine.orders().ship(id, NewShipment.of(cup, 1), "parcel").orElseThrow();
+
+      assertThat(other.orders().find(id).orElseThrow().state())
+          .isEqualTo(OrderState.SHIPPED_UNPAID);
     }
   }
 

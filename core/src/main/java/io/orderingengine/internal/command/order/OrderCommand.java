@@ -62,13 +62,12 @@ public record OrderCommand<T>(
   public Decision<T> decide(DecisionContext context) {
     RowKeys keys = keys();
     context.followRows(keys);
-    OrderRow known = prefetched.rows().order();
-    if ((isRecalled && !known.equals(context.find(Table.ORDERS, known.id())))
+    if ((isRecalled && isGone(context))
         || !prefetched.isCurrent(context)
         || hasUnknownPayment(keys, context)) {
       return Decision.outdated();
     }
-    OrderRow row = context.get(Table.ORDERS, known.id());
+    OrderRow row = context.get(Table.ORDERS, prefetched.rows().order().id());
     if (options.version() != null && options.version() != row.version()) {
       return Decision.reject(
           new OrderChanged(OrderId.of(row.id()), options.version(), row.version()));
@@ -83,6 +82,13 @@ public record OrderCommand<T>(
     } catch (ArithmeticException beyond64Bits) {
       return Decision.reject(new AmountOutOfRange("money of the order", Money.of(Long.MAX_VALUE)));
     }
+  }
+
+  /** A failover can lose an order, and then give its id to another. */
+  private boolean isGone(DecisionContext context) {
+    OrderRow known = prefetched.rows().order();
+    OrderRow stored = context.find(Table.ORDERS, known.id());
+    return stored == null || !stored.createdAt().equals(known.createdAt());
   }
 
   /**
