@@ -104,6 +104,21 @@ class RecentOrdersTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // only that call refuses a payment
+  void paymentThatAnotherProcessHasRefusedChangesNoResult() {
+    try (OrderingEngine engine = engine(database.open())) {
+      OrderId id = engine.orders().place(cart).orElseThrow().id();
+      receive(engine, id, "pi_1", 900);
+      assertThat(other.orders().confirmPayment(id, "pi_2").isAccepted()).isFalse();
+      var refunds = other.payments().pendingRefunds(id);
+
+      assertThat(engine.orders().ship(id).orElseThrow())
+          .isEqualTo(other.orders().find(id).orElseThrow());
+      assertThat(engine.payments().pendingRefunds(id)).hasSize(1).isEqualTo(refunds);
+    }
+  }
+
+  @Test
   void replacementThatAnotherProcessHasAddedIsShipped() {
     try (OrderingEngine engine = engine(database.open())) {
       OrderId id = engine.orders().place(cart).orElseThrow().id();
