@@ -13,7 +13,6 @@ module io.orderingengine.core {
   exports io.orderingengine.balance;
   exports io.orderingengine.catalog;
   exports io.orderingengine.support to
-      io.orderingengine.memory,
       io.orderingengine.imports,
       io.orderingengine.jdbi,
       io.orderingengine.spring,

@@ -2,8 +2,6 @@ package io.orderingengine.support;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Marks a dynamic proxy that returns its target's rows unchanged.
@@ -15,15 +13,9 @@ import java.util.List;
 public interface TransparentProxy {
   /** Creates a proxy, which is marked unless its target {@linkplain #mayFilter may filter}. */
   static <T> T of(Class<T> type, T target, InvocationHandler handler) {
-    List<Class<?>> types = new ArrayList<>(List.of(type));
-    if (!mayFilter(target)) {
-      types.add(TransparentProxy.class);
-    }
-    if (UnfilteredQueries.are(target)) {
-      types.add(UnfilteredQueries.class);
-    }
-    return type.cast(
-        Proxy.newProxyInstance(type.getClassLoader(), types.toArray(Class<?>[]::new), handler));
+    Class<?>[] types =
+        mayFilter(target) ? new Class<?>[] {type} : new Class<?>[] {type, TransparentProxy.class};
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), types, handler));
   }
 
   /** Returns whether an object is an application's dynamic proxy, or a proxy of one. */

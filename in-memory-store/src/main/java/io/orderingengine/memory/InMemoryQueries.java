@@ -40,7 +40,6 @@ import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.WaitingUnits;
 import io.orderingengine.spi.WriteOffRow;
-import io.orderingengine.support.UnfilteredQueries;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -54,7 +53,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The queries of the in-memory store. Each query reads one consistent snapshot. */
-final class InMemoryQueries implements StoreQueries, UnfilteredQueries {
+final class InMemoryQueries implements StoreQueries {
   private final InMemoryTables tables;
   private final ReadIsolation isolation;
 

@@ -17,13 +17,11 @@ import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.Changes;
-import io.orderingengine.spi.OrderSnapshot;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
-import io.orderingengine.support.UnfilteredQueries;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -93,19 +91,6 @@ public final class CommandGateway {
   private MonitoredCall begin(String kind, @Nullable OrderId order, CompositeListener ofCall) {
     return new MonitoredCall(
         executions, reader, ofCall.isEnabled() ? new CommandMonitor(kind, order, ofCall) : null);
-  }
-
-  /**
-   * Returns an order that this process remembers, if the store could not hide it. Otherwise null.
-   */
-  @Nullable LoadedOrder recall(long orderId, OrderSelection selection, StoreQueries queries) {
-    OrderSnapshot recent =
-        executions.own() instanceof GroupedExecution grouped && UnfilteredQueries.are(queries)
-            ? grouped.recentOrder(orderId)
-            : null;
-    return recent == null || executions.isJoined()
-        ? null
-        : OrderLoader.complete(recent, selection, queries);
   }
 
   /**

@@ -24,7 +24,6 @@ import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -178,22 +177,15 @@ public record OrderGateway(
   private <T> CommandLookup<T> lookup(
       OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
     Require.present("orderId", orderId);
-    var mayRecall = new AtomicBoolean(operation.mayRecall() && !options.isDryRun());
     return queries -> {
       LoadedOrder known =
-          mayRecall.getAndSet(false)
-              ? gateway.recall(orderId.value(), operation.selection(), queries)
-              : null;
-      boolean isRecalled = known != null && finder.isVisible(known.rows());
-      if (!isRecalled) {
-        known = gateway.lookUp(orderId.value(), operation.selection(), operation.parts(), queries);
-      }
+          gateway.lookUp(orderId.value(), operation.selection(), operation.parts(), queries);
       if (known == null || !finder.isVisible(known.rows())) {
         return notFound(operation, new OrderNotFound(orderId), key);
       }
+
       var command =
-          new OrderCommand<>(
-              PrefetchedOrder.of(known), isRecalled, operation, scope(), tracking(), options);
+          new OrderCommand<>(PrefetchedOrder.of(known), operation, scope(), tracking(), options);
       return key == null || options.isDryRun() ? command : new KeyedCommand<>(command, key);
     };
   }

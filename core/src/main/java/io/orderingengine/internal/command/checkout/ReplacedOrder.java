@@ -80,7 +80,6 @@ record ReplacedOrder(
     var cancellation =
         new OrderCommand<>(
             keepsClaim ? old.withoutClaim() : old,
-            /* isRecalled= */ false,
             OrderOperation.replace(cart.replacesPaidOrder()),
             owner,
             next.tracking(),

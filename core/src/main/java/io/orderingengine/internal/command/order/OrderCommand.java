@@ -21,12 +21,10 @@ import java.time.Instant;
 /**
  * A command that applies an {@link OrderOperation} to a prefetched order.
  *
- * @param isRecalled whether the order was remembered instead of looked up. It may then be gone
  * @param scope the scope of the idempotency key: the user's id, or 0 for the shop
  */
 public record OrderCommand<T>(
     PrefetchedOrder prefetched,
-    boolean isRecalled,
     OrderOperation<T> operation,
     long scope,
     RefundTrackingMode tracking,
@@ -62,9 +60,7 @@ public record OrderCommand<T>(
   public Decision<T> decide(DecisionContext context) {
     RowKeys keys = keys();
     context.followRows(keys);
-    if ((isRecalled && isGone(context))
-        || !prefetched.isCurrent(context)
-        || hasUnknownPayment(keys, context)) {
+    if (!prefetched.isCurrent(context) || hasUnknownPayment(keys, context)) {
       return Decision.outdated();
     }
     OrderRow row = context.get(Table.ORDERS, prefetched.rows().order().id());
@@ -82,13 +78,6 @@ public record OrderCommand<T>(
     } catch (ArithmeticException beyond64Bits) {
       return Decision.reject(new AmountOutOfRange("money of the order", Money.of(Long.MAX_VALUE)));
     }
-  }
-
-  /** A failover can lose an order, and then give its id to another. */
-  private boolean isGone(DecisionContext context) {
-    OrderRow known = prefetched.rows().order();
-    OrderRow stored = context.find(Table.ORDERS, known.id());
-    return stored == null || !stored.createdAt().equals(known.createdAt());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.execution.group;
 
+import io.orderingengine.spi.Row;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -8,26 +9,26 @@ import org.jspecify.annotations.Nullable;
  * A bounded map of the most recently added rows of one table. Keeps two generations of up to 10,000
  * rows each, and discards the older generation when the newer one is full. Thread-safe.
  */
-final class BoundedRowMap<V> {
+final class BoundedRowMap {
   static final int GENERATION_SIZE = 10_000;
 
-  private volatile Map<Long, V> newer = new ConcurrentHashMap<>();
-  private volatile Map<Long, V> older = new ConcurrentHashMap<>();
+  private volatile Map<Long, Row> newer = new ConcurrentHashMap<>();
+  private volatile Map<Long, Row> older = new ConcurrentHashMap<>();
 
   /**
    * Returns the row, or null if it is absent. In rare cases, also returns null while another thread
    * is adding a row.
    */
-  @Nullable V get(long id) {
-    V row = newer.get(id);
+  @Nullable Row get(long id) {
+    Row row = newer.get(id);
     return row == null ? older.get(id) : row;
   }
 
-  void put(long id, V row) {
+  void add(Row row) {
     if (newer.size() >= GENERATION_SIZE) {
       rotateGenerations();
     }
-    newer.put(id, row);
+    newer.put(row.id(), row);
   }
 
   private synchronized void rotateGenerations() {

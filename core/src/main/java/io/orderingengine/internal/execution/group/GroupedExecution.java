@@ -8,7 +8,6 @@ import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.execution.ExecutionStrategy;
 import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.spi.Grouping;
-import io.orderingengine.spi.OrderSnapshot;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
@@ -17,7 +16,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs concurrent commands in groups on the commit threads of a {@link CommandQueue}. Groups grow
@@ -106,11 +104,6 @@ public final class GroupedExecution implements ExecutionStrategy {
       return submit(call, deadline);
     }
     return CompletableFuture.completedStage(outcome(decision));
-  }
-
-  /** Returns an order as this process has last committed it, or null. It may have changed since. */
-  public @Nullable OrderSnapshot recentOrder(long id) {
-    return rowCache.orders.find(id);
   }
 
   private void anticipate(CommandCall<?> call) {

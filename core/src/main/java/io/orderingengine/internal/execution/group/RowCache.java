@@ -45,13 +45,11 @@ final class RowCache implements CachedRows {
   /** A list takes up to 30 kB. All lists are evicted when this number is reached. */
   private static final int MAX_PRODUCT_LISTS = 200;
 
-  private final Map<Table<?>, BoundedRowMap<Row>> tables =
+  private final Map<Table<?>, BoundedRowMap> tables =
       CACHED_TABLES.stream()
-          .collect(Collectors.toMap(Function.identity(), table -> new BoundedRowMap<>()));
+          .collect(Collectors.toMap(Function.identity(), table -> new BoundedRowMap()));
 
   private final Map<Long, CouponProductRows.Listed> productLists = new ConcurrentHashMap<>();
-
-  final RecentOrders orders = new RecentOrders();
 
   @Override
   public <R extends Row> @Nullable R find(Table<R> table, long id) {
@@ -93,7 +91,7 @@ final class RowCache implements CachedRows {
   }
 
   private @Nullable Row get(Table<?> table, long id) {
-    BoundedRowMap<Row> rows = tables.get(table);
+    BoundedRowMap rows = tables.get(table);
     return rows == null ? null : rows.get(id);
   }
 
@@ -145,7 +143,6 @@ final class RowCache implements CachedRows {
 
   /** Caches the rows that a commit has inserted or updated. */
   void add(Changes committed) {
-    orders.add(committed);
     for (Table<? extends Row> table : CACHED_TABLES) {
       committed.inserts(table).forEach(row -> put(table, row));
       committed.updates(table).forEach(update -> put(table, update.after()));
@@ -153,9 +150,9 @@ final class RowCache implements CachedRows {
   }
 
   private void put(Table<?> table, @Nullable Row row) {
-    BoundedRowMap<Row> rows = tables.get(table);
+    BoundedRowMap rows = tables.get(table);
     if (row != null && rows != null) {
-      rows.put(row.id(), row);
+      rows.add(row);
     }
   }
 
@@ -166,13 +163,12 @@ final class RowCache implements CachedRows {
    */
   void clear() {
     tables.values().forEach(BoundedRowMap::clear);
-    orders.clear();
   }
 
   /** Evicts the given rows. */
   void remove(RowKeys keys) {
     for (Table<?> table : keys.tables()) {
-      BoundedRowMap<Row> rows = tables.get(table);
+      BoundedRowMap rows = tables.get(table);
       if (rows != null) {
         for (long id : keys.ids(table).toArray()) {
           rows.remove(id);

@@ -109,14 +109,6 @@ public final class OrderLoader {
     return orders;
   }
 
-  /** Completes an order that was read earlier, for a command that verifies it. */
-  public static LoadedOrder complete(
-      OrderSnapshot earlier, OrderSelection selection, StoreQueries queries) {
-    var order = new LoadedOrder(earlier.orders().get(0), selection);
-    var unused = addParts(List.of(order), earlier, queries);
-    return order;
-  }
-
   /** Reads one table without the orders' own rows, by order id. One query sees one moment. */
   public static <R extends OrderFactRow> Map<Long, List<R>> table(
       Table<R> table, RowIds ids, StoreQueries queries) {

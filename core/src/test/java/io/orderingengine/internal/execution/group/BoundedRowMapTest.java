@@ -2,16 +2,19 @@ package io.orderingengine.internal.execution.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.spi.BalanceRow;
+import java.time.Instant;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class BoundedRowMapTest {
   private static final int HALF = BoundedRowMap.GENERATION_SIZE;
 
-  private final BoundedRowMap<Long> rows = new BoundedRowMap<>();
+  private final BoundedRowMap rows = new BoundedRowMap();
 
   private void add(long first, long last) {
-    LongStream.rangeClosed(first, last).forEach(id -> rows.put(id, 0L));
+    LongStream.rangeClosed(first, last)
+        .forEach(id -> rows.add(new BalanceRow(id, id, 0, Instant.EPOCH, Instant.EPOCH)));
   }
 
   private long countCached(long first, long last) {
@@ -32,8 +35,8 @@ class BoundedRowMapTest {
   @Test
   void returnsLatestVersionOfRowUntilRemoved() {
     add(1, HALF);
-    rows.put(1, 7L);
-    assertThat(rows.get(1)).isEqualTo(7L);
+    rows.add(new BalanceRow(1, 1, 7, Instant.EPOCH, Instant.EPOCH));
+    assertThat(rows.get(1)).extracting(row -> ((BalanceRow) row).balance()).isEqualTo(7L);
     rows.remove(1);
     assertThat(rows.get(1)).isNull();
   }
