@@ -44,6 +44,16 @@ final class SessionsTest {
   }
 
   @Test
+  void visitorWhoOnlyLooksAtFormsNeedsNoSession() {
+    var shop = new RunningShop();
+    var database = new JdbcTemplate(shop.bean(DataSource.class));
+
+    assertThat(shop.newBrowser().get("/store/sign-up").hiddenFields()).containsKey("_csrf");
+
+    assertThat(database.queryForList("SELECT * FROM SPRING_SESSION")).isEmpty();
+  }
+
+  @Test
   void sessionsCanStayInMemory() {
     var shop =
         new RunningShop(

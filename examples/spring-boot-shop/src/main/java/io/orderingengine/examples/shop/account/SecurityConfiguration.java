@@ -6,6 +6,7 @@ import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.crypto.factory.PasswordEncoderFactories;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
 import org.springframework.security.web.savedrequest.NullRequestCache;
 
 /**
@@ -24,6 +25,8 @@ final class SecurityConfiguration {
                     .hasRole("ADMIN")
                     .anyRequest()
                     .permitAll())
+        // With the token in a cookie, a visitor who only looks needs no session.
+        .csrf(csrf -> csrf.csrfTokenRepository(new CookieCsrfTokenRepository()))
         // A provider's form that returns the customer to her order is only redirected.
         .csrf(csrf -> csrf.ignoringRequestMatchers("/store/orders/*", "/store/orders/*/"))
         .formLogin(

@@ -13,10 +13,17 @@ import org.springframework.session.config.SessionRepositoryCustomizer;
 import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
 import org.springframework.session.jdbc.MySqlJdbcIndexedSessionRepositoryCustomizer;
 import org.springframework.session.jdbc.PostgreSqlJdbcIndexedSessionRepositoryCustomizer;
+import org.springframework.transaction.support.TransactionOperations;
 
 /** Configures Spring Session, which keeps carts and logins in the database. */
 @Configuration(proxyBeanMethods = false)
 final class SessionConfiguration {
+  /** A read needs no transaction, and {@link LeanSessions} starts one to save a session. */
+  @Bean(defaultCandidate = false)
+  TransactionOperations springSessionTransactionOperations() {
+    return TransactionOperations.withoutTransaction();
+  }
+
   /** Uses an upsert, because an insert fails if a concurrent request has added the attribute. */
   @Bean
   SessionRepositoryCustomizer<JdbcIndexedSessionRepository> upsertAttributes(
