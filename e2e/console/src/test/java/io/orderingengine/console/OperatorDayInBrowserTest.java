@@ -153,7 +153,7 @@ final class OperatorDayInBrowserTest {
       visit.follow("Review refund");
     }
     if (visit.evaluate("!!document.querySelector('form[data-interrupted]')")) {
-      visit.click("main button");
+      visit.click("main button:enabled");
       visit.awaitText("Finished");
       visit.open("/ordering-engine/orders");
     } else {
@@ -199,7 +199,7 @@ final class OperatorDayInBrowserTest {
     resolve("To ship", "Ship");
     resolveInList("Failed follow-up tasks");
 
-    assertThat(tiles(".is-closed")).as(visit.text()).isEqualTo(8);
+    assertThat(tiles(".is-closed")).as(visit.text()).isEqualTo(9);
     assertThat(engine.audit().drifts()).isEmpty();
     visit.screenshot("open-work-after");
   }

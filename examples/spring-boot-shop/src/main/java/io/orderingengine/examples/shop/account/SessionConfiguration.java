@@ -18,7 +18,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /** Configures Spring Session, which keeps carts and logins in the database. */
 @Configuration(proxyBeanMethods = false)
 final class SessionConfiguration {
-  /** A read needs no transaction, and {@link LeanSessions} starts one to save a session. */
+  /** Reads without a transaction. {@link LeanSessions} starts one to save a session. */
   @Bean(defaultCandidate = false)
   TransactionOperations springSessionTransactionOperations() {
     return TransactionOperations.withoutTransaction();
