@@ -12,15 +12,11 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
-import jakarta.servlet.Filter;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.security.Principal;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
@@ -40,7 +36,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chromium.ChromiumNetworkConditions;
-import org.springframework.context.annotation.Bean;
 
 /**
  * Tests the console's actions in Chromium, with a second application process on the same database.
@@ -57,32 +52,9 @@ final class ConsoleActionsInBrowserTest {
   private SecondShopProcess second;
   private int secondPort;
 
-  /** A configuration that authenticates every request, without CSRF protection. */
-  static class Login {
-    @Bean
-    Filter login() {
-      return (request, response, chain) ->
-          chain.doFilter(
-              new HttpServletRequestWrapper((HttpServletRequest) request) {
-                @Override
-                public Principal getUserPrincipal() {
-                  return () -> "olga";
-                }
-
-                @Override
-                public boolean isUserInRole(String role) {
-                  return true;
-                }
-              },
-              response);
-    }
-  }
-
   @BeforeAll
   void start() throws Exception {
-    visit =
-        new ConsoleVisit(
-            "/ordering-engine", List.of("--spring.datasource.url=" + DATABASE), Login.class);
+    visit = new ConsoleVisit("/ordering-engine", List.of("--spring.datasource.url=" + DATABASE));
     engine = visit.engine();
     database = Server.createTcpServer("-tcpPort", "0").start();
     secondPort = SecondShopProcess.freePort();

@@ -7,6 +7,10 @@ import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.value.Money;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import java.security.Principal;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.ApplicationRunner;
@@ -37,6 +41,25 @@ public class ConsoleShop {
       NewCoupon coupon = NewCoupon.of(Money.of(5_00), 100).minimumOrder(Money.of(10_00));
       engine.coupons().create(coupon.externalId("welcome"), "welcome").orElseThrow();
     };
+  }
+
+  /** Authenticates every request, without CSRF protection. */
+  @Bean
+  Filter login() {
+    return (request, response, chain) ->
+        chain.doFilter(
+            new HttpServletRequestWrapper((HttpServletRequest) request) {
+              @Override
+              public Principal getUserPrincipal() {
+                return () -> "olga";
+              }
+
+              @Override
+              public boolean isUserInRole(String role) {
+                return true;
+              }
+            },
+            response);
   }
 
   @Bean

@@ -14,7 +14,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The settings of the console.
  *
  * @param console Whether to serve the operator console at /ordering-engine.
- * @param consoleRole The role needed to view the console from other machines.
+ * @param consoleRole The role needed to view the console.
  * @param consoleOperatorRole The role needed to make changes in the console. Defaults to the
  *     console role.
  * @param consoleCurrency The currency of the shop's amounts, such as USD. If not set, amounts are

@@ -8,7 +8,7 @@
  * ordering-engine.console-currency=USD
  * }</pre>
  *
- * <p>By default, remote access requires the role {@code ADMIN}.
+ * <p>Access always requires a role, by default {@code ADMIN}.
  */
 @NullMarked
 package io.orderingengine.spring.console;

@@ -50,7 +50,7 @@ async function refresh() {
   const html = response?.ok && await response.text().catch(() => null);
   const isSignedOut =
     response?.type === 'opaqueredirect' || response?.status === 401 || response?.status === 403;
-  if (html && isBusy()) return; // the user became busy during the fetch
+  if (html && isBusy()) return; // since the fetch began
   show(html, html ? '' : isSignedOut ? 'signed-out' : 'stopped');
 }
 
@@ -126,7 +126,7 @@ function pinForm() {
 
 /**
  * Gives the response to a POST, such as a review, the address of the form's page. The browser does not store the
- * response, so going back to it would otherwise show an error and offer to submit the form again.
+ * response, so going back would otherwise offer to submit the form again.
  */
 function restoreFormAddress() {
   if (document.referrer.startsWith(document.baseURI)) history.replaceState(null, '', document.referrer);

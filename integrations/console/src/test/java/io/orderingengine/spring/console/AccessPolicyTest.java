@@ -2,109 +2,81 @@ package io.orderingengine.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.memory.InMemoryStore;
-import io.orderingengine.spring.console.internal.web.AccessPolicy;
-import jakarta.servlet.http.HttpServlet;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
-import org.apache.catalina.Context;
-import org.apache.catalina.startup.Tomcat;
-import org.apache.catalina.valves.RemoteIpValve;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
-import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.security.access.hierarchicalroles.RoleHierarchy;
 import org.springframework.security.access.hierarchicalroles.RoleHierarchyImpl;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 import org.springframework.web.servlet.function.RouterFunction;
-import org.springframework.web.servlet.function.ServerRequest;
 
-/** Tests access to the console with mock requests, a real Tomcat and Spring Security. */
+/** Tests access to the console with mock requests, which come from localhost. */
 final class AccessPolicyTest {
-  @TempDir private Path folder;
-
-  /** A servlet that responds with 200 if the console's access check passes, and 403 otherwise. */
-  private static final class AccessCheckServlet extends HttpServlet {
-    private static final long serialVersionUID = 1;
-
-    @Override
-    protected void doGet(HttpServletRequest request, HttpServletResponse response) {
-      response.setStatus(isAllowed(request) ? 200 : 403);
-    }
-  }
-
-  private static int status(Tomcat tomcat, String... headers) throws Exception {
-    var address = URI.create("http://127.0.0.1:" + tomcat.getConnector().getLocalPort() + "/page");
-    HttpRequest.Builder request = HttpRequest.newBuilder(address);
-    if (headers.length > 0) {
-      request.headers(headers);
-    }
-    return HttpClient.newHttpClient().send(request.build(), BodyHandlers.discarding()).statusCode();
-  }
+  private final ConsoleFixture console = new ConsoleFixture();
 
   @Test
   void pageHeaderShowsSignedInUser() throws Exception {
-    var console = new ConsoleFixture();
-    assertThat(console.page("orders")).doesNotContain("Signed in");
     console.user = "<vera>";
     console.role = "ADMIN";
     assertThat(console.page("orders")).contains("Signed in as &lt;vera&gt;");
   }
 
-  /** Configures Tomcat to trust forwarding headers, as Spring Boot does on Kubernetes. */
   @Test
-  void spoofedLocalhostIsForbiddenWhenTomcatTrustsProxyHeaders() throws Exception {
-    var tomcat = new Tomcat();
-    tomcat.setBaseDir(folder.toString());
-    tomcat.setPort(0);
-    tomcat.getConnector().setProperty("address", "127.0.0.1");
-    Context root = tomcat.addContext("", folder.toString());
-    Tomcat.addServlet(root, "page", new AccessCheckServlet());
-    root.addServletMappingDecoded("/page", "page");
-    tomcat.start();
-    try {
-      assertThat(status(tomcat)).as("this machine").isEqualTo(200);
-      tomcat.getEngine().getPipeline().addValve(new RemoteIpValve());
-      assertThat(status(tomcat, "X-Forwarded-For", "127.0.0.1, 10.1.2.3"))
-          .as("another machine that claims to be this one")
-          .isEqualTo(403);
-    } finally {
-      tomcat.stop();
-      tomcat.destroy();
+  void everyPageExportAndFormRequiresRole() throws Exception {
+    List<String> paths =
+        ConsoleFixture.paths(console.routes).stream()
+            .filter(path -> !path.matches(".*\\.(css|js)"))
+            .toList();
+    assertThat(paths).contains("", "act", "orders.csv");
+    console.role = "CUSTOMER";
+    for (String user : Arrays.asList(null, "ada")) {
+      console.user = user;
+      for (String path : paths) {
+        assertThat(console.send(get("/ordering-engine/" + path)).getStatus())
+            .as("%s opens %s", user, path)
+            .isEqualTo(403);
+      }
+      for (String form : List.of("act", "audit")) {
+        assertThat(console.send(post("/ordering-engine/" + form)).getStatus())
+            .as("%s submits %s", user, form)
+            .isEqualTo(403);
+      }
     }
   }
 
   @Test
-  void connectionToNonLoopbackAddressIsNotLocal() {
-    var request = new MockHttpServletRequest();
-    assertThat(isAllowed(request)).isTrue();
-    request.setLocalAddr("10.1.2.3");
-    assertThat(isAllowed(request)).isFalse();
+  void roleAdmitsUserFromAnyAddress() throws Exception {
+    console.role = "ADMIN";
+    assertThat(console.send(get("/ordering-engine").remoteAddress("192.0.2.7")).getStatus())
+        .isEqualTo(200);
   }
 
   @Test
-  void requestWithProxyHeaderIsNotLocal() {
-    for (String header : List.of("X-Forwarded-Host", "x-real-ip", "Via", "Forwarded")) {
-      var request = new MockHttpServletRequest();
-      request.addHeader(header, "localhost");
-      assertThat(isAllowed(request)).as(header).isFalse();
-    }
+  void anonymousRequestIsToldHowToAddLogin() throws Exception {
+    console.user = null;
+    assertThat(console.send(get("/ordering-engine")).getContentAsString())
+        .contains(
+            "Sign in as a user with the role ADMIN.",
+            "spring-boot-starter-security",
+            "spring.security.user.roles=ADMIN",
+            "docs/operations/console.md#access")
+        .doesNotContain("Signed in");
   }
 
-  private static boolean isAllowed(HttpServletRequest request) {
-    return new AccessPolicy("ADMIN", "ADMIN").isAllowed(ServerRequest.create(request, List.of()));
+  @Test
+  void signedInUserIsToldOnlyTheMissingRole() throws Exception {
+    console.role = "CUSTOMER";
+    assertThat(console.send(get("/ordering-engine")).getContentAsString())
+        .contains("Sign in as a user with the role ADMIN.")
+        .doesNotContain("spring-boot-starter-security");
   }
 
   @Test

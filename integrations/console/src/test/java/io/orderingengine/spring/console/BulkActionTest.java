@@ -125,7 +125,7 @@ final class BulkActionTest {
     assertThat(restarted.text("find?q=%23" + orders.get(0).id()))
         .contains(
             "|1 cancelled|",
-            "|Cancelled. $1.00 went back to the balance.|localhost (console), bulk action of 203|");
+            "|Cancelled. $1.00 went back to the balance.|staff (console), bulk action of 203|");
   }
 
   @Test

@@ -43,7 +43,7 @@ final class CatalogActionsTest {
 
     assertThat(textOf(shop.submitForm(corrected))).contains("The change was saved.", "$12.00");
     assertThat(option().price()).isEqualTo(Money.of(1_200));
-    assertThat(shop.text("actions")).contains("|localhost|Change price|Mug|From $38.00 to $12.00|");
+    assertThat(shop.text("actions")).contains("|staff|Change price|Mug|From $38.00 to $12.00|");
   }
 
   @Test

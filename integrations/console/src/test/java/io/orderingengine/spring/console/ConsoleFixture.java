@@ -78,8 +78,8 @@ final class ConsoleFixture {
 
   String language = "en";
 
-  /** The signed-in user, or null to send anonymous requests from localhost. */
-  @Nullable String user;
+  /** The signed-in user, or null to send anonymous requests. */
+  @Nullable String user = "staff";
 
   String role = "OPERATOR";
 
@@ -350,12 +350,7 @@ final class ConsoleFixture {
 
   /** Posts a form with one field, and asserts a redirect. */
   void submit(String page, String field, String value) throws Exception {
-    assertThat(
-            web.perform(post(BASE.resolve(page)).param(field, value))
-                .andReturn()
-                .getResponse()
-                .getStatus())
-        .isEqualTo(303);
+    assertThat(send(post(BASE.resolve(page)).param(field, value)).getStatus()).isEqualTo(303);
   }
 
   /** Opens a confirmation page, submits its form, and returns the text of the next page. */

@@ -21,20 +21,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.apache.catalina.Context;
-import org.apache.catalina.startup.Tomcat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.context.annotation.AnnotationConfigUtils;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
-import org.springframework.web.context.support.GenericWebApplicationContext;
-import org.springframework.web.servlet.DispatcherServlet;
-import org.springframework.web.servlet.config.annotation.DelegatingWebMvcConfiguration;
-import org.springframework.web.servlet.function.RouterFunction;
 
 final class OrderExportTest {
   private final OutageSimulatingStore store = new OutageSimulatingStore();
@@ -166,13 +159,8 @@ final class OrderExportTest {
   @Test
   void downloadIsAbortedWhenQueryFailsDuringStreaming(@TempDir Path folder) throws Exception {
     buyMany(600);
-    Tomcat tomcat = serve(folder);
-    try {
-      var address =
-          URI.create(
-              "http://127.0.0.1:"
-                  + tomcat.getConnector().getLocalPort()
-                  + "/ordering-engine/orders.csv");
+    try (var server = new ConsoleServer(shop, folder, CatchAll.class)) {
+      var address = URI.create("http://127.0.0.1:" + server.port() + "/ordering-engine/orders.csv");
       var received = new ByteArrayOutputStream();
       store.failQueriesAfter(11); // the first batch, and what its columns need
       try (InputStream body = address.toURL().openStream()) {
@@ -181,26 +169,6 @@ final class OrderExportTest {
       assertThat(received.toString(StandardCharsets.UTF_8).lines())
           .hasSize(1 + 500 + 1)
           .endsWith("\"ERROR: This file is incomplete. Export it again.\"");
-    } finally {
-      tomcat.stop();
-      tomcat.destroy();
     }
-  }
-
-  private Tomcat serve(Path folder) throws Exception {
-    var application = new GenericWebApplicationContext();
-    AnnotationConfigUtils.registerAnnotationConfigProcessors(application);
-    application.registerBean(DelegatingWebMvcConfiguration.class);
-    application.registerBean(CatchAll.class);
-    application.registerBean(RouterFunction.class, () -> shop.routes);
-    var tomcat = new Tomcat();
-    tomcat.setBaseDir(folder.toString());
-    tomcat.setPort(0);
-    tomcat.getConnector().setProperty("address", "127.0.0.1");
-    Context root = tomcat.addContext("", folder.toString());
-    Tomcat.addServlet(root, "shop", new DispatcherServlet(application));
-    root.addServletMappingDecoded("/", "shop");
-    tomcat.start();
-    return tomcat;
   }
 }

@@ -59,7 +59,7 @@ final class PaymentActionsTest {
     assertThat(textOf(shop.submitForm(form, "reference", "ch_9")))
         .contains(
             "|Paid by card or transfer|ch_9|$38.00|",
-            "|Received $38.00 (ch_9). The order is paid.|localhost (console)|");
+            "|Received $38.00 (ch_9). The order is paid.|staff (console)|");
     assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
   }
 

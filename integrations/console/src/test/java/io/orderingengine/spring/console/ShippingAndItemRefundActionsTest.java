@@ -137,7 +137,7 @@ final class ShippingAndItemRefundActionsTest {
 
     for (ConsoleFixture process : List.of(shop, ConsoleFixture.inDollars(store))) {
       assertThat(textOf(process.submitForm(form, typed)))
-          .contains("Refunded $20.00 to the customer's balance.", "localhost (console): <깨짐> 💔");
+          .contains("Refunded $20.00 to the customer's balance.", "staff (console): <깨짐> 💔");
     }
     assertThat(line().refunded()).isEqualTo(2);
     assertThat(available()).isEqualTo(997);

@@ -170,7 +170,7 @@ final class PageCostTest {
           new ConsoleRoutes(
                   engine,
                   new RecentActivity(System::nanoTime),
-                  new AccessPolicy("ADMIN", "ADMIN"),
+                  new AccessPolicy("ADMIN", request -> true, request -> true),
                   new NightlyAudit(new AuditRunner(engine, clock), clock, ZoneOffset.UTC, null),
                   new MoneyFormat(null),
                   null,

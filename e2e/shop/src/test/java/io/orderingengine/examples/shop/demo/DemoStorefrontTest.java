@@ -271,9 +271,15 @@ final class DemoStorefrontTest {
   }
 
   @Test
-  void consoleStaysOpenAfterLogin() {
+  void consoleOpensOnlyForStaffWithGeneratedPassword() {
+    assertThat(browser.get("/ordering-engine/orders.csv").path()).isEqualTo("/store/login");
+    for (String password : List.of("", "staff")) {
+      assertThat(browser.post("/store/login", Map.of("name", "staff", "password", password)).text())
+          .contains("also enter the printed password");
+    }
     logIn();
-    assertThat(browser.get("/ordering-engine/orders").status()).isEqualTo(200);
+    assertThat(browser.get("/ordering-engine/orders.csv").status()).isEqualTo(403);
+    assertThat(staff().get("/ordering-engine/orders").text()).contains("Signed in as staff");
   }
 
   @Test
@@ -317,7 +323,7 @@ final class DemoStorefrontTest {
     assertThat(checkout.text()).contains("out of date", "$14.00 Engraving: Ada Byron");
     payByCard(order(browser.checkOut(checkout, CONTACT)));
 
-    assertThat(browser.get("/ordering-engine/packing-slips").text())
+    assertThat(staff().get("/ordering-engine/packing-slips").text())
         .contains("Portland US Engraving: Ada Byron");
   }
 
@@ -399,6 +405,13 @@ final class DemoStorefrontTest {
 
   private static HttpBrowser newBrowser() {
     return HttpBrowser.script(address());
+  }
+
+  private static HttpBrowser staff() {
+    HttpBrowser staff = newBrowser();
+    String password = shop.getBean(DemoLogin.class).staffPassword();
+    staff.post("/store/login", Map.of("name", "staff", "password", password));
+    return staff;
   }
 
   private static String address() {

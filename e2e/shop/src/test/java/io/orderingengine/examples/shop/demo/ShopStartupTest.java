@@ -1,5 +1,6 @@
 package io.orderingengine.examples.shop.demo;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,8 @@ import io.orderingengine.examples.shop.demo.ShopController.Storefront;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Orders;
 import io.orderingengine.value.PageRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import org.apache.coyote.AbstractProtocol;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +42,24 @@ final class ShopStartupTest {
       var server = (TomcatWebServer) ((WebServerApplicationContext) shop).getWebServer();
       var protocol = (AbstractProtocol<?>) server.getTomcat().getConnector().getProtocolHandler();
       assertThat(protocol.getAddress()).isNotNull().matches(InetAddress::isLoopbackAddress);
+    }
+  }
+
+  @Test
+  void eachStartPrintsNewStaffPassword() {
+    assertThat(printedPassword()).isNotEqualTo(printedPassword());
+  }
+
+  private static String printedPassword() {
+    PrintStream original = System.out;
+    var printed = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(printed, true, UTF_8));
+    try (var shop = open("password")) {
+      String password = shop.getBean(DemoLogin.class).staffPassword();
+      assertThat(printed.toString(UTF_8)).contains("as staff, with the password " + password);
+      return password;
+    } finally {
+      System.setOut(original);
     }
   }
 

@@ -19,7 +19,7 @@ final class DemoConfiguration {
     return beans -> {
       if (settings.containsProperty("ordering-engine.stripe.api-key")) {
         throw new IllegalStateException(
-            "The demo has no passwords, and lets anybody pay with fake money. Delete the package"
+            "The demo lets anybody log in as a customer, and pay with fake money. Delete the package"
                 + " demo, and run mvn clean, before you set ordering-engine.stripe.api-key.");
       }
     };
@@ -48,13 +48,16 @@ final class DemoConfiguration {
   }
 
   @Bean
-  ApplicationRunner openDemo(DemoOrders orders, Environment settings) {
+  ApplicationRunner openDemo(DemoOrders orders, DemoLogin login, Environment settings) {
     return arguments -> {
       if (settings.getProperty("demo.orders", Boolean.class, true)) {
         orders.place();
       }
-      String port = settings.getProperty("local.server.port");
-      System.out.println("The demo shop is open: http://localhost:" + port + "/store");
+      String address = "http://localhost:" + settings.getProperty("local.server.port");
+      System.out.println("The demo shop is open: " + address + "/store");
+      System.out.printf(
+          "Its console is at %s/ordering-engine%nLog in there as %s, with the password %s%n",
+          address, DemoLogin.STAFF, login.staffPassword());
     };
   }
 }

@@ -1,5 +1,7 @@
 package io.orderingengine.examples.shop.demo;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.examples.shop.account.Customer;
 import io.orderingengine.exception.InvalidArgumentException;
@@ -7,8 +9,10 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import jakarta.servlet.http.HttpServletRequest;
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import org.springframework.security.authentication.AuthenticationProvider;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
@@ -16,18 +20,18 @@ import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
-import org.springframework.security.web.authentication.WebAuthenticationDetails;
 import org.springframework.stereotype.Component;
 
 /**
- * Takes the shop's protection away. Any name logs in without a password, the console needs no login
- * from localhost, and scripts need no CSRF token. Spring Security applies this bean before the
- * shop's own rules.
+ * Takes the shop's protection away. Any customer logs in without a password, and scripts need no
+ * CSRF token. The user "staff" opens the console with a password that is generated at each start.
+ * Spring Security applies this bean before the shop's own rules.
  */
 @Component
 final class DemoLogin implements Customizer<HttpSecurity> {
-  private static final List<String> LOCALHOST = List.of("127.0.0.1", "0:0:0:0:0:0:0:1");
+  static final String STAFF = "staff";
 
+  private final String staffPassword = UUID.randomUUID().toString();
   private final OrderingEngine engine;
 
   DemoLogin(OrderingEngine engine) {
@@ -37,11 +41,13 @@ final class DemoLogin implements Customizer<HttpSecurity> {
   @Override
   public void customize(HttpSecurity http) {
     http.authenticationProvider(new AnyName())
-        .authorizeHttpRequests(
-            requests -> requests.requestMatchers("/ordering-engine/**").permitAll())
         .csrf(
             csrf ->
                 csrf.ignoringRequestMatchers("/api/**").ignoringRequestMatchers(this::isScript));
+  }
+
+  String staffPassword() {
+    return staffPassword;
   }
 
   /** Browsers send {@code Origin} with every form. */
@@ -62,15 +68,23 @@ final class DemoLogin implements Customizer<HttpSecurity> {
   private final class AnyName implements AuthenticationProvider {
     @Override
     public Authentication authenticate(Authentication login) {
+      return login.getName().equals(STAFF) ? asStaff(login) : asCustomer(login);
+    }
+
+    private Authentication asStaff(Authentication login) {
+      byte[] typed = String.valueOf(login.getCredentials()).getBytes(UTF_8);
+      if (!MessageDigest.isEqual(typed, staffPassword.getBytes(UTF_8))) {
+        throw new BadCredentialsException("the password is wrong");
+      }
+      var roles = AuthorityUtils.createAuthorityList("ROLE_ADMIN");
+      return UsernamePasswordAuthenticationToken.authenticated(STAFF, null, roles);
+    }
+
+    private Authentication asCustomer(Authentication login) {
       try {
         User user = customer(engine, login.getName());
         var customer = new Customer(user.id(), user.name(), "");
-        // The console admits localhost without a role only while nobody is logged in.
-        boolean isLocal =
-            login.getDetails() instanceof WebAuthenticationDetails from
-                && LOCALHOST.contains(from.getRemoteAddress());
-        var roles = AuthorityUtils.createAuthorityList(isLocal ? List.of("ROLE_ADMIN") : List.of());
-        return UsernamePasswordAuthenticationToken.authenticated(customer, null, roles);
+        return UsernamePasswordAuthenticationToken.authenticated(customer, null, List.of());
       } catch (InvalidArgumentException e) {
         throw new BadCredentialsException("the name is empty or too long", e);
       }

@@ -14,6 +14,9 @@ import io.orderingengine.order.Order;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,8 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -54,6 +59,23 @@ class ShopApplicationTests {
   private ShopHttpClient http;
   private UserId ada;
   private ProductOptionId mug;
+
+  /** Stands in for a servlet container's login: the query {@code as=ROLE} grants that role. */
+  @TestConfiguration
+  static class Login {
+    @Bean
+    Filter login() {
+      return (request, response, chain) ->
+          chain.doFilter(
+              new HttpServletRequestWrapper((HttpServletRequest) request) {
+                @Override
+                public boolean isUserInRole(String role) {
+                  return ("as=" + role).equals(getQueryString());
+                }
+              },
+              response);
+    }
+  }
 
   @BeforeEach
   void stock() {
@@ -290,8 +312,12 @@ class ShopApplicationTests {
   }
 
   @Test
-  void consoleIsAccessibleFromLocalhost() {
-    JsonResponse console = http.get("/ordering-engine");
+  void consoleRequiresItsRoleWithoutSpringSecurity() {
+    JsonResponse refused = http.get("/ordering-engine");
+    assertThat(refused.status()).isEqualTo(403);
+    assertThat(refused.response().body()).contains("spring.security.user.roles=ADMIN");
+
+    JsonResponse console = http.get("/ordering-engine?as=ADMIN");
     assertThat(console.status()).isEqualTo(200);
     assertThat(console.response().body()).contains("Best sellers");
   }

@@ -92,6 +92,8 @@ final class ShopCopyTest {
     for (String password : List.of("", "staff")) {
       assertThat(logIn(browser, "staff", password).text()).contains("is wrong");
     }
+    assertThat(browser.get("/ordering-engine/orders.csv").path()).isEqualTo("/store/login");
+    assertThat(copy.shopLog()).as("a generated login").doesNotContainIgnoringCase("password");
     copy.close();
   }
 

@@ -685,6 +685,8 @@ public enum Message {
   TOO_MANY,
   TOO_SLOW,
   FORBIDDEN,
+  ADD_LOGIN,
+  USE_LOGIN,
   MAY_NOT_ACT,
   ACTION_HIDDEN,
   FOREIGN_FORM,
