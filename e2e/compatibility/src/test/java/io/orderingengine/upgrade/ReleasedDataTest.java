@@ -3,6 +3,7 @@ package io.orderingengine.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.books.ChargesInvariants;
@@ -70,7 +71,7 @@ class ReleasedDataTest {
   }
 
   private static void store(Path dump, DataSource database) throws IOException, SQLException {
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     SampleShopData.run(database);
     SampleShopData.failToDeliver(database);
     Files.createDirectories(dump.getParent());
@@ -90,7 +91,7 @@ class ReleasedDataTest {
     }
     try (Stream<Path> folders = Files.list(RELEASED)) {
       List<Path> versions = folders.filter(each -> Files.exists(dump(each, kind))).toList();
-      assertThat(versions).contains(RELEASED.resolve("v1"), RELEASED.resolve("v14"));
+      assertThat(versions).contains(RELEASED.resolve("v1"), RELEASED.resolve("v15"));
       for (Path version : versions) {
         DataSource database = kind.newDatabase();
         SqlDump.load(database, Files.readString(dump(version, kind)));
@@ -172,7 +173,9 @@ class ReleasedDataTest {
       User kim = engine.users().findByExternalId("kim").orElseThrow();
       assertThat(kim.name()).isEqualTo(SampleShopData.NAME);
       ProductOptionId red = engine.catalog().findOptionByExternalId("red").orElseThrow().id();
-      assertThat(engine.orders().expireUnpaid(10)).as("orders that expire now").isEqualTo(2);
+      assertThat(engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow().expiredOrders())
+          .as("orders that expire now")
+          .isEqualTo(2);
       Order order = engine.orders().checkout(Checkout.by(kim.id()).item(red, 2)).orElseThrow();
       List<ReturnedItem> one = List.of(ReturnedItem.toStock(red, 1));
       engine.orders().refundItems(order.id(), one).orElseThrow();
