@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The application commits and closes the connection. The store rolls back only a transaction
  * that is {@linkplain io.orderingengine.exception.HostTransactionLostException lost}, and closes
- * only a broken connection. {@link #tracksTransactions} describes an exception on Spring.
+ * only a broken connection.
  *
  * <p>An implementation must follow these rules:
  *
@@ -78,23 +78,10 @@ public interface HostConnection {
    * Returns whether {@link #current} returns a connection only while its transaction can still
    * commit; false by default. {@link #tracking} declares this for a lambda.
    *
-   * <p>If this method returns false and the application has Spring JDBC, the store supports
-   * functions that call {@code DataSourceUtils.getConnection}: it closes a connection that the
-   * function borrows outside a transaction, and commits the connection of a finished transaction
-   * after a command in a callback.
-   *
-   * <p>Such a function works outside transactions and in after-commit callbacks, and may need a
-   * second connection there. Wherever its connection might be in a transaction, the command joins,
-   * so that a rollback undoes it. With autoCommit off, the store then logs a warning, and the
-   * command is lost if nobody commits: in a callback while two transactions are bound, in a scope
-   * where your code holds the connection, and, except with HikariCP, in another manager's
-   * transaction or its callbacks.
-   *
-   * <p>A command in a callback throws if its transaction can only roll back, or if Hibernate or JTA
-   * has released its connection; use {@code REQUIRES_NEW} there. The callback of a nested
-   * transaction that binds no resource to the thread is mistaken for a callback of your own
-   * transaction, so its command survives your rollback; only {@code SpringTransactions.of} can tell
-   * them apart.
+   * <p>If the application has Spring JDBC, {@link JdbiStoreBuilder#joining(HostConnection)}
+   * requires true. A function that calls {@code DataSourceUtils.getConnection} does not qualify: it
+   * also returns connections that nobody commits, for example in an after-commit callback, where a
+   * command would be lost. Use the starter's {@code SpringTransactions.of} instead.
    */
   default boolean tracksTransactions() {
     return false;
@@ -102,8 +89,7 @@ public interface HostConnection {
 
   /**
    * Returns a source for which {@link #tracksTransactions} is true. The store then joins whenever
-   * {@code function} returns a connection in a transaction, and does not inspect Spring's
-   * transactions.
+   * {@code function} returns a connection in a transaction.
    *
    * @param function returns a connection only while its transaction can still commit
    */

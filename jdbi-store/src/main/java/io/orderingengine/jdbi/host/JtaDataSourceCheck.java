@@ -17,8 +17,8 @@ public final class JtaDataSourceCheck {
       "the ordering engine does not join your JTA transactions, so an order is kept even if your"
           + " transaction is rolled back: add .joiningJta(registry::getTransactionStatus,"
           + " registry::setRollbackOnly) to JdbiStore.of(dataSource), or"
-          + " .joining(() -> null) if you never call it in a transaction; see"
-          + " docs/integrations/quarkus-micronaut-jakarta.md";
+          + " .joining(HostConnection.tracking(() -> null)) if you never call it in a transaction;"
+          + " see docs/integrations/quarkus-micronaut-jakarta.md";
 
   private static final String AGROAL = "io.agroal.api.AgroalDataSource";
 

@@ -23,13 +23,22 @@ public final class OptionalDependencies {
    * instance of that class.
    */
   public static Optional<Object> unwrap(DataSource dataSource, String type) {
-    return Stream.of(
-            dataSource.getClass().getClassLoader(), Thread.currentThread().getContextClassLoader())
-        .filter(Objects::nonNull)
-        .distinct()
-        .flatMap(loader -> load(loader, type).stream())
+    return visibleTo(dataSource, type)
         .flatMap(found -> unwrap(dataSource, found).stream())
         .findFirst();
+  }
+
+  /** Returns whether the class loader of {@code object} or of the thread has the named class. */
+  static boolean isPresent(Object object, String type) {
+    return visibleTo(object, type).findAny().isPresent();
+  }
+
+  private static Stream<Class<?>> visibleTo(Object object, String type) {
+    return Stream.of(
+            object.getClass().getClassLoader(), Thread.currentThread().getContextClassLoader())
+        .filter(Objects::nonNull)
+        .distinct()
+        .flatMap(loader -> load(loader, type).stream());
   }
 
   private static Optional<Class<?>> load(ClassLoader loader, String type) {

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.faults;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
@@ -99,7 +100,7 @@ final class VerifiedShop implements AutoCloseable {
         JdbiStore.of(sockets.resending(pool))
             .tablePrefix(database.prefix())
             .answerTimeout(answerTimeout)
-            .joining(transaction::get)
+            .joining(tracking(transaction::get))
             .build();
     engine = OrderingEngine.builder().store(store).commandTimeout(Duration.ofSeconds(30)).build();
     NewUser ada = NewUser.named("Ada").openingBalance(Money.of(PRICE * STOCK));

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.pool;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -65,7 +66,7 @@ final class FloodedShop implements AutoCloseable {
             }));
     engine =
         OrderingEngine.builder()
-            .store(database.store(pool).joining(transaction::get).build())
+            .store(database.store(pool).joining(tracking(transaction::get)).build())
             .commandTimeout(Duration.ofSeconds(90))
             .unpaidOrdersExpireAfter(Duration.ofSeconds(1))
             .build();

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.pool;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -264,7 +265,10 @@ class SearchBurstTest {
   }
 
   private JdbiStoreBuilder store() {
-    return database.store(pool).answerTimeout(Duration.ofMinutes(2)).joining(transaction::get);
+    return database
+        .store(pool)
+        .answerTimeout(Duration.ofMinutes(2))
+        .joining(tracking(transaction::get));
   }
 
   /** Runs commands with lookups: a coupon for products, a replacement, its replay and a payment. */

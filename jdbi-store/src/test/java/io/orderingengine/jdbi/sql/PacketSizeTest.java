@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.sql;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -133,7 +134,7 @@ class PacketSizeTest {
         var shop =
             new MugShopFixture(
                 JdbiStore.of(pool)
-                    .joining(() -> TransactionFramework.currentSpringConnection(pool))
+                    .joining(tracking(() -> TransactionFramework.currentSpringConnection(pool)))
                     .build())) {
       Checkout oversized = withMetadata(shop, Checkout.MAX_METADATA_KEYS);
       new TransactionTemplate(new DataSourceTransactionManager(pool))

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -80,6 +81,8 @@ class FewRowsStatementsTest {
         JdbiStore.of(tables.unpooled())
             .tablePrefix(tables.prefix())
             .lockTimeout(Duration.ofSeconds(1));
-    return OrderingEngine.builder().store(store.joining(() -> application).build()).build();
+    return OrderingEngine.builder()
+        .store(store.joining(tracking(() -> application)).build())
+        .build();
   }
 }

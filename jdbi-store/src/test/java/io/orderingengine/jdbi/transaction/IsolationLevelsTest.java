@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -147,7 +148,7 @@ class IsolationLevelsTest {
         assertThatThrownBy(
                 () -> {
                   JdbiStoreBuilder store = JdbiStore.of(pool).tablePrefix(tables.prefix());
-                  shop.restartedWith(store.joining(() -> connection).build()).buy();
+                  shop.restartedWith(store.joining(tracking(() -> connection)).build()).buy();
                 })
             .isInstanceOf(IllegalStateException.class)
             .message()

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -75,7 +76,10 @@ class JoinedRoundTripsTest {
         OrderingEngine engine =
             OrderingEngine.builder()
                 .store(
-                    JdbiStore.of(database).tablePrefix(prefix).joining(() -> application).build())
+                    JdbiStore.of(database)
+                        .tablePrefix(prefix)
+                        .joining(tracking(() -> application))
+                        .build())
                 .build()) {
       Checkout cart = cart(engine);
       application.setAutoCommit(false);

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -101,7 +102,7 @@ class JoinedStockCountTest {
             shop.tables
                 .store(pool)
                 .reserveConnections(hasReserve)
-                .joining(() -> TransactionFramework.currentSpringConnection(pool))
+                .joining(tracking(() -> TransactionFramework.currentSpringConnection(pool)))
                 .build();
         var transactions = new TransactionTemplate(new DataSourceTransactionManager(pool));
         ProductOptionId mug = shop.option(99).id();

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -117,7 +118,7 @@ final class JoinedTransactionRace implements AutoCloseable {
     try (OrderingEngine own = OrderingEngine.builder().store(tables.open()).events(true).build();
         OrderingEngine joined =
             OrderingEngine.builder()
-                .store(joining.joining(CURRENT::get).build())
+                .store(joining.joining(tracking(CURRENT::get)).build())
                 .events(true)
                 .build()) {
       ConcurrentCallers.run(

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,7 +88,7 @@ class QuorumCommitTest {
                 .tablePrefix(prefix)
                 .lockTimeout(Duration.ofSeconds(10))
                 .outcomeTimeout(Duration.ofMillis(1))
-                .joining(() -> TransactionFramework.currentSpringConnection(pool))
+                .joining(tracking(() -> TransactionFramework.currentSpringConnection(pool)))
                 .build());
   }
 

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,7 +34,9 @@ class ReadOnlyTransactionTest {
           shop.restartedWith(
               JdbiStore.of(database.dataSource())
                   .joining(
-                      () -> TransactionFramework.currentSpringConnection(database.dataSource()))
+                      tracking(
+                          () ->
+                              TransactionFramework.currentSpringConnection(database.dataSource())))
                   .tablePrefix(database.prefix())
                   .build());
 

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -62,7 +63,7 @@ final class TransactionalShopFixture implements AutoCloseable {
     JdbiStoreBuilder store =
         JdbiStore.of(pool)
             .tablePrefix(tables.prefix())
-            .joining(() -> TransactionFramework.currentSpringConnection(pool));
+            .joining(tracking(() -> TransactionFramework.currentSpringConnection(pool)));
     engine =
         builders
             .get()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.jdbi.HostConnection;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
 import io.orderingengine.spring.SpringTransactions;
@@ -13,13 +14,10 @@ import javax.sql.DataSource;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /** A shop with one engine, and with transaction managers for the engine's database and another. */
@@ -60,14 +58,7 @@ final class Application implements AutoCloseable {
                           Narayana.REGISTRY::getTransactionStatus,
                           Narayana.REGISTRY::setRollbackOnly)
                       : store.joining(SpringTransactions.of(manager, moreManagers)));
-          case UTILS -> open(store.joining(() -> DataSourceUtils.getConnection(database.injected)));
-          case UTILS_IN_TRANSACTIONS -> open(store.joining(this::connectionInTransactions));
-          case BOUND_RESOURCE -> open(store.joining(this::boundConnection));
-          case AWARE_PROXY ->
-              open(
-                  store.joining(
-                      new TransactionAwareDataSourceProxy(database.managed)::getConnection));
-          case MANUAL -> open(store.joining(CURRENT::get));
+          case MANUAL -> open(store.joining(HostConnection.tracking(CURRENT::get)));
         };
   }
 
@@ -86,19 +77,6 @@ final class Application implements AutoCloseable {
             "io.orderingengine.spring.OrderingEngineAutoConfiguration", null));
     context.refresh();
     return context.getBean(OrderingEngine.class);
-  }
-
-  private Connection connectionInTransactions() {
-    return TransactionSynchronizationManager.isActualTransactionActive()
-        ? DataSourceUtils.getConnection(database.injected)
-        : null;
-  }
-
-  private Connection boundConnection() {
-    return TransactionSynchronizationManager.getResource(database.managed)
-            instanceof ConnectionHolder holder
-        ? holder.getConnection()
-        : null;
   }
 
   /** Runs a query of the application, for which Spring binds a connection to the current scope. */

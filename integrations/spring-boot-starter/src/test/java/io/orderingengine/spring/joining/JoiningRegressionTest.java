@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The cells of {@link JoiningTableTest} that an earlier version got wrong. */
+/** The cells of {@link JoiningTableTest} that are easiest to get wrong. */
 @Tag("everything")
 final class JoiningRegressionTest {
   private static final Setup PLAIN = new Setup(Manager.JDBC, Proxies.NONE, false);
@@ -24,11 +24,7 @@ final class JoiningRegressionTest {
 
   @Test
   void jtaRollbackUndoesTheOrder() throws SQLException {
-    assertThat(
-            verdicts(
-                new Setup(Manager.JTA, Proxies.NONE, false),
-                Joining.UTILS_IN_TRANSACTIONS,
-                ROLLBACK))
+    assertThat(verdicts(new Setup(Manager.JTA, Proxies.NONE, false), Joining.TYPED, ROLLBACK))
         .containsOnly(Verdict.RIGHT);
   }
 
@@ -40,7 +36,7 @@ final class JoiningRegressionTest {
         new Cell(Place.AFTER_COMPLETION_OF_OTHER_IN_OWN, Call.DIRECT, Ending.PLACE_ROLLS_BACK);
     assertThat(
             verdicts(
-                new Setup(Manager.JTA, Proxies.BOTH, true), Joining.UTILS, cell, outside, callback))
+                new Setup(Manager.JTA, Proxies.BOTH, true), Joining.TYPED, cell, outside, callback))
         .containsOnly(Verdict.RIGHT);
   }
 
@@ -54,27 +50,25 @@ final class JoiningRegressionTest {
   @Test
   void newTransactionAfterCommitSucceedsIfHibernateReleasesConnections() throws SQLException {
     var setup = new Setup(Manager.JPA_RELEASING, Proxies.NONE, false);
-    assertThat(verdicts(setup, Joining.UTILS, committed(Place.AFTER_COMMIT, Call.REQUIRES_NEW)))
+    assertThat(verdicts(setup, Joining.TYPED, committed(Place.AFTER_COMMIT, Call.REQUIRES_NEW)))
         .containsOnly(Verdict.RIGHT);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void callOnReleasedConnectionIsStoredOrRefusedWithTheRemedy(boolean autoCommit)
-      throws SQLException {
+  void callOnReleasedConnectionIsStored(boolean autoCommit) throws SQLException {
     var setup = new Setup(Manager.JPA_RELEASING, Proxies.NONE, autoCommit);
     Cell direct = committed(Place.AFTER_JOINED_COMMIT, Call.DIRECT);
     Cell required = committed(Place.AFTER_JOINED_COMMIT, Call.REQUIRED);
-    assertThat(verdicts(setup, Joining.UTILS, direct, required)).containsOnly(Verdict.REFUSED);
     assertThat(verdicts(setup, Joining.TYPED, direct, required)).containsOnly(Verdict.RIGHT);
   }
 
   @Test
   void transactionAwareProxyOfLazyProxyLosesNoOrder() throws SQLException {
-    var setup = new Setup(Manager.JDBC, Proxies.LAZY, false);
+    var setup = new Setup(Manager.JDBC, Proxies.BOTH, false);
     Cell callback = committed(Place.AFTER_COMMIT, Call.DIRECT);
     Cell other = committed(Place.IN_OTHER, Call.DIRECT);
-    assertThat(verdicts(setup, Joining.AWARE_PROXY, callback, other)).containsOnly(Verdict.RIGHT);
+    assertThat(verdicts(setup, Joining.TYPED, callback, other)).containsOnly(Verdict.RIGHT);
   }
 
   @ParameterizedTest

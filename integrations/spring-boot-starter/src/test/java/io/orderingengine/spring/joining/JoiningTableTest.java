@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.spring.joining.Setup.Manager;
 import io.orderingengine.spring.joining.Setup.Proxies;
 import io.orderingengine.spring.joining.Trial.Result;
+import io.orderingengine.spring.joining.Trial.Verdict;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * Runs each {@link Cell} for each {@link Setup} and {@link Joining}: an accepted order is stored
- * unless its own transaction rolls back, and no connection leaks. See {@link KnownLimits}.
+ * unless its own transaction rolls back, and no connection leaks.
  */
 @Tag("everything")
 final class JoiningTableTest {
@@ -54,9 +55,9 @@ final class JoiningTableTest {
     check(new Database(setup), joining -> !isSampled(setup) || isVariant(setup, joining));
   }
 
-  /** Hand-written functions are hardest with autoCommit off, and with no proxy or both. */
+  /** Manual transactions are hardest with autoCommit off, and with no proxy or both. */
   private static boolean isVariant(Setup setup, Joining joining) {
-    return joining.isHandWritten()
+    return joining == Joining.MANUAL
         && (setup.autoCommit() || setup.isLazy() != setup.isTransactionAware());
   }
 
@@ -83,7 +84,7 @@ final class JoiningTableTest {
   }
 
   private static void checkSample(String url) throws SQLException {
-    check(new Database(new Setup(Manager.JDBC, Proxies.NONE, false), url), Joining.UTILS::equals);
+    check(new Database(new Setup(Manager.JDBC, Proxies.NONE, false), url), Joining.TYPED::equals);
     check(
         new Database(new Setup(Manager.JPA_RELEASING, Proxies.BOTH, false), url),
         Joining.TYPED::equals);
@@ -106,8 +107,7 @@ final class JoiningTableTest {
     try (var app = new Application(database, joining)) {
       for (Cell cell : Cell.all(database.setup, joining)) {
         Result result = Trial.run(app, cell);
-        if (result.leaks() > 0
-            || !KnownLimits.allowed(database.setup, joining, cell).contains(result.verdict())) {
+        if (result.leaks() > 0 || result.verdict() != Verdict.RIGHT) {
           wrong.add(cell + ": " + result);
         }
       }

@@ -17,9 +17,7 @@ final class Trial {
   enum Verdict {
     /** The order was accepted, and is stored unless its own transaction rolled back. */
     RIGHT,
-    /** Nothing is stored, and the exception names the remedy. */
-    REFUSED,
-    /** Nothing is stored, and the exception names no remedy. */
+    /** The call threw, and nothing is stored. */
     FAILED,
     STORED_BUT_THREW,
     LOST,
@@ -92,11 +90,6 @@ final class Trial {
       assertThat(isAccepted).as("the command of %s ran", cell).isTrue();
       return isStored || isUndone ? Verdict.RIGHT : Verdict.LOST;
     }
-    if (isStored) {
-      return Verdict.STORED_BUT_THREW;
-    }
-    return failures.get(0).toString().contains("SpringTransactions.of")
-        ? Verdict.REFUSED
-        : Verdict.FAILED;
+    return isStored ? Verdict.STORED_BUT_THREW : Verdict.FAILED;
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.database.innodb;
 
+import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -152,7 +153,7 @@ class MultiQuerySwitchTest {
     DataSource own =
         MySqlServer.dataSource(url("//" + host).replace("Queries=false", "Queries=true"));
     try (Connection connection = own.getConnection();
-        OrderingEngine engine = engine(JdbiStore.of(plain()).joining(() -> connection))) {
+        OrderingEngine engine = engine(JdbiStore.of(plain()).joining(tracking(() -> connection)))) {
       connection.setAutoCommit(false);
       engine.orders().checkout(cart(engine)).orElseThrow();
       connection.rollback();
@@ -179,7 +180,8 @@ class MultiQuerySwitchTest {
     var joined = new AtomicReference<Connection>();
     try (HikariDataSource pool = poolOfOne(MySqlServer.dataSource(url));
         OrderingEngine engine =
-            engine(JdbiStore.of(JdbcProxy.statements(pool, router)).joining(joined::get))) {
+            engine(
+                JdbiStore.of(JdbcProxy.statements(pool, router)).joining(tracking(joined::get)))) {
       refuses.set(true);
       int atStartup = refusals.get();
       sell(
@@ -204,7 +206,8 @@ class MultiQuerySwitchTest {
       throws SQLException {
     var joined = new AtomicReference<Connection>();
     try (HikariDataSource pool = poolOfOne(dataSource);
-        OrderingEngine engine = engine(settings.apply(JdbiStore.of(pool).joining(joined::get)))) {
+        OrderingEngine engine =
+            engine(settings.apply(JdbiStore.of(pool).joining(tracking(joined::get))))) {
       int before = switchedOn.get();
       sell(engine, pool, joined, "syntax");
       return switchedOn.get() - before;

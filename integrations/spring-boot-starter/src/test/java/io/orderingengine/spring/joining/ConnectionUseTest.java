@@ -3,9 +3,9 @@ package io.orderingengine.spring.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.jdbi.HostConnection;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
+import io.orderingengine.spring.SpringTransactions;
 import io.orderingengine.spring.joining.Setup.Manager;
 import io.orderingengine.spring.joining.Setup.Proxies;
 import io.orderingengine.user.NewUser;
@@ -19,38 +19,18 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Tests the log and the concurrency of {@code () -> DataSourceUtils.getConnection(pool)}. */
+/** Tests that joining through {@code SpringTransactions} does not exhaust the pool. */
 @Tag("everything")
-final class HandWrittenJoiningTest {
-  private static final Setup PLAIN = new Setup(Manager.JDBC, Proxies.NONE, false);
+final class ConnectionUseTest {
   private static final int CALLERS = 40;
   private static final int CALLS = 5;
-
-  @AutoClose private final Warnings warnings = new Warnings();
-
-  @Test
-  void overrulingTheFunctionIsLoggedOnce() throws SQLException {
-    try (var database = new Database(PLAIN);
-        var app = new Application(database, Joining.UTILS)) {
-      Place.IN_OWN.run(app, false, app::checkout);
-      assertThat(warnings.containing("SpringTransactions.of")).isEmpty();
-
-      for (Place place :
-          List.of(
-              Place.NO_TRANSACTION, Place.AFTER_COMMIT, Place.AFTER_COMPLETION, Place.IN_OTHER)) {
-        place.run(app, false, app::checkout);
-        assertThat(warnings.containing("SpringTransactions.of")).hasSize(1);
-      }
-    }
-  }
 
   @Test
   void commandOutsideTransactionsNeedsOnlyTheReserve() throws SQLException {
@@ -58,7 +38,8 @@ final class HandWrittenJoiningTest {
     try (var pool = Database.hikari("jdbc:h2:mem:exhausted", true)) {
       pool.setConnectionTimeout(2_000);
       Schema.in(pool).migrate();
-      var store = JdbiStore.of(pool).joining(() -> DataSourceUtils.getConnection(pool)).build();
+      var manager = new DataSourceTransactionManager(pool);
+      var store = JdbiStore.of(pool).joining(SpringTransactions.of(manager)).build();
       try (var engine = OrderingEngine.builder().store(store).build()) {
         engine.users().register(NewUser.named("Ada")).orElseThrow();
         while (held.size() < 8) {
@@ -68,35 +49,6 @@ final class HandWrittenJoiningTest {
         assertThat(engine.users().register(NewUser.named("Ben")).isAccepted()).isTrue();
         assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
       }
-    }
-  }
-
-  @Test
-  void trackingFunctionIsTakenAtItsWord() throws SQLException {
-    try (var database = new Database(PLAIN)) {
-      HostConnection function = () -> DataSourceUtils.getConnection(database.pool);
-      try (var store =
-          JdbiStore.of(database.pool).joining(HostConnection.tracking(function)).build()) {
-        assertThat(store.joined()).isNotNull();
-        assertThat(warnings.containing("SpringTransactions.of")).isEmpty();
-      }
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "JDBC,AFTER_COMMIT_OF_OWN_IN_OTHER",
-    "JDBC,AFTER_COMPLETION_OF_OWN_IN_OTHER",
-    "JTA,IN_OTHER"
-  })
-  void orderThatMayBeLostIsLogged(Manager manager, Place place) throws SQLException {
-    try (var database = new Database(new Setup(manager, Proxies.NONE, false));
-        var app = new Application(database, Joining.UTILS)) {
-      place.run(app, false, app::checkout);
-      assertThat(warnings.containing("is lost"))
-          .singleElement()
-          .asString()
-          .contains("SpringTransactions.of");
     }
   }
 
@@ -115,7 +67,7 @@ final class HandWrittenJoiningTest {
     ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
     var start = new CyclicBarrier(CALLERS);
     try (var database = new Database(new Setup(Manager.JDBC, Proxies.NONE, autoCommit))) {
-      try (var app = new Application(database, Joining.UTILS)) {
+      try (var app = new Application(database, Joining.TYPED)) {
         Callable<Integer> caller =
             () -> {
               int index = start.await();
