@@ -20,11 +20,9 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.CloseRequest;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.stripe.PaymentSnapshot.State;
-import io.orderingengine.value.Outcome;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -51,16 +49,9 @@ import java.util.function.Function;
  *
  * <p>Idempotency keys serve only to avoid surplus payments. A crash can leave a payment unrecorded.
  * That is harmless, because the payment was never confirmed and no customer has its client secret.
- *
- * @param isClosedByEngine whether the engine's maintenance can close payments. If false, payments
- *     are not recorded as open, because an open payment would delay its order's expiry
  */
 record OrderPaymentCoordinator(
-    OrderingEngine engine,
-    StripeEventReader events,
-    String shop,
-    boolean isClosedByEngine,
-    boolean isLive) {
+    OrderingEngine engine, StripeEventReader events, String shop, boolean isLive) {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.stripe");
   private static final Duration CHECK_AGAIN_AFTER = Duration.ofHours(1);
   private static final Duration MAX_BACKOFF = Duration.ofDays(1);
@@ -96,7 +87,7 @@ record OrderPaymentCoordinator(
         if (isOfEarlierTestRun(created, id)) {
           replaced = UUID.randomUUID().toString();
         } else {
-          track(payments -> payments.open(id, newId));
+          engine.payments().open(id, newId).orElseThrow();
           open.add(newId);
         }
         continue;
@@ -114,7 +105,7 @@ record OrderPaymentCoordinator(
       }
       for (PaymentSnapshot payment : finished) {
         eventsOf(payment).forEach(event -> engine.payments().record(id, event).orElseThrow());
-        track(all -> all.close(id, payment.id()));
+        engine.payments().close(id, payment.id()).orElseThrow();
         open.remove(payment.id());
         replaced = payment.id();
       }
@@ -127,10 +118,7 @@ record OrderPaymentCoordinator(
    * repeat their idempotency keys. This store's own payments are open before anyone can use them.
    */
   private boolean isOfEarlierTestRun(PaymentSnapshot created, OrderId id) {
-    return !isLive
-        && isClosedByEngine
-        && created.state() != State.PAYABLE
-        && !openPayments(id).contains(created.id());
+    return !isLive && created.state() != State.PAYABLE && !openPayments(id).contains(created.id());
   }
 
   /** Fetches payments. One that this account lacks stays open, because the key may be wrong. */
@@ -313,21 +301,6 @@ record OrderPaymentCoordinator(
   }
 
   private List<String> openPayments(OrderId id) {
-    try {
-      List<String> all = isClosedByEngine ? engine.payments().openPayments(id) : List.of();
-      return all.stream().filter(PaymentSnapshot::isStripeId).toList();
-    } catch (UnsupportedOperationException e) {
-      return List.of(); // an application's engine decorator may not support open payments
-    }
-  }
-
-  private void track(Function<Payments, Outcome<Order>> change) {
-    try {
-      if (isClosedByEngine) {
-        var unused = change.apply(engine.payments()).orElseThrow();
-      }
-    } catch (UnsupportedOperationException e) {
-      LOGGER.log(Level.DEBUG, "this engine does not record open payments", e);
-    }
+    return engine.payments().openPayments(id).stream().filter(PaymentSnapshot::isStripeId).toList();
   }
 }

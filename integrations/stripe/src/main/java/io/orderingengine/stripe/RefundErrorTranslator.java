@@ -56,9 +56,8 @@ record RefundErrorTranslator(OrderingEngine engine) {
   }
 
   private boolean isEngineSending(String paymentId) {
-    return engine.payments().tracksRefunds()
-        && engine.orders().findByPaymentReference(paymentId).stream()
-            .flatMap(order -> engine.payments().pendingRefunds(order.id()).stream())
-            .anyMatch(refund -> refund.status() == PendingRefund.Status.SENDING);
+    return engine.orders().findByPaymentReference(paymentId).stream()
+        .flatMap(order -> engine.payments().pendingRefunds(order.id()).stream())
+        .anyMatch(refund -> refund.status() == PendingRefund.Status.SENDING);
   }
 }

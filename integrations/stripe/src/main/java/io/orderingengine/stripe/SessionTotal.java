@@ -1,19 +1,12 @@
 package io.orderingengine.stripe;
 
 import com.stripe.model.checkout.Session;
-import com.stripe.param.checkout.SessionCreateParams;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps Stripe Checkout from charging more or less than the order's amount due. */
 final class SessionTotal {
-  /** The SDK's classes show which parameters its API version accepts. */
-  private static final boolean HAS_MANAGED_PAYMENTS =
-      Arrays.stream(SessionCreateParams.class.getMethods())
-          .anyMatch(method -> method.getName().equals("getManagedPayments"));
-
   /** A pattern for the parameters that change the total, and the cart's method to call instead. */
   private record Rule(String path, String remedy) {}
 
@@ -34,9 +27,7 @@ final class SessionTotal {
     params.remove("line_items"); // replaced by one line for the amount due
     params.forEach(SessionTotal::check);
     params.put("automatic_tax", Map.of("enabled", false));
-    if (HAS_MANAGED_PAYMENTS) {
-      params.put("managed_payments", Map.of("enabled", false));
-    }
+    params.put("managed_payments", Map.of("enabled", false));
   }
 
   /** Refuses a new session with a stored shipping rate, whose price only Stripe knows. */

@@ -24,10 +24,7 @@ import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.payment.UnknownPaymentException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +40,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class StripePayments implements RefundHandler, PaymentCloser {
-  private static final Logger LOGGER = System.getLogger("io.orderingengine.stripe");
-
   private final StripeClient client;
   private final StripeCurrency currency;
   private final OrderPaymentCoordinator payments;
@@ -52,8 +47,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
   private final RefundErrorTranslator errors;
   private final StripeWebhook webhook;
 
-  private StripePayments(
-      OrderingEngine engine, Builder settings, Currency shopCurrency, boolean isCloser) {
+  private StripePayments(OrderingEngine engine, Builder settings, Currency shopCurrency) {
     client =
         StripeClient.builder()
             .setApiKey(settings.apiKey)
@@ -65,7 +59,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
     currency = StripeCurrency.of(shopCurrency);
     events = new StripeEventReader(client, currency);
     boolean isLive = settings.apiKey.startsWith("live_", "sk_".length());
-    payments = new OrderPaymentCoordinator(engine, events, settings.shop, isCloser, isLive);
+    payments = new OrderPaymentCoordinator(engine, events, settings.shop, isLive);
     errors = new RefundErrorTranslator(engine);
 
     webhook = new StripeWebhook(engine, events, settings.webhookSecret, settings.shop, isLive);
@@ -355,14 +349,9 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
      * Creates the Stripe integration for the given engine, and sets it as the engine's {@link
      * PaymentCloser}. Call this method before you start maintenance. Makes no request to Stripe.
      *
-     * <p>A decorator of the engine must forward {@code payments()} and {@code maintenance()};
-     * otherwise the module records no open payments, and closes none.
-     *
-     * @throws IllegalStateException if a setting is missing or malformed, or stripe-java is older
-     *     than 29.5.0
+     * @throws IllegalStateException if a setting is missing or malformed
      */
     public StripePayments build(OrderingEngine engine) {
-      requireV1Services(StripeClient.class);
       require(
           apiKey.matches("([sr]k_(live|test)|rkcs_test)_\\S+"),
           "the API key to a secret key (sk_...) or a restricted key (rk_...)");
@@ -375,39 +364,12 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
       if (currency == null) {
         throw new IllegalStateException("for Stripe, set the currency of the shop's amounts");
       }
-      MaintenanceSettings maintenance = maintenanceOf(engine);
-      var stripe = new StripePayments(engine, this, currency, maintenance != null);
-      if (maintenance != null) {
-        maintenance.paymentCloser(stripe);
+      var stripe = new StripePayments(engine, this, currency);
+      Maintenance maintenance = engine.maintenance();
+      if (maintenance != null) { // a mocked engine returns null
+        MaintenanceSettings.of(maintenance).paymentCloser(stripe);
       }
       return stripe;
-    }
-
-    /**
-     * Returns the engine's maintenance settings, or null if the engine is a mock or a decorator
-     * that does not forward {@code maintenance()}.
-     */
-    private static @Nullable MaintenanceSettings maintenanceOf(OrderingEngine engine) {
-      try {
-        Maintenance maintenance = engine.maintenance();
-        // The interface's default maintenance() method returns a new object on each call, so two
-        // results are equal only if the engine overrides that method.
-        if (maintenance.equals(engine.maintenance())) {
-          return MaintenanceSettings.of(maintenance);
-        }
-      } catch (RuntimeException e) {
-        LOGGER.log(Level.DEBUG, "the engine's maintenance has no settings", e);
-      }
-      LOGGER.log(
-          Level.WARNING,
-          "orders will expire without a check of their Stripe payments: forward maintenance() to the engine that yours wraps");
-      return null;
-    }
-
-    static void requireV1Services(Class<?> client) {
-      if (Arrays.stream(client.getMethods()).noneMatch(method -> method.getName().equals("v1"))) {
-        throw new IllegalStateException("for Stripe, use stripe-java 29.5.0 or later");
-      }
     }
 
     private static void require(boolean isValid, String setting) {

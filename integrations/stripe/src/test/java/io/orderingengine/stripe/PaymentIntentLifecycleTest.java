@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.stripe.exception.CardException;
 import com.stripe.model.PaymentIntent;
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.value.Money;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -202,27 +199,6 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
     shop.clock().advance(Duration.ofHours(1));
     assertThat(engine.maintenance().runOnce().failures()).hasSize(1);
     assertThat(current().state()).isEqualTo(OrderState.AWAITING_PAYMENT);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"maintenance", "payments", "maintenance|payments"})
-  void intentIsCreatedWhenEngineDecoratorDoesNotForwardAllMethods(String defaults)
-      throws Exception {
-    InvocationHandler decorator =
-        (proxy, method, arguments) ->
-            method.getName().matches(defaults)
-                ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                : method.invoke(engine, arguments);
-    Class<?>[] types = {OrderingEngine.class};
-    stripe =
-        settings()
-            .build(
-                (OrderingEngine)
-                    Proxy.newProxyInstance(getClass().getClassLoader(), types, decorator));
-    assertThat(charge(0)).isEqualTo(charge(0));
-    assertThat(engine.payments().openPayments(order)).isEmpty();
-    passDeadline();
-    assertThat(current().status()).isEqualTo(OrderStatus.CANCELLED);
   }
 
   private Optional<PaymentIntent> confirm(String card) throws Exception {

@@ -3,14 +3,17 @@ package io.orderingengine.stripe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.stripe.Stripe;
 import com.stripe.exception.ApiException;
 import com.stripe.exception.RateLimitException;
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.value.Money;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Currency;
 import java.util.HashMap;
@@ -210,9 +213,20 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void outdatedStripeSdkIsRejected() {
-    assertThatThrownBy(() -> StripePayments.Builder.requireV1Services(Object.class))
-        .hasMessageContaining("29.5.0");
+  void moduleIsBuiltForAMockedEngine() {
+    Class<?>[] types = {OrderingEngine.class};
+    var mock =
+        (OrderingEngine)
+            Proxy.newProxyInstance(
+                types[0].getClassLoader(), types, (self, method, arguments) -> null);
+    assertThat(settings().build(mock).keyLifetime()).isPositive();
+  }
+
+  /** The build runs these tests with two versions. Reflection avoids the inlined constant. */
+  @Test
+  void testsRunWithTheIntendedSdk() throws ReflectiveOperationException {
+    assertThat(Stripe.class.getField("VERSION").get(null))
+        .isEqualTo(System.getProperty("tests.stripe", Stripe.VERSION));
   }
 
   private AnnotationConfigApplicationContext context(Map<String, Object> properties) {
