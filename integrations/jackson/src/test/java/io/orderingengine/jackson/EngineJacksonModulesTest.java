@@ -77,7 +77,8 @@ final class EngineJacksonModulesTest {
   void refundsAndChargesAreReadBack() throws Exception {
     try (TestShop shop = TestShop.open()) {
       ProductOptionId mug = shop.product("Mug", 40, 5).id();
-      Checkout cart = Checkout.by(shop.user("Ada", 90).id()).item(mug, 2, Money.of(8));
+      Checkout cart =
+          Checkout.by(shop.user("Ada", 90).id()).item(mug, 2).addCharge(mug, Money.of(8));
       Order order = shop.engine().orders().checkout(cart).orElseThrow();
       shop.engine().orders().cancel(order.id()).orElseThrow();
       LocalDate day = LocalDate.ofInstant(order.createdAt(), ZoneOffset.UTC);

@@ -1,6 +1,7 @@
 package io.orderingengine.spring;
 
 import io.orderingengine.jackson.internal.JacksonMixIns;
+import io.orderingengine.jackson.internal.StoredJson3Modifier;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
@@ -12,6 +13,7 @@ public final class OrderingJackson3Module extends SimpleModule {
 
   /** Creates the module. */
   public OrderingJackson3Module() {
+    setDeserializerModifier(new StoredJson3Modifier());
     JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
   }
 }

@@ -94,7 +94,7 @@ public final class JacksonMixIns {
           entry(OrderItem.class, OrderItemMixIn.class),
           entry(RecordedPaymentEvent.class, RecordedPaymentEventMixIn.class));
 
-  /** The starter's modules omit this mix-in, because it would change their released JSON. */
+  /** The starter's modules omit this mix-in: their rejections have no code and no message. */
   public static final Map<Class<?>, Class<?>> REJECTIONS =
       Map.of(Rejection.class, RejectionMixIn.class);
 
