@@ -9,8 +9,9 @@ import io.orderingengine.spi.LockingReads;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.support.TransparentProxy;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,9 +54,7 @@ final class ConflictTranslatingStore extends ForwardingStore {
    * methods can throw one.
    */
   private static <T> T translating(Class<T> type, T target) {
-    return TransparentProxy.of(
-        type,
-        target,
+    InvocationHandler translator =
         (self, method, arguments) -> {
           try {
             Object result = method.invoke(target, arguments);
@@ -71,7 +70,9 @@ final class ConflictTranslatingStore extends ForwardingStore {
                 ? retryable(storeFailure)
                 : failure;
           }
-        });
+        };
+    return type.cast(
+        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, translator));
   }
 
   /**

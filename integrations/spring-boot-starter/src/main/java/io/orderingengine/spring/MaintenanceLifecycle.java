@@ -10,9 +10,7 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
-import io.orderingengine.spring.console.RepaymentAttempts;
 import io.orderingengine.support.ConfiguredHandlers;
-import java.time.Clock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
@@ -27,37 +25,28 @@ import org.springframework.util.ClassUtils;
  * they may depend on the engine. A handler that the application has set on the builder takes
  * precedence over the beans.
  */
-@SuppressWarnings("deprecation") // the deprecated RepaymentHandler is still supported
-final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
+final class MaintenanceLifecycle implements SmartLifecycle {
   private final OrderingEngine engine;
   private final OrderingEngineProperties properties;
   private final ObjectProvider<OrderingEventHandler> events;
   private final ObjectProvider<RefundHandler> refunds;
-  private final ObjectProvider<RepaymentHandler> repayments;
   private final ObjectProvider<PaymentCloser> closers;
-  private final Clock clock;
   private final ConfigurableListableBeanFactory beans;
-  private @Nullable Maintenance configured;
+  private boolean isConfigured;
   private volatile @Nullable RunningMaintenance running;
-
-  private volatile @Nullable RepaymentJob repaymentJob;
 
   MaintenanceLifecycle(
       OrderingEngine engine,
       OrderingEngineProperties properties,
       ObjectProvider<OrderingEventHandler> events,
       ObjectProvider<RefundHandler> refunds,
-      ObjectProvider<RepaymentHandler> repayments,
       ObjectProvider<PaymentCloser> closers,
-      Clock clock,
       ConfigurableListableBeanFactory beans) {
     this.engine = engine;
     this.properties = properties;
     this.events = events;
     this.refunds = refunds;
-    this.repayments = repayments;
     this.closers = closers;
-    this.clock = clock;
     this.beans = beans;
   }
 
@@ -67,24 +56,12 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
     if (maintenance == null || isRunning()) { // a mocked engine returns null
       return;
     }
-    if (!maintenance.equals(configured)) { // a restart keeps the settings
+    if (!isConfigured) { // a restart keeps the settings
       configure(maintenance);
-      configured = maintenance;
+      isConfigured = true;
     }
     if (properties.jobs()) {
-      RepaymentHandler repaymentHandler =
-          uniqueHandler(repayments, properties.repayments(), "refunds are sent by");
-      if (repaymentHandler != null) {
-        new HandlerBeans<>(RepaymentHandler.class, "refunds", beans).usePrimary(repaymentHandler);
-      }
-      repaymentJob =
-          repaymentHandler == null
-              ? null
-              : new RepaymentJob(engine.repayments(), repaymentHandler, clock);
       running = maintenance.start();
-      if (repaymentJob != null) {
-        repaymentJob.start();
-      }
     }
   }
 
@@ -94,12 +71,13 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
    */
   private void configure(Maintenance maintenance) {
     OrderingEventHandler eventHandler =
-        uniqueHandler(events, properties.events(), "events are delivered to");
+        Boolean.FALSE.equals(properties.events())
+            ? null
+            : uniqueHandler(events, "events are delivered to");
     if (eventHandler != null) {
       MaintenanceSettings.of(maintenance).eventDelivery(delivery(eventHandler, maintenance));
     }
-    RefundHandler refundHandler =
-        uniqueHandler(refunds, properties.repayments(), "refunds are sent by");
+    RefundHandler refundHandler = uniqueHandler(refunds, "refunds are sent by");
     if (refundHandler != null) {
       MaintenanceSettings.of(maintenance).refundHandler(refundHandler(refundHandler, maintenance));
     }
@@ -131,10 +109,8 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
   private RefundHandler refundHandler(RefundHandler bean, Maintenance maintenance) {
     var handlers = new HandlerBeans<>(RefundHandler.class, "refunds", beans);
     var set = (ConfiguredHandlers) maintenance;
-    RefundHandler own = set.current(RefundHandler.class);
-    return own instanceof LazyRefundHandler
-        ? handlers.usePrimary(bean)
-        : handlers.choose(bean, set.fromBuilder(RefundHandler.class), own);
+    return handlers.choose(
+        bean, set.fromBuilder(RefundHandler.class), set.current(RefundHandler.class));
   }
 
   /**
@@ -160,18 +136,11 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
   private @Nullable PaymentCloser closer() {
     return closers.stream().toList().isEmpty()
         ? null
-        : uniqueHandler(closers, null, "open payments are closed by");
+        : uniqueHandler(closers, "open payments are closed by");
   }
 
-  /**
-   * Returns the single or primary handler bean, or null if there is none or {@code setting} is
-   * false.
-   */
-  private <T> @Nullable T uniqueHandler(
-      ObjectProvider<T> handler, @Nullable Boolean setting, String what) {
-    if (Boolean.FALSE.equals(setting)) {
-      return null;
-    }
+  /** Returns the single or primary handler bean, or null if there is none. */
+  private <T> @Nullable T uniqueHandler(ObjectProvider<T> handler, String what) {
     try {
       return properties.jobs() ? handler.getIfAvailable() : handler.getIfUnique();
     } catch (NoUniqueBeanDefinitionException several) {
@@ -192,22 +161,7 @@ final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
   }
 
   @Override
-  public @Nullable String failure(long repaymentId) {
-    RepaymentJob job = repaymentJob;
-    return job == null ? null : job.failure(repaymentId);
-  }
-
-  @Override
-  public boolean retry(long repaymentId) {
-    RepaymentJob job = repaymentJob;
-    return job != null && job.retry(repaymentId);
-  }
-
-  @Override
   public synchronized void stop() {
-    if (repaymentJob != null) {
-      repaymentJob.stop();
-    }
     if (running != null) {
       running.close();
       running = null;

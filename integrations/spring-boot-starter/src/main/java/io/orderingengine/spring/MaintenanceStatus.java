@@ -23,13 +23,7 @@ record MaintenanceStatus(OrderingEngine engine) {
   }
 
   private List<FailingTask> failing() {
-    try {
-      Maintenance maintenance = engine.maintenance();
-      return maintenance == null
-          ? List.of()
-          : maintenance.failingTasks(); // null for a mocked engine
-    } catch (RuntimeException refusedByAnOlderProxy) {
-      return List.of();
-    }
+    Maintenance maintenance = engine.maintenance(); // null for a mocked engine
+    return maintenance == null ? List.of() : maintenance.failingTasks();
   }
 }

@@ -30,10 +30,7 @@ final class OpenWorkCounts {
     query = new BackgroundRead<>("ordering-engine-health", () -> engine.reports().openWork());
   }
 
-  /**
-   * Returns the counts by name, or an empty map if the read fails, times out or is not supported by
-   * the engine.
-   */
+  /** Returns the counts by name, or an empty map if the read fails or times out. */
   Map<String, Integer> read() {
     Map<String, Integer> counts = new LinkedHashMap<>();
     try {

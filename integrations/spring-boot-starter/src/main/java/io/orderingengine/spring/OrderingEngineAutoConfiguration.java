@@ -16,6 +16,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -118,7 +119,7 @@ class OrderingEngineAutoConfiguration {
   }
 
   /**
-   * Returns a preconfigured engine builder. Detects handler beans without instantiating them,
+   * Returns a preconfigured engine builder. Detects an event handler bean without instantiating it,
    * because a handler may depend on the engine.
    */
   @Bean
@@ -134,42 +135,23 @@ class OrderingEngineAutoConfiguration {
         OrderingEngine.builder()
             .store(new ConflictTranslatingStore(store))
             .clock(clock.getIfUnique(Clock::systemUTC))
-            .events(isOn(properties.events(), OrderingEventHandler.class, beans))
+            .events(hasEvents(properties.events(), beans))
             .metadataEvents(properties.metadataEvents())
             .sharedRefunds(properties.sharedRefunds())
             .bestSellers(properties.bestSellers())
             .commandTimeout(properties.commandTimeout())
             .unpaidOrdersExpireAfter(properties.unpaidOrdersExpireAfter())
             .openPaymentGracePeriod(properties.openPaymentGracePeriod());
-    Boolean repayments = properties.repayments();
-    if (repayments == null && LazyRefundHandler.hasUniqueBean(beans)) {
-      builder.refundHandler(new LazyRefundHandler(beans.getBeanProvider(RefundHandler.class)));
-    } else if (repayments != null
-        || has(RefundHandler.class, beans)
-        || hasRepaymentHandler(beans)) {
-      builder.repayments(!Boolean.FALSE.equals(repayments));
-    }
     listeners.orderedStream().forEach(builder::listener);
     CommandTracing.of(tracers).ifPresent(builder::listener);
     return builder;
   }
 
-  /**
-   * Returns {@code setting} if it is not null. Otherwise returns whether a bean of type {@code
-   * handler} exists.
-   */
-  private static boolean isOn(
-      @Nullable Boolean setting, Class<?> handler, ListableBeanFactory beans) {
-    return setting == null ? has(handler, beans) : setting;
-  }
-
-  private static boolean has(Class<?> handler, ListableBeanFactory beans) {
-    return beans.getBeanNamesForType(handler, true, false).length > 0;
-  }
-
-  @SuppressWarnings("deprecation")
-  private static boolean hasRepaymentHandler(ListableBeanFactory beans) {
-    return has(RepaymentHandler.class, beans);
+  /** Returns the setting, or else whether an event handler bean exists. */
+  private static boolean hasEvents(@Nullable Boolean setting, ListableBeanFactory beans) {
+    return setting == null
+        ? beans.getBeanNamesForType(OrderingEventHandler.class, true, false).length > 0
+        : setting;
   }
 
   @Bean
@@ -183,30 +165,27 @@ class OrderingEngineAutoConfiguration {
     return new EventBacklog(engine, clock.getIfUnique(Clock::systemUTC));
   }
 
+  /**
+   * Refuses {@code ordering-engine.repayments=false}. Spring ignores unknown settings, so a refund
+   * handler that the application considers disabled would send money.
+   */
   @Bean
-  @SuppressWarnings("deprecation") // the deprecated RepaymentHandler is still supported
   MaintenanceLifecycle orderingEngineJobs(
       OrderingEngine engine,
       OrderingEngineProperties properties,
+      @Value("${ordering-engine.repayments:}") @Nullable Boolean repayments,
       ObjectProvider<OrderingEventHandler> events,
       ObjectProvider<RefundHandler> refunds,
-      ObjectProvider<RepaymentHandler> repayments,
       ObjectProvider<PaymentCloser> closers,
-      ObjectProvider<Clock> clock,
       ConfigurableListableBeanFactory beans) {
-    if (has(RefundHandler.class, beans) && hasRepaymentHandler(beans)) {
+    if (Boolean.FALSE.equals(repayments)) {
       throw new IllegalStateException(
-          "there is both a RefundHandler and a RepaymentHandler bean, which could send a refund"
-              + " twice: remove the deprecated RepaymentHandler");
+          "ordering-engine.repayments=false is no longer supported: the engine always tracks"
+              + " refunds, and a RefundHandler bean, such as the Stripe module's, sends them. Stop"
+              + " any code of yours that sends refunds, and then delete the setting. To pay refunds"
+              + " manually, declare no RefundHandler, and record each with"
+              + " payments().recordManualRefund. See docs/guide/refunds.md#sending-refunds");
     }
-    return new MaintenanceLifecycle(
-        engine,
-        properties,
-        events,
-        refunds,
-        repayments,
-        closers,
-        clock.getIfUnique(Clock::systemUTC),
-        beans);
+    return new MaintenanceLifecycle(engine, properties, events, refunds, closers, beans);
   }
 }

@@ -25,9 +25,6 @@ import org.springframework.util.unit.DataSize;
  * @param events Whether each change writes an event to the transactional outbox. By default true
  *     only if there is an OrderingEventHandler bean.
  * @param metadataEvents Whether a change of an order's metadata writes an event, if events are on.
- * @param repayments Whether provider refunds are tracked. By default true if there is a
- *     RefundHandler or RepaymentHandler bean; otherwise the setting stored in the database applies,
- *     which the first recorded payment event turns on.
  * @param sharedRefunds Whether refunds of new orders are split proportionally between the balance
  *     and provider payments. By default provider payments are refunded first.
  * @param bestSellers Whether sold units are counted for catalog().bestSellers().
@@ -60,7 +57,6 @@ record OrderingEngineProperties(
     @DefaultValue("true") boolean switchMultiQueries,
     @Nullable Boolean events,
     @DefaultValue("false") boolean metadataEvents,
-    @Nullable Boolean repayments,
     @DefaultValue("false") boolean sharedRefunds,
     @DefaultValue("false") boolean bestSellers,
     @DefaultValue("10s") @DurationUnit(SECONDS) Duration commandTimeout,

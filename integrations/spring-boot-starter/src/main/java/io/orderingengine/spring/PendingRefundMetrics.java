@@ -22,9 +22,6 @@ record PendingRefundMetrics(OrderingEngine engine, Clock clock) implements Meter
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    if (!alwaysTracksRefunds()) {
-      return;
-    }
     var due =
         new BackgroundRead<>(
             "ordering-engine-health", () -> engine.payments().pendingRefunds(OLDEST).items());
@@ -37,20 +34,6 @@ record PendingRefundMetrics(OrderingEngine engine, Clock clock) implements Meter
             TimeUnit.MILLISECONDS)
         .description("Age of the oldest pending provider refund")
         .register(registry);
-  }
-
-  /**
-   * Returns whether the engine was built with a refund handler or {@code repayments(true)}. Does
-   * not query the store.
-   */
-  @SuppressWarnings("deprecation")
-  private boolean alwaysTracksRefunds() {
-    try {
-      var unused = engine.repayments();
-      return true;
-    } catch (IllegalStateException off) {
-      return false;
-    }
   }
 
   /**

@@ -115,10 +115,11 @@ class CommandTracingTest {
         .containsExactly(
             "ordering-engine order ACCEPTED",
             "ordering-engine pay INSUFFICIENT_BALANCE",
+            "ordering-engine order INSUFFICIENT_BALANCE",
             "ordering-engine order IllegalStateException");
     assertThat(spans)
         .map(span -> span.getStatus().getStatusCode() == StatusCode.ERROR)
-        .containsExactly(false, false, true);
+        .containsExactly(false, false, false, true);
     assertThat(spans)
         .allSatisfy(
             span -> {
@@ -275,7 +276,8 @@ class CommandTracingTest {
 
   private void buy(Orders orders, Checkout cart) {
     OrderId id = orders.place(cart).orElseThrow().id();
-    assertThat(orders.forUser(cart.userId()).payAsync(id)).succeedsWithin(Duration.ofMinutes(1));
+    assertThat(orders.forUser(cart.userId()).pay(id).isAccepted()).isFalse();
+    assertThat(orders.checkoutAsync(cart)).succeedsWithin(Duration.ofMinutes(1));
     fails = true;
     assertThatThrownBy(() -> orders.place(cart)).hasMessage(SECRET);
   }

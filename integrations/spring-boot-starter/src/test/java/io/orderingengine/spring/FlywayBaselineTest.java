@@ -34,7 +34,7 @@ final class FlywayBaselineTest {
     assertThat(settings.find()).isTrue();
     var database = new JdbcDataSource();
     database.setUrl("jdbc:h2:mem:flyway;DB_CLOSE_DELAY=-1");
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     new ApplicationContextRunner()
         .withBean(DataSource.class, () -> database)
         .withConfiguration(

@@ -22,7 +22,6 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.Refund;
-import io.orderingengine.order.Repayment;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
@@ -114,8 +113,7 @@ final class JacksonModulesTest {
 
   @Test
   void ordersRefundsAndPaymentsSurviveRoundTrip() throws Exception {
-    try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).repayments(true).build()) {
+    try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
       NewUser ada = NewUser.named("Ada").openingBalance(Money.of(500));
       NewProduct mugs = NewProduct.named("Mug", Money.of(4_000), 5);
       ProductOptionId mug = engine.catalog().add(mugs).orElseThrow().onlyOption().id();
@@ -129,20 +127,18 @@ final class JacksonModulesTest {
       PaymentEvent received = PaymentEvent.received("card", placed.toPay());
       Order paid = engine.payments().record(placed.id(), received).orElseThrow();
       Refund refund = engine.orders().refund(paid.id(), Money.of(300)).orElseThrow();
-      Repayment due = engine.repayments().of(paid.id()).get(0);
       PendingRefund pending = engine.payments().pendingRefunds(paid.id()).get(0);
       RecordedPaymentEvent recorded = engine.payments().history(paid.id()).get(0);
       Map<OrderId, OrderAccount> accounts = engine.orders().accounts(List.of(paid.id()));
       for (Mapper mapper : WITH_FOUND_MODULES) {
         assertThat(mapper.write(paid))
             .contains("\"feeAmount\":300", "\"balanceAmount\":500", "\"charge\":640");
-        assertThat(mapper.write(due)).contains("\"reason\":\"REFUND\"", "\"status\":\"DUE\"");
-        assertThat(mapper.write(refund)).contains("\"deducted\":0", "\"toReturn\":300");
+        assertThat(mapper.write(pending)).contains("\"reason\":\"REFUND\"", "\"amount\":300");
+        assertThat(mapper.write(refund)).contains("\"deducted\":0", "\"amount\":300");
         assertThat(mapper.write(accounts))
             .startsWith("{\"" + paid.id().value() + "\":{")
             .contains("\"sales\":8940", "\"net\":8640", "\"writtenOff\":0");
-        for (Object value :
-            List.of(paid, refund, due, pending, recorded, accounts.get(paid.id()))) {
+        for (Object value : List.of(paid, refund, pending, recorded, accounts.get(paid.id()))) {
           assertThat(mapper.read(mapper.write(value), value.getClass())).isEqualTo(value);
         }
       }

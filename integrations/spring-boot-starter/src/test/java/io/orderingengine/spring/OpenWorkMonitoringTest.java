@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.orderingengine.MaintenanceReport;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
@@ -20,7 +23,6 @@ import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,12 +41,7 @@ import org.springframework.boot.actuate.health.Status;
 final class OpenWorkMonitoringTest {
   private final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
   private final OrderingEngine engine =
-      OrderingEngine.builder()
-          .store(InMemoryStore.create())
-          .clock(clock)
-          .events(true)
-          .repayments(true)
-          .build();
+      OrderingEngine.builder().store(InMemoryStore.create()).clock(clock).events(true).build();
   private final UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
   private final ProductOptionId mug =
       engine
@@ -83,7 +80,12 @@ final class OpenWorkMonitoringTest {
     IntStream.range(0, 4).forEach(i -> place());
     engine.catalog().setStockOnHand(mug, 0).orElseThrow();
     clock.advance(Duration.ofDays(2));
-    assertThat(engine.events().deliver(Delivery.to(event -> {}))).isPositive();
+    assertThat(deliver(Delivery.to(event -> {})).orElseThrow().deliveredEvents()).isPositive();
+  }
+
+  private MaintenanceReport deliver(Delivery delivery) {
+    MaintenanceSettings.of(engine.maintenance()).eventDelivery(delivery);
+    return engine.maintenance().runOnce(MaintenanceTask.EVENTS);
   }
 
   private Health health(OrderingEngine observed) {
@@ -126,7 +128,7 @@ final class OpenWorkMonitoringTest {
             event -> {
               throw new IllegalStateException("closed");
             });
-    assertThat(engine.events().deliver(failing.attempts(1))).isZero();
+    assertThat(deliver(failing.attempts(1)).deliveredEvents()).isZero();
     Health health = health(engine);
     assertThat(health.getStatus().getCode()).isEqualTo("EVENTS_STUCK");
     assertThat(health.getDetails())
@@ -147,16 +149,18 @@ final class OpenWorkMonitoringTest {
   }
 
   @Test
-  void healthStatusStaysUpWhenEngineDoesNotSupportReports() {
+  void healthStatusStaysUpWhenOpenWorkCannotBeRead() {
     var wrapped =
         (OrderingEngine)
             Proxy.newProxyInstance(
                 OrderingEngine.class.getClassLoader(),
                 new Class<?>[] {OrderingEngine.class},
-                (proxy, method, arguments) ->
-                    method.getName().equals("reports")
-                        ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                        : method.invoke(engine, arguments));
+                (proxy, method, arguments) -> {
+                  if (method.getName().equals("reports")) {
+                    throw new IllegalStateException("damaged");
+                  }
+                  return method.invoke(engine, arguments);
+                });
     Health health = health(wrapped);
     assertThat(health.getStatus()).isEqualTo(Status.UP);
     assertThat(health.getDetails()).containsKey("ordersSetAside").doesNotContainKey("shortages");
@@ -164,38 +168,6 @@ final class OpenWorkMonitoringTest {
     var registry = new SimpleMeterRegistry();
     new OpenWorkMetrics(new OpenWorkCounts(wrapped), System::nanoTime).bindTo(registry);
     assertThat(gauges(registry)).allMatch(value -> value.isNaN());
-  }
-
-  /** Refuses the methods with a default, which include all that a later version adds. */
-  private static <T> T refusingNewerMethods(Class<T> type, Object target) {
-    InvocationHandler guard =
-        (proxy, method, arguments) -> {
-          if (method.isDefault() && type != OrderingEngine.class) {
-            throw new SecurityException("unknown method " + method.getName());
-          }
-          Object result = method.invoke(target, arguments);
-          return type == OrderingEngine.class
-              ? refusingNewerMethods(method.getReturnType(), result)
-              : result;
-        };
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, guard));
-  }
-
-  @Test
-  void healthAndGaugesWorkBehindAProxyThatRefusesNewerMethods() {
-    createOpenWork();
-    OrderingEngine guarded = refusingNewerMethods(OrderingEngine.class, engine);
-    var registry = new SimpleMeterRegistry();
-    new OrderingMetricsAutoConfiguration()
-        .orderingEngineMaintenanceMetrics(guarded)
-        .bindTo(registry);
-    new OpenWorkMetrics(new OpenWorkCounts(guarded), System::nanoTime).bindTo(registry);
-
-    assertThat(health(guarded).getStatus()).isEqualTo(Status.UP);
-    assertThat(health(guarded).getDetails()).containsEntry("stuckRefunds", 2);
-    assertThat(registry.get("ordering.engine.maintenance.failures").gauges())
-        .allMatch(gauge -> gauge.value() == 0);
-    assertThat(gauges(registry)).containsExactly(2.0, 3.0, 4.0, 1.0, 0.0);
   }
 
   @Test

@@ -3,6 +3,8 @@ package io.orderingengine.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
@@ -16,6 +18,9 @@ import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreQueries;
@@ -23,7 +28,6 @@ import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
-import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,33 +158,43 @@ final class OrderingEngineAutoConfigurationTest {
   @Test
   void failingRefundDoesNotBlockOtherRefunds() {
     application
-        .withPropertyValues("ordering-engine.repayments=true", "ordering-engine.jobs=false")
+        .withPropertyValues("ordering-engine.jobs=false")
         .run(
             seller -> {
               OrderingEngine engine = seller.getBean(OrderingEngine.class);
-              OrderId order = placed(engine);
-              for (String wrong : List.of("lost card", "card")) {
-                assertThat(engine.orders().confirmPayment(order, wrong, Money.of(9)).isAccepted())
-                    .isFalse();
+              for (String card : List.of("lost card", "card")) {
+                OrderId order = placed(engine);
+                engine
+                    .payments()
+                    .record(order, PaymentEvent.received(card, Money.of(10)))
+                    .orElseThrow();
+                engine.orders().cancel(order).orElseThrow();
               }
-              BlockingQueue<String> returned = new LinkedBlockingQueue<>();
+              BlockingQueue<String> sent = new LinkedBlockingQueue<>();
+              RefundHandler working =
+                  request -> {
+                    sent.add(request.paymentId());
+                    return "re_" + request.key();
+                  };
+              RefundHandler failing =
+                  request -> {
+                    if (request.paymentId().equals("lost card")) {
+                      throw new RefundRefusedException("no such card");
+                    }
+                    return working.refund(request);
+                  };
               application
-                  .withBean(
-                      RepaymentHandler.class,
-                      () ->
-                          due -> {
-                            if (due.reference().equals("lost card")) {
-                              throw new IOException("no such card");
-                            }
-                            returned.add(due.key());
-                          })
-                  .run(jobRunner -> assertThat(returned.poll(1, TimeUnit.MINUTES)).isNotNull());
+                  .withBean(RefundHandler.class, () -> failing)
+                  .run(jobRunner -> assertThat(sent.poll(1, TimeUnit.MINUTES)).isEqualTo("card"));
+              PageRequest all = PageRequest.oldestFirst(9);
+              long failed = engine.payments().pendingRefunds(all).items().get(0).id();
+              engine.payments().retryRefund(failed).orElseThrow();
               application
-                  .withBean(RepaymentHandler.class, () -> due -> returned.add(due.reference()))
+                  .withBean(RefundHandler.class, () -> working)
                   .run(
                       jobRunner ->
-                          assertThat(returned.poll(1, TimeUnit.MINUTES)).isEqualTo("lost card"));
-              assertThat(engine.repayments().due(PageRequest.oldestFirst(9)).items()).isEmpty();
+                          assertThat(sent.poll(1, TimeUnit.MINUTES)).isEqualTo("lost card"));
+              assertThat(engine.payments().pendingRefunds(all).items()).isEmpty();
             });
   }
 
@@ -269,7 +283,9 @@ final class OrderingEngineAutoConfigurationTest {
                   .changeMetadata(placed(engine), Map.of("address", "21 Mill Road"))
                   .orElseThrow();
               List<EventType> types = new CopyOnWriteArrayList<>();
-              engine.events().deliver(Delivery.to(event -> types.add(event.type())));
+              MaintenanceSettings.of(engine.maintenance())
+                  .eventDelivery(Delivery.to(event -> types.add(event.type())));
+              engine.maintenance().runOnce(MaintenanceTask.EVENTS).orElseThrow();
               assertThat(types).containsOnlyOnce(EventType.ORDER_METADATA_CHANGED);
             });
   }

@@ -3,13 +3,14 @@ package io.orderingengine.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
@@ -25,16 +26,23 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Tests refund tracking and sending, with and without a {@link RefundHandler} bean. */
+/** Tests pending refunds and their sending, with and without a {@link RefundHandler} bean. */
 final class RefundHandlerBeanTest {
   private static final Money PRICE = Money.of(1_000);
 
@@ -60,9 +68,7 @@ final class RefundHandlerBeanTest {
 
   private static void createPendingRefunds(OrderingEngine engine, int refunds) {
     for (int i = 0; i < refunds; i++) {
-      OrderId order = placed(engine);
-      engine.payments().record(order, PaymentEvent.received("pi_" + order, PRICE)).orElseThrow();
-      engine.orders().cancel(order).orElseThrow();
+      cancelled(engine);
     }
   }
 
@@ -70,13 +76,10 @@ final class RefundHandlerBeanTest {
     return engine.payments().pendingRefunds(PageRequest.oldestFirst(100)).items();
   }
 
-  /**
-   * Places, pays and cancels an order. Pays with the deprecated {@code confirmPayment}, which does
-   * not enable refund tracking.
-   */
+  /** Places an order, pays it by card and cancels it. */
   private static OrderId cancelled(OrderingEngine engine) {
     OrderId order = placed(engine);
-    engine.orders().confirmPayment(order, "card").orElseThrow();
+    engine.payments().record(order, PaymentEvent.received("pi_" + order, PRICE)).orElseThrow();
     return engine.orders().cancel(order).orElseThrow().id();
   }
 
@@ -111,28 +114,9 @@ final class RefundHandlerBeanTest {
             });
   }
 
-  /**
-   * Simulates a decorator that was written before {@code maintenance()} existed, and therefore
-   * inherits the default method.
-   */
   @Test
-  void refundsAreSentWhenEngineIsWrappedInDecorator() {
-    OrderingEngine own =
-        OrderingEngine.builder().store(InMemoryStore.create()).events(true).build();
-    createPendingRefunds(own, 1);
-    OrderingEngine decorator =
-        proxy(
-            (self, method, arguments) ->
-                method.getName().equals("maintenance")
-                    ? InvocationHandler.invokeDefault(self, method)
-                    : method.invoke(own, arguments));
-    withHandler
-        .withBean(OrderingEngine.class, () -> decorator)
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              assertThat(sent.poll(30, TimeUnit.SECONDS)).isNotNull();
-            });
+  void refundsAreSentWhenApplicationBuildsItsOwnEngine() {
+    withPendingRefund().run(context -> assertThat(sent.poll(30, TimeUnit.SECONDS)).isNotNull());
   }
 
   @Test
@@ -174,7 +158,9 @@ final class RefundHandlerBeanTest {
                   throw new IOException("no response");
                 }
               };
-          engine.payments().sendRefunds(down, 1);
+          MaintenanceSettings.of(engine.maintenance()).refundHandler(down);
+          assertThat(engine.maintenance().runOnce(MaintenanceTask.REFUNDS).failures()).hasSize(1);
+          MaintenanceSettings.of(engine.maintenance()).refundHandler(provider);
           jobs.start();
           engine.payments().retryRefund(pending(engine).get(0).id()).orElseThrow();
           assertThat(sent.poll(30, TimeUnit.SECONDS)).isNotNull();
@@ -182,53 +168,63 @@ final class RefundHandlerBeanTest {
   }
 
   @Test
-  void handlerBeanEnablesRefundTrackingAndGauges() {
-    withHandler
-        .withPropertyValues("ordering-engine.jobs=false")
-        .run(
-            context -> {
-              OrderingEngine engine = context.getBean(OrderingEngine.class);
-              assertThat(engine.payments().pendingRefunds(cancelled(engine))).hasSize(1);
-              var registry = new SimpleMeterRegistry();
-              new PendingRefundMetrics(engine, Clock.systemUTC()).bindTo(registry);
-              assertThat(registry.get("ordering.engine.repayments.due").gauge().value()).isOne();
-            });
-  }
-
-  @Test
-  void refundTrackingCanBeDisabledEvenIfHandlerBeanExists() {
-    withHandler
-        .withPropertyValues("ordering-engine.repayments=false")
-        .run(
-            context -> {
-              OrderingEngine engine = context.getBean(OrderingEngine.class);
-              assertThat(engine.orders().find(cancelled(engine)).orElseThrow().toReturn())
-                  .isEqualTo(PRICE);
-              assertThat(context.getBean(MaintenanceLifecycle.class).retry(1)).isFalse();
-            });
-  }
-
-  @Test
-  void refundTrackingDefaultsToSettingStoredInDatabase() {
+  void refundStaysPendingAndIsMeasuredWithoutHandlerBean() {
     application.run(
         context -> {
           OrderingEngine engine = context.getBean(OrderingEngine.class);
-          createPendingRefunds(engine, 1);
-          assertThat(engine.orders().find(cancelled(engine)).orElseThrow().toReturn())
-              .isEqualTo(Money.ZERO);
-          assertThat(pending(engine)).hasSize(2);
+          var registry = new SimpleMeterRegistry();
+          new PendingRefundMetrics(engine, Clock.systemUTC()).bindTo(registry);
+          assertThat(engine.payments().pendingRefunds(cancelled(engine))).hasSize(1);
+          assertThat(registry.get("ordering.engine.repayments.due").gauge().value()).isOne();
         });
   }
 
-  @Test
-  void startupFailsWithBothRefundHandlerAndRepaymentHandler() {
-    withHandler
-        .withBean(RepaymentHandler.class, () -> due -> {})
-        .run(
+  /** Returns an application with a handler bean, whose store has a pending refund. */
+  private ApplicationContextRunner withPendingRefund() {
+    OrderingEngine own = OrderingEngine.builder().store(InMemoryStore.create()).build();
+    cancelled(own);
+    return withHandler.withBean(OrderingEngine.class, () -> own);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"false", "FALSE", "off"})
+  void settingThatDisabledTheHandlerStopsTheStartup(String value) {
+    withPendingRefund()
+        .withInitializer(
             context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContaining("both a RefundHandler and a RepaymentHandler"));
+                context.addBeanFactoryPostProcessor(
+                    new LazyInitializationBeanFactoryPostProcessor()))
+        .withPropertyValues("ordering-engine.repayments=" + value)
+        .run(this::assertRefusesRepaymentsSetting);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ORDERINGENGINE_REPAYMENTS", "ORDERING_ENGINE_REPAYMENTS"})
+  void environmentVariableThatDisabledTheHandlerStopsTheStartup(String name) {
+    var variables = new SystemEnvironmentPropertySource("systemEnvironment", Map.of(name, "false"));
+    withPendingRefund()
+        .withInitializer(
+            context -> {
+              context.getEnvironment().getPropertySources().addFirst(variables);
+              ConfigurationPropertySources.attach(
+                  context.getEnvironment()); // as SpringApplication does
+            })
+        .run(this::assertRefusesRepaymentsSetting);
+  }
+
+  private void assertRefusesRepaymentsSetting(AssertableApplicationContext context) {
+    assertThat(context)
+        .getFailure()
+        .rootCause()
+        .hasMessageContainingAll("ordering-engine.repayments=false", "delete the setting");
+    assertThat(sent).isEmpty();
+  }
+
+  @Test
+  void settingThatAgreesWithTheEngineIsIgnored() {
+    withPendingRefund()
+        .withPropertyValues("ordering-engine.repayments=true")
+        .run(context -> assertThat(sent.poll(30, TimeUnit.SECONDS)).isNotNull());
   }
 
   /**
@@ -242,37 +238,44 @@ final class RefundHandlerBeanTest {
     }
 
     @Bean
-    Order cancelledAtStartup(OrderingEngine engine) {
-      OrderId order = placed(engine);
-      engine.orders().confirmPayment(order, "card").orElseThrow();
-      return engine.orders().cancel(order).orElseThrow();
+    OrderId cancelledAtStartup(OrderingEngine engine) {
+      return cancelled(engine);
     }
   }
 
   @Test
-  void cancellationDuringStartupCreatesTrackedRefund() {
+  void handlerThatDependsOnTheEngineSendsRefundOfTheStartup() {
     application
         .withUserConfiguration(EarlyCancellation.class)
         .withPropertyValues("ordering-engine.jobs=false")
         .run(
             context -> {
               OrderingEngine engine = context.getBean(OrderingEngine.class);
-              assertThat(context.getBean(Order.class).toReturn()).isEqualTo(Money.ZERO);
+              assertThat(engine.payments().pendingRefunds(context.getBean(OrderId.class)))
+                  .hasSize(1);
               assertThat(engine.maintenance().runOnce().sentRefunds()).isOne();
             });
   }
 
+  static final class EngineFromBuilder {
+    @Bean
+    OrderingEngine engine(OrderingEngineBuilder builder) {
+      return builder.build();
+    }
+  }
+
   @Test
   void handlerBeanIsUsedWhenEngineIsBuiltFromBuilderBean() {
-    withHandler.run(
-        context -> {
-          var builder = context.getBean(OrderingEngineBuilder.class).store(InMemoryStore.create());
-          try (OrderingEngine unknownToTheJobs = builder.build()) {
-            createPendingRefunds(unknownToTheJobs, 1);
-            assertThat(unknownToTheJobs.maintenance().runOnce().sentRefunds()).isOne();
-            assertThat(sent).hasSize(1);
-          }
-        });
+    withHandler
+        .withUserConfiguration(EngineFromBuilder.class)
+        .withPropertyValues("ordering-engine.jobs=false")
+        .run(
+            context -> {
+              OrderingEngine engine = context.getBean(OrderingEngine.class);
+              createPendingRefunds(engine, 1);
+              assertThat(engine.maintenance().runOnce().sentRefunds()).isOne();
+              assertThat(sent).hasSize(1);
+            });
   }
 
   @Test
@@ -285,8 +288,7 @@ final class RefundHandlerBeanTest {
           .run(
               context -> {
                 OrderingEngine engine = context.getBean(OrderingEngine.class);
-                Order order = engine.orders().find(cancelled(engine)).orElseThrow();
-                assertThat(order.toReturn()).isEqualTo(isPrimary ? Money.ZERO : PRICE);
+                cancelled(engine);
                 assertThat(engine.maintenance().runOnce().failures()).isEmpty();
                 assertThat(pending(engine)).hasSize(isPrimary ? 0 : 1);
               });
