@@ -11,7 +11,6 @@ import io.orderingengine.MaintenanceReport.Failure;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.internal.isolation.Watchdog;
 import io.orderingengine.internal.isolation.Watchdogs;
-import io.orderingengine.internal.maintenance.LegacyMaintenanceWork;
 import io.orderingengine.internal.maintenance.MaintenanceRunner;
 import io.orderingengine.internal.maintenance.MaintenanceWork;
 import io.orderingengine.internal.maintenance.PeriodicTask;
@@ -65,18 +64,6 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
     this.work = work;
     this.settings = settings;
     fromBuilder = settings.copy();
-  }
-
-  /**
-   * Returns the {@code Maintenance} for an application's own implementation of {@link
-   * OrderingEngine}.
-   */
-  @SuppressWarnings("deprecation") // a custom engine can purge keys only with forgetKeys
-  static Maintenance forCustomEngine(OrderingEngine engine) {
-    var work =
-        new LegacyMaintenanceWork(
-            engine::orders, engine::payments, engine::events, engine::catalog, engine::forgetKeys);
-    return new EngineMaintenance(work, new MaintenanceSettings());
   }
 
   MaintenanceSettings settings() {

@@ -63,7 +63,5 @@ public interface Maintenance {
    * or after a minute without a failure; its handler's failures are listed by {@link
    * io.orderingengine.event.Events#delayed} instead.
    */
-  default List<FailingTask> failingTasks() {
-    return List.of();
-  }
+  List<FailingTask> failingTasks();
 }

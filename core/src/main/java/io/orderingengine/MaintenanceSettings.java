@@ -24,8 +24,6 @@ public final class MaintenanceSettings {
   volatile @Nullable Delivery delivery;
   volatile @Nullable Duration keyAge;
 
-  private volatile Runnable onRefundHandler = () -> {};
-
   MaintenanceSettings() {}
 
   /**
@@ -40,13 +38,10 @@ public final class MaintenanceSettings {
         "maintenance", maintenance, "must be the result of engine.maintenance()");
   }
 
-  /**
-   * Sets the {@linkplain OrderingEngineBuilder#refundHandler refund handler}. Do so before the
-   * engine's first command.
-   */
+  /** Sets the {@linkplain OrderingEngineBuilder#refundHandler refund handler}. */
   public MaintenanceSettings refundHandler(RefundHandler handler) {
     refundHandler = Require.present("handler", handler);
-    onRefundHandler.run();
+
     return this;
   }
 
@@ -72,17 +67,6 @@ public final class MaintenanceSettings {
   public MaintenanceSettings forgetKeysAfter(Duration age) {
     keyAge = Require.positive("forgetKeysAfter", age);
     return this;
-  }
-
-  /**
-   * Registers an action that runs whenever a refund handler is set. Runs the action immediately if
-   * a handler is already set.
-   */
-  void whenRefundHandlerIsSet(Runnable action) {
-    onRefundHandler = action;
-    if (refundHandler != null) {
-      action.run();
-    }
   }
 
   /** Returns the delivery, the refund handler or the payment closer, or null if it is not set. */

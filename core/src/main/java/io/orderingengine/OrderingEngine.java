@@ -9,13 +9,11 @@ import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Orders;
-import io.orderingengine.order.Repayments;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.report.Reports;
 import io.orderingengine.user.Users;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Outcome;
-import java.time.Duration;
 import java.util.function.DoubleConsumer;
 
 /**
@@ -104,14 +102,10 @@ public interface OrderingEngine extends AutoCloseable {
   Orders orders();
 
   /** Returns the API for recording provider payments and managing pending refunds. */
-  default Payments payments() {
-    throw new UnsupportedOperationException("this engine has no payment ledger");
-  }
+  Payments payments();
 
   /** Returns the API for the shop's totals and its open work. */
-  default Reports reports() {
-    throw new UnsupportedOperationException("this engine has no reports");
-  }
+  Reports reports();
 
   /**
    * Returns the API of the transactional outbox, which delivers events to other systems.
@@ -125,21 +119,8 @@ public interface OrderingEngine extends AutoCloseable {
    * Returns the engine's background tasks. Every application must run them, usually with {@code
    * maintenance().start()}; otherwise expired orders keep their stock reserved. The Spring Boot
    * starter starts the tasks automatically.
-   *
-   * <p>A custom implementation of this interface, such as a decorator, should override this method,
-   * because the default implementation is limited:
-   *
-   * <ul>
-   *   <li>Each call returns a new {@code Maintenance}, which {@link #close} does not stop.
-   *   <li>Reports count refund attempts instead of accepted refunds, and omit handler failures.
-   * </ul>
-   *
-   * <p>On Spring Boot, if a decorator does not forward this method, shutdown waits for a batch of
-   * up to five refunds.
    */
-  default Maintenance maintenance() {
-    return EngineMaintenance.forCustomEngine(this);
-  }
+  Maintenance maintenance();
 
   /**
    * Checks that the stored data is consistent: balances match their histories, stock matches its
@@ -179,29 +160,4 @@ public interface OrderingEngine extends AutoCloseable {
    */
   @Override
   void close();
-
-  /**
-   * Returns the API for provider refunds that the application sends itself.
-   *
-   * @throws IllegalStateException if the engine was built without {@link
-   *     OrderingEngineBuilder#repayments}
-   * @deprecated Use {@link #payments}.
-   */
-  @Deprecated
-  default Repayments repayments() {
-    throw new IllegalStateException("this engine has no repayments");
-  }
-
-  /**
-   * Deletes idempotency keys that have reached the given age, oldest first, in short transactions.
-   * A retry whose key was deleted runs as a new command, so choose an age longer than any retry
-   * delay. Provider payment ids are not deleted.
-   *
-   * @param max the maximum number of keys to delete, 1 to 1,000,000
-   * @return the number of deleted keys; fewer than {@code max} if no more are old enough
-   * @throws UnsupportedOperationException if the calling thread has a transaction open
-   * @deprecated Set {@link OrderingEngineBuilder#forgetKeysAfter}, and run {@link #maintenance}.
-   */
-  @Deprecated
-  int forgetKeys(Duration age, int max);
 }

@@ -30,7 +30,6 @@ public final class OrderingEngineBuilder {
   boolean events;
   boolean metadataEvents;
   boolean bestSellers;
-  @Nullable Boolean repayments;
   boolean sharesRefunds;
   final MaintenanceSettings maintenance = new MaintenanceSettings();
   final List<EngineListener> listeners = new ArrayList<>();
@@ -160,9 +159,10 @@ public final class OrderingEngineBuilder {
 
   /**
    * Sets the handler that {@link Maintenance} uses to send pending refunds to the payment provider.
-   * At most one refund attempt per order runs at a time, across all processes. Unless {@link
-   * #repayments} is set, a handler turns on refund tracking for the whole shop, so remove any code
-   * that sends provider refunds itself.
+   * At most one refund attempt per order runs at a time, across all processes. Without a handler in
+   * any process, refunds stay {@linkplain
+   * io.orderingengine.payment.Payments#pendingRefunds(io.orderingengine.value.PageRequest) pending}
+   * until an operator pays them.
    *
    * <p>If the handler throws an exception, the engine stores the error with the refund, and retries
    * later if {@linkplain RefundHandler that is safe}. By default, it is not safe after a timeout.
@@ -181,25 +181,6 @@ public final class OrderingEngineBuilder {
    */
   public OrderingEngineBuilder forgetKeysAfter(Duration age) {
     maintenance.forgetKeysAfter(age);
-    return this;
-  }
-
-  /**
-   * Overrides the shop's refund tracking setting. With tracking, the engine stores each provider
-   * refund as a pending refund until the refund is sent.
-   *
-   * <ul>
-   *   <li>By default, the engine tracks refunds if it has a {@link #refundHandler}, and otherwise
-   *       follows the shop's stored setting. If the shop has no provider payments yet, recording
-   *       the first event with {@link OrderingEngine#payments} enables tracking.
-   *   <li>With {@code true}, building the engine enables tracking for the whole shop, as a handler
-   *       does. Earlier refunds that the shop did not track count as sent.
-   *   <li>With {@code false}, the application must send each provider refund itself. This engine
-   *       immediately counts each refund as sent.
-   * </ul>
-   */
-  public OrderingEngineBuilder repayments(boolean repayments) {
-    this.repayments = repayments;
     return this;
   }
 

@@ -26,35 +26,4 @@ public record BalanceEntry(
     @Nullable IssuedCouponId issuedCouponId,
     Instant createdAt,
     @Nullable OrderId orderId,
-    @Nullable String reason) {
-  /**
-   * Creates an entry without a reason.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code reason}.
-   */
-  @Deprecated
-  public BalanceEntry(
-      long id,
-      BalanceEntryType type,
-      Money amount,
-      @Nullable IssuedCouponId issuedCouponId,
-      Instant createdAt,
-      @Nullable OrderId orderId) {
-    this(id, type, amount, issuedCouponId, createdAt, orderId, null);
-  }
-
-  /**
-   * Creates an entry without an order or a reason.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code orderId} and {@code reason}.
-   */
-  @Deprecated
-  public BalanceEntry(
-      long id,
-      BalanceEntryType type,
-      Money amount,
-      @Nullable IssuedCouponId issuedCouponId,
-      Instant createdAt) {
-    this(id, type, amount, issuedCouponId, createdAt, null);
-  }
-}
+    @Nullable String reason) {}

@@ -52,38 +52,4 @@ public record Coupon(
   public boolean hasStoppedIssuing() {
     return CouponEndEncoding.hasStoppedIssuing(issueUntil, usableUntil);
   }
-
-  /**
-   * Creates a coupon with a fixed discount, no name and no end time.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code name}, {@code terms} and
-   *     {@code usableUntil}.
-   */
-  @Deprecated
-  public Coupon(
-      CouponId id,
-      Money discount,
-      long remaining,
-      long openingQuantity,
-      Duration validity,
-      @Nullable Instant issueFrom,
-      @Nullable Instant issueUntil,
-      @Nullable String externalId,
-      Instant createdAt,
-      Instant modifiedAt) {
-    this(
-        id,
-        discount,
-        remaining,
-        openingQuantity,
-        validity,
-        issueFrom,
-        issueUntil,
-        externalId,
-        createdAt,
-        modifiedAt,
-        null,
-        new CouponTerms(discount, 0, null, Money.ZERO),
-        null);
-  }
 }

@@ -94,9 +94,7 @@ public interface Coupons {
    * Returns the products that a coupon discounts, or empty if there is no such coupon. An ordinary
    * coupon has {@link CouponProducts#ALL}.
    */
-  default Optional<CouponProducts> products(CouponId id) {
-    throw new UnsupportedOperationException("this Coupons cannot read a coupon's products");
-  }
+  Optional<CouponProducts> products(CouponId id);
 
   /**
    * Returns the coupons whose external id equals {@code text}, ignoring {@linkplain
@@ -105,9 +103,7 @@ public interface Coupons {
    *
    * @param text 1 to 255 characters, not blank
    */
-  default List<Coupon> searchByExternalId(String text) {
-    return findByExternalId(text).stream().toList();
-  }
+  List<Coupon> searchByExternalId(String text);
 
   // Finding issued coupons
 
@@ -127,9 +123,7 @@ public interface Coupons {
   Optional<IssuedCoupon> findIssued(CouponId couponId, UserId userId);
 
   /** Returns one page of the issued coupons of a campaign, used or not, ordered by issue time. */
-  default Page<IssuedCoupon> holders(CouponId couponId, PageRequest request) {
-    throw new UnsupportedOperationException("this Coupons implementation does not support holders");
-  }
+  Page<IssuedCoupon> holders(CouponId couponId, PageRequest request);
 
   // Changing a campaign
 
@@ -197,9 +191,7 @@ public interface Coupons {
    * @param externalId 1 to 255 characters, or null to clear the external id
    * @throws UnsupportedOperationException if a custom store cannot replace keys
    */
-  default Outcome<Coupon> changeExternalId(CouponId id, @Nullable String externalId) {
-    throw new UnsupportedOperationException("this Coupons cannot change external ids");
-  }
+  Outcome<Coupon> changeExternalId(CouponId id, @Nullable String externalId);
 
   // Ending a campaign
 
@@ -215,9 +207,7 @@ public interface Coupons {
    *
    * @see Coupon#hasStoppedIssuing
    */
-  default Outcome<Coupon> stopIssuing(CouponId id) {
-    throw new UnsupportedOperationException("this Coupons cannot stop issuing");
-  }
+  Outcome<Coupon> stopIssuing(CouponId id);
 
   /**
    * Stops a coupon: it can no longer be issued, and all issued coupons expire now. This is

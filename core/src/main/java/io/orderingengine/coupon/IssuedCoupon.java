@@ -38,21 +38,4 @@ public record IssuedCoupon(
   public IssuedCoupon {
     terms = Objects.requireNonNullElse(terms, UNKNOWN);
   }
-
-  /**
-   * Creates an issued coupon without a name or a discount.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code name} and {@code terms}.
-   */
-  @Deprecated
-  public IssuedCoupon(
-      IssuedCouponId id,
-      UserId userId,
-      CouponId couponId,
-      IssuedCouponStatus status,
-      @Nullable Instant usedAt,
-      Instant expiresAt,
-      Instant createdAt) {
-    this(id, userId, couponId, status, usedAt, expiresAt, createdAt, null, UNKNOWN);
-  }
 }

@@ -32,20 +32,4 @@ public record DelayedEvents(
   public boolean isSetAside() {
     return retryAt == null;
   }
-
-  /**
-   * Creates a failed delivery without an event type.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code type}.
-   */
-  @Deprecated
-  public DelayedEvents(
-      long subjectId,
-      long eventId,
-      long failures,
-      @Nullable String reason,
-      @Nullable Instant retryAt,
-      Instant createdAt) {
-    this(subjectId, eventId, failures, reason, retryAt, createdAt, null);
-  }
 }

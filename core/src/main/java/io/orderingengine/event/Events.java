@@ -55,28 +55,5 @@ public interface Events {
    * @return empty unless the event has the subtype {@link EventSubtype#THROUGH_PROVIDER} or the
    *     type {@link EventType#PAYOUT_RETURNED}
    */
-  default Optional<OrderId> topUpOf(OrderingEvent event) {
-    throw new UnsupportedOperationException("these events cannot find a top-up");
-  }
-
-  /**
-   * Delivers pending events, and returns when no more can be delivered now or after 10,000 events.
-   *
-   * @return the number of delivered events
-   * @throws UnsupportedOperationException if the calling thread has a transaction open
-   * @deprecated Set {@code eventDelivery} on the engine's builder, and call {@code
-   *     engine.maintenance().runOnce()}.
-   */
-  @Deprecated
-  int deliver(Delivery delivery);
-
-  /**
-   * Starts a relay, which delivers all events, including those of other processes, until it is
-   * closed.
-   *
-   * @deprecated Set {@code eventDelivery} on the engine's builder, and call {@code
-   *     engine.maintenance().start()}.
-   */
-  @Deprecated
-  EventRelay relay(Delivery delivery);
+  Optional<OrderId> topUpOf(OrderingEvent event);
 }

@@ -32,21 +32,4 @@ public record OrderingEvent(
   public @Nullable OrderId orderId() {
     return version == 0 ? null : OrderId.of(subjectId);
   }
-
-  /**
-   * Creates an event without a subtype.
-   *
-   * @deprecated Use the canonical constructor.
-   */
-  @Deprecated
-  public OrderingEvent(
-      long id,
-      EventType type,
-      long subjectId,
-      @Nullable UserId userId,
-      long amount,
-      long version,
-      Instant createdAt) {
-    this(id, type, subjectId, userId, amount, version, createdAt, null);
-  }
 }

@@ -20,7 +20,6 @@ import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.Exchange;
 import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
@@ -221,14 +220,6 @@ abstract class AbstractOrders {
           order.derive(() -> Objects.requireNonNull(new CreditNotes(order).tax())));
     }
     return inSequence(orderIds, found);
-  }
-
-  public final List<Exchange> exchanges(OrderId orderId) {
-    return calls
-        .finder()
-        .load(orderId, OrderSelection.onDemand(OrderParts.of(OrderPart.EXCHANGES)))
-        .map(LoadedOrder::exchanges)
-        .orElse(List.of());
   }
 
   static <V> Map<OrderId, V> inSequence(Collection<OrderId> orderIds, Map<OrderId, V> found) {

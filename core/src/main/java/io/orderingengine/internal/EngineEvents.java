@@ -2,7 +2,6 @@ package io.orderingengine.internal;
 
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventRelay;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.event.Events;
@@ -36,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -194,22 +192,5 @@ public final class EngineEvents implements Events {
       open = List.copyOf(relays);
     }
     open.forEach(relay -> relay.close(timeout));
-  }
-
-  @Deprecated
-  @Override
-  public int deliver(Delivery delivery) {
-    var first = new AtomicReference<Throwable>();
-    int delivered = deliverOnce(delivery, failure -> first.compareAndSet(null, failure));
-    if (first.get() instanceof RuntimeException failure) {
-      throw failure;
-    }
-    return delivered;
-  }
-
-  @Deprecated
-  @Override
-  public EventRelay relay(Delivery delivery) {
-    return startRelay(delivery, FailureStreak::new)::close;
   }
 }

@@ -1,7 +1,6 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.internal.command.checkout.PlaceOrder;
-import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderPart;
@@ -18,7 +17,6 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.support.Require;
 import io.orderingengine.user.UserId;
-import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Collection;
@@ -26,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 
 final class EngineUserOrders extends AbstractOrders implements UserOrders {
   private final UserId userId;
@@ -34,16 +31,6 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
   EngineUserOrders(OrderGateway shop, UserId userId) {
     super(shop.forUser(userId));
     this.userId = userId;
-  }
-
-  @Override
-  public CompletionStage<Outcome<Order>> payAsync(OrderId orderId) {
-    return calls.submit(orderId, OrderOperation.pay(), null);
-  }
-
-  @Override
-  public CompletionStage<Outcome<Order>> payAsync(OrderId orderId, String key) {
-    return calls.submit(orderId, OrderOperation.pay(), Require.key(key));
   }
 
   @Override
@@ -92,13 +79,5 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
       found.computeIfAbsent(OrderId.of(order.id()), id -> order.successor());
     }
     return Map.copyOf(found);
-  }
-
-  @Deprecated
-  @Override
-  public Page<Order> page(PageRequest request) {
-    return calls
-        .finder()
-        .page(request, (queries, keyset) -> queries.orders(userId.value(), keyset));
   }
 }

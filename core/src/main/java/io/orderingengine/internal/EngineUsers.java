@@ -99,10 +99,4 @@ public final class EngineUsers implements Users {
         .map(RowConverter::user)
         .toList();
   }
-
-  @Deprecated
-  @Override
-  public List<User> search(String text) {
-    return search(text, MAX_FOUND);
-  }
 }

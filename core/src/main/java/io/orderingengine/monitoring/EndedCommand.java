@@ -41,20 +41,4 @@ public record EndedCommand(
     }
     return rejection == null ? "ACCEPTED" : rejection.code();
   }
-
-  /**
-   * Creates an instance without a user id or an order id.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code userId} and {@code orderId}.
-   */
-  @Deprecated
-  public EndedCommand(
-      String kind,
-      @Nullable Rejection rejection,
-      @Nullable Throwable failure,
-      Duration time,
-      Duration waited,
-      int attempts) {
-    this(kind, rejection, failure, time, waited, attempts, null, null);
-  }
 }

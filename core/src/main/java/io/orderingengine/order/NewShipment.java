@@ -62,14 +62,4 @@ public record NewShipment(
   public NewShipment alreadyLeft() {
     return new NewShipment(items, reference, true);
   }
-
-  /**
-   * Creates a shipment that has not left yet.
-   *
-   * @deprecated Use {@link #of} or {@link #ofRest}.
-   */
-  @Deprecated
-  public NewShipment(List<ShipmentItem> items, @Nullable String reference) {
-    this(items, reference, false);
-  }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the components of an {@link Order} that deprecated constructors and older JSON omit. The
- * engine itself always passes every component.
+ * Derives the components of an {@link Order} that stored JSON can lack. The engine itself always
+ * passes every component.
  */
 final class OrderDefaults {
   private OrderDefaults() {}

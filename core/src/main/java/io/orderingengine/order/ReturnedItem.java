@@ -44,12 +44,12 @@ public record ReturnedItem(
 
   /** Creates a returned item whose units are restocked. */
   public static ReturnedItem toStock(ProductOptionId optionId, long quantity) {
-    return new ReturnedItem(optionId, quantity, true);
+    return new ReturnedItem(optionId, quantity, true, Money.ZERO);
   }
 
   /** Creates a returned item whose units are not restocked, because they are lost or damaged. */
   public static ReturnedItem discarded(ProductOptionId optionId, long quantity) {
-    return new ReturnedItem(optionId, quantity, false);
+    return new ReturnedItem(optionId, quantity, false, Money.ZERO);
   }
 
   /**
@@ -77,15 +77,5 @@ public record ReturnedItem(
    */
   public ReturnedItem neverShipped() {
     return new ReturnedItem(optionId, quantity, restocked, kept, Origin.NEVER_SHIPPED);
-  }
-
-  /**
-   * Creates a returned item that is refunded in full.
-   *
-   * @deprecated Use {@link #toStock} or {@link #discarded}.
-   */
-  @Deprecated
-  public ReturnedItem(ProductOptionId optionId, long quantity, boolean restocked) {
-    this(optionId, quantity, restocked, Money.ZERO);
   }
 }

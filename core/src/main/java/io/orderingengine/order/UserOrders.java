@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +32,7 @@ public interface UserOrders {
    * Returns the {@linkplain Orders#details(Collection) details} of those of these orders that are
    * the user's.
    */
-  default Map<OrderId, OrderDetails> details(Collection<OrderId> orderIds) {
-    throw new UnsupportedOperationException("these orders have no details");
-  }
+  Map<OrderId, OrderDetails> details(Collection<OrderId> orderIds);
 
   /**
    * Returns the order with the given id, if it exists and belongs to the user. To show an order,
@@ -47,9 +44,7 @@ public interface UserOrders {
    * Returns one page of the user's orders that match a query; empty if the query names another
    * user.
    */
-  default Page<Order> page(OrderQuery query, PageRequest request) {
-    throw new UnsupportedOperationException("these orders cannot be queried");
-  }
+  Page<Order> page(OrderQuery query, PageRequest request);
 
   /**
    * Returns the order that was checked out or placed with this idempotency key. An empty result
@@ -68,18 +63,14 @@ public interface UserOrders {
    * unless the order is the user's. It includes {@code WRITTEN_OFF}, which tells a debtor that the
    * shop has given up; you may want to hide that entry.
    */
-  default List<OrderHistoryEntry> history(OrderId orderId) {
-    throw new UnsupportedOperationException("these orders have no history");
-  }
+  List<OrderHistoryEntry> history(OrderId orderId);
 
   /**
    * Returns an order's {@linkplain Orders#account account}, if the order exists and is the user's.
    * Its {@code writtenOff} and {@code outstanding} tell a debtor that the shop has given up; you
    * may want to show only {@code amountDue}.
    */
-  default Optional<OrderAccount> account(OrderId orderId) {
-    throw new UnsupportedOperationException("these orders have no accounts");
-  }
+  Optional<OrderAccount> account(OrderId orderId);
 
   // Cancelling and changing an order
 
@@ -96,25 +87,16 @@ public interface UserOrders {
   Outcome<Order> cancel(OrderId orderId, String key);
 
   /** Changes an order's metadata; see {@link Orders#changeMetadata}. */
-  default Outcome<Order> changeMetadata(
-      OrderId orderId, Map<String, ? extends @Nullable String> changes) {
-    throw new UnsupportedOperationException("these orders have no metadata");
-  }
+  Outcome<Order> changeMetadata(OrderId orderId, Map<String, ? extends @Nullable String> changes);
 
   /** Applies or replaces the coupon of an unpaid order; see {@link Orders#applyCoupon}. */
-  default Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
-    throw new UnsupportedOperationException("these orders cannot change their coupon");
-  }
+  Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon);
 
   /** Claims a coupon for an unpaid order; see {@link Orders#claimCoupon}. */
-  default Outcome<Order> claimCoupon(OrderId orderId, CouponId coupon) {
-    throw new UnsupportedOperationException("these orders cannot claim a coupon");
-  }
+  Outcome<Order> claimCoupon(OrderId orderId, CouponId coupon);
 
   /** Removes the coupon of an unpaid order; see {@link Orders#removeCoupon}. */
-  default Outcome<Order> removeCoupon(OrderId orderId) {
-    throw new UnsupportedOperationException("these orders cannot change their coupon");
-  }
+  Outcome<Order> removeCoupon(OrderId orderId);
 
   // Paying from the balance
 
@@ -138,9 +120,7 @@ public interface UserOrders {
    * @param key identifies the request, so that a retry takes effect once; only the shop can store a
    *     note, with {@link Orders#withReason}
    */
-  default Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key) {
-    throw new UnsupportedOperationException("these orders cannot pay with a coupon");
-  }
+  Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key);
 
   /**
    * Claims a coupon and pays; see {@link Orders#payWithCoupon(OrderId, CouponId, String)}.
@@ -148,25 +128,7 @@ public interface UserOrders {
    * @param key identifies the request, so that a retry takes effect once; only the shop can store a
    *     note, with {@link Orders#withReason}
    */
-  default Outcome<Order> payWithCoupon(OrderId orderId, CouponId coupon, String key) {
-    throw new UnsupportedOperationException("these orders cannot pay with a coupon");
-  }
-
-  /**
-   * {@linkplain #pay(OrderId) Pays} an order from the balance without blocking; see {@link
-   * Orders#checkoutAsync}. Cancelling the stage's future, or a coroutine that awaits the stage,
-   * does not cancel the payment.
-   */
-  CompletionStage<Outcome<Order>> payAsync(OrderId orderId);
-
-  /**
-   * Pays an order from the balance {@linkplain #payAsync(OrderId) without blocking}, once for each
-   * key.
-   *
-   * @param key identifies the request, so that a retry takes effect once; only the shop can store a
-   *     note, with {@link Orders#withReason}
-   */
-  CompletionStage<Outcome<Order>> payAsync(OrderId orderId, String key);
+  Outcome<Order> payWithCoupon(OrderId orderId, CouponId coupon, String key);
 
   // Single parts of an order. To show an order, call details, which reads them at one moment.
 
@@ -174,45 +136,27 @@ public interface UserOrders {
    * Returns an order's {@linkplain Orders#metadata(OrderId) metadata}; empty unless the order is
    * the user's.
    */
-  default Map<String, String> metadata(OrderId orderId) {
-    throw new UnsupportedOperationException("these orders have no metadata");
-  }
+  Map<String, String> metadata(OrderId orderId);
 
   /**
    * Returns the {@linkplain Orders#metadata(Collection) metadata of several orders}; that of
    * another user's order is empty.
    */
-  default Map<OrderId, Map<String, String>> metadata(Collection<OrderId> orderIds) {
-    throw new UnsupportedOperationException("these orders have no metadata");
-  }
+  Map<OrderId, Map<String, String>> metadata(Collection<OrderId> orderIds);
 
   /**
    * Returns an order's {@linkplain Orders#shipments shipments}; empty unless the order is the
    * user's.
    */
-  default List<Shipment> shipments(OrderId orderId) {
-    throw new UnsupportedOperationException("these orders have no shipments");
-  }
-
-  /**
-   * Returns an order's {@linkplain Orders#exchanges exchanges}; empty unless the order is the
-   * user's.
-   */
-  default List<Exchange> exchanges(OrderId orderId) {
-    throw new UnsupportedOperationException("these orders have no exchanges");
-  }
+  List<Shipment> shipments(OrderId orderId);
 
   /**
    * Returns an order's {@linkplain Orders#refunds refunds}; empty unless the order is the user's.
    */
-  default List<ItemizedRefund> refunds(OrderId orderId) {
-    throw new UnsupportedOperationException("these orders do not list refunds");
-  }
+  List<ItemizedRefund> refunds(OrderId orderId);
 
   /** Returns the {@linkplain Orders#taxes tax} of those of these orders that are the user's. */
-  default Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
-    throw new UnsupportedOperationException("these orders have no taxes");
-  }
+  Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds);
 
   /**
    * Returns the successor of each of these orders that was {@linkplain Checkout#replacing
@@ -221,17 +165,5 @@ public interface UserOrders {
    *
    * @param orderIds at most {@link PageRequest#MAX_SIZE} ids
    */
-  default Map<OrderId, OrderId> successors(Collection<OrderId> orderIds) {
-    throw new UnsupportedOperationException("these orders cannot be replaced");
-  }
-
-  // Deprecated
-
-  /**
-   * Returns one page of the user's orders, ordered by creation time.
-   *
-   * @deprecated Use {@code page(OrderQuery.all(), request)}.
-   */
-  @Deprecated
-  Page<Order> page(PageRequest request);
+  Map<OrderId, OrderId> successors(Collection<OrderId> orderIds);
 }

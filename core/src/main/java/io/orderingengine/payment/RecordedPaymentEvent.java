@@ -11,14 +11,4 @@ import java.time.Instant;
  *     Payments#recordManualRefund}. The event's id is then {@code manual-} followed by the
  *     {@linkplain PendingRefund#id refund's id}
  */
-public record RecordedPaymentEvent(PaymentEvent event, Instant recordedAt, boolean isManual) {
-  /**
-   * Creates an event that is no manual refund.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code isManual}.
-   */
-  @Deprecated
-  public RecordedPaymentEvent(PaymentEvent event, Instant recordedAt) {
-    this(event, recordedAt, false);
-  }
-}
+public record RecordedPaymentEvent(PaymentEvent event, Instant recordedAt, boolean isManual) {}

@@ -20,15 +20,4 @@ public record OpenWork(
     int refundedUnshippedOrders) {
   /** The highest count. It means "this many or more". */
   public static final int MAX_COUNT = 100;
-
-  /**
-   * Creates counts without refunded orders.
-   *
-   * @deprecated Use the canonical constructor.
-   */
-  @Deprecated
-  public OpenWork(
-      int stuckRefunds, int reversedOrders, int overdueOrders, int shortages, int deadLetters) {
-    this(stuckRefunds, reversedOrders, overdueOrders, shortages, deadLetters, 0);
-  }
 }

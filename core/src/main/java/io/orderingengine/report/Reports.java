@@ -52,9 +52,7 @@ public interface Reports {
    * @throws ArithmeticException if a sum overflows a {@code long}
    * @throws UnsupportedOperationException if the database user may not read the tax tables
    */
-  default PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone) {
-    throw new UnsupportedOperationException("these reports have no taxes");
-  }
+  PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone);
 
   /**
    * Returns each order's part of {@link TaxTotals#tax}, over all days and rates. It is zero for an
@@ -64,9 +62,7 @@ public interface Reports {
    * @param orderIds at most {@link PageRequest#MAX_SIZE}
    * @throws UnsupportedOperationException if the database user may not read the tax tables
    */
-  default Map<OrderId, Money> netTax(Collection<OrderId> orderIds) {
-    throw new UnsupportedOperationException("these reports have no tax per order");
-  }
+  Map<OrderId, Money> netTax(Collection<OrderId> orderIds);
 
   /**
    * Returns whether any order has tax rates. If none has, the {@link #taxes} only repeat the
@@ -75,9 +71,7 @@ public interface Reports {
    *
    * @throws UnsupportedOperationException if the database user may not read the tax tables
    */
-  default boolean hasTaxRates() {
-    return true;
-  }
+  boolean hasTaxRates();
 
   /**
    * Returns the charges that were collected and refunded on each day of a period, with an entry for
@@ -91,9 +85,7 @@ public interface Reports {
    * @param zone the shop's time zone, in which the days begin
    * @throws ArithmeticException if a sum overflows a {@code long}
    */
-  default Map<LocalDate, Charges> charges(LocalDate first, LocalDate last, ZoneId zone) {
-    throw new UnsupportedOperationException("these reports have no charges");
-  }
+  Map<LocalDate, Charges> charges(LocalDate first, LocalDate last, ZoneId zone);
 
   /**
    * Returns each order's part of the {@linkplain #charges(LocalDate, LocalDate, ZoneId) charges},
@@ -101,9 +93,7 @@ public interface Reports {
    *
    * @param orderIds at most {@link PageRequest#MAX_SIZE}
    */
-  default Map<OrderId, Charges> charges(Collection<OrderId> orderIds) {
-    throw new UnsupportedOperationException("these reports have no charges");
-  }
+  Map<OrderId, Charges> charges(Collection<OrderId> orderIds);
 
   /**
    * Returns how much was waived on each day of a period, with an entry for every day, in sequence.
@@ -118,9 +108,7 @@ public interface Reports {
    * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
    * @param zone the shop's time zone, in which the days begin
    */
-  default Map<LocalDate, Money> waived(LocalDate first, LocalDate last, ZoneId zone) {
-    throw new UnsupportedOperationException("these reports have no waivers");
-  }
+  Map<LocalDate, Money> waived(LocalDate first, LocalDate last, ZoneId zone);
 
   /**
    * Returns how much of each order was {@linkplain #waived(LocalDate, LocalDate, ZoneId) waived},
@@ -128,14 +116,10 @@ public interface Reports {
    *
    * @param orderIds at most {@link PageRequest#MAX_SIZE}
    */
-  default Map<OrderId, Money> waived(Collection<OrderId> orderIds) {
-    throw new UnsupportedOperationException("these reports have no waivers");
-  }
+  Map<OrderId, Money> waived(Collection<OrderId> orderIds);
 
   /** Returns how much of one order was waived; zero if the order does not exist. */
-  default Money waived(OrderId orderId) {
-    throw new UnsupportedOperationException("these reports have no waivers");
-  }
+  Money waived(OrderId orderId);
 
   /**
    * Returns what the shop owes on all balances on each day of a period, and why that changed. The
@@ -156,9 +140,7 @@ public interface Reports {
    * @throws UnsupportedOperationException if the database user may not read the table of store
    *     credits
    */
-  default PeriodBalances balances(LocalDate first, LocalDate last, ZoneId zone) {
-    throw new UnsupportedOperationException("these reports have no balances");
-  }
+  PeriodBalances balances(LocalDate first, LocalDate last, ZoneId zone);
 
   /**
    * Returns one line for each movement of money in a period, oldest first. On every day, the lines
@@ -176,9 +158,7 @@ public interface Reports {
    * @throws UnsupportedOperationException if the database user may not read the tax tables or the
    *     table of store credits
    */
-  default Stream<JournalLine> journal(LocalDate first, LocalDate last, ZoneId zone) {
-    throw new UnsupportedOperationException("these reports have no journal");
-  }
+  Stream<JournalLine> journal(LocalDate first, LocalDate last, ZoneId zone);
 
   /**
    * Returns each order's {@linkplain io.orderingengine.payment.Payments#history payment events},
@@ -187,9 +167,7 @@ public interface Reports {
    *
    * @param orderIds at most {@link PageRequest#MAX_SIZE}
    */
-  default Map<OrderId, List<RecordedPaymentEvent>> paymentEvents(Collection<OrderId> orderIds) {
-    throw new UnsupportedOperationException("these reports have no payment events");
-  }
+  Map<OrderId, List<RecordedPaymentEvent>> paymentEvents(Collection<OrderId> orderIds);
 
   /**
    * Returns the orders that may have {@link #paymentEvents} in a period, in the order of their ids.
@@ -199,9 +177,7 @@ public interface Reports {
    * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
    * @param zone the shop's time zone, in which the days begin
    */
-  default List<OrderId> ordersWithPaymentEvents(LocalDate first, LocalDate last, ZoneId zone) {
-    throw new UnsupportedOperationException("these reports cannot find the orders of a period");
-  }
+  List<OrderId> ordersWithPaymentEvents(LocalDate first, LocalDate last, ZoneId zone);
 
   /** Counts the items of the lists. The call uses indexes, and suits a health check. */
   OpenWork openWork();
@@ -229,9 +205,7 @@ public interface Reports {
    * refunded, or all their provider money was refunded outside the engine. An order leaves the list
    * when it is cancelled, or when its remaining units are shipped or refunded.
    */
-  default Page<Order> refundedUnshippedOrders(PageRequest request) {
-    throw new UnsupportedOperationException("these reports do not list refunded orders");
-  }
+  Page<Order> refundedUnshippedOrders(PageRequest request);
 
   /**
    * Returns a page of the unpaid orders that have nothing left to ship, and whose payment the shop
@@ -240,9 +214,7 @@ public interface Reports {
    * is paid, returned or {@linkplain io.orderingengine.payment.Payments#writeOff written off}.
    * Waiting for an invoice is normal, so {@link #openWork} does not count these orders.
    */
-  default Page<Order> unpaidInvoices(PageRequest request) {
-    throw new UnsupportedOperationException("these reports do not list invoices");
-  }
+  Page<Order> unpaidInvoices(PageRequest request);
 
   /**
    * Returns a page of the unpaid orders that should have expired at least five minutes ago. They

@@ -20,37 +20,4 @@ public record BalanceHistoryRow(
     Instant createdAt,
     @Nullable Long orderId,
     @Nullable String reason)
-    implements Row {
-  /**
-   * Creates an entry without a reason.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code reason}.
-   */
-  @Deprecated
-  public BalanceHistoryRow(
-      long id,
-      long balanceId,
-      @Nullable Long issuedCouponId,
-      long amount,
-      BalanceEntryType transactionType,
-      Instant createdAt,
-      @Nullable Long orderId) {
-    this(id, balanceId, issuedCouponId, amount, transactionType, createdAt, orderId, null);
-  }
-
-  /**
-   * Creates an entry that belongs to no order.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code orderId} and {@code reason}.
-   */
-  @Deprecated
-  public BalanceHistoryRow(
-      long id,
-      long balanceId,
-      @Nullable Long issuedCouponId,
-      long amount,
-      BalanceEntryType transactionType,
-      Instant createdAt) {
-    this(id, balanceId, issuedCouponId, amount, transactionType, createdAt, null);
-  }
-}
+    implements Row {}

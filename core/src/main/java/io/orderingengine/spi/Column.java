@@ -25,19 +25,6 @@ public @interface Column {
   boolean isCorrectable() default false;
 
   /**
-   * Returns whether this correctable column was immutable in earlier versions of the engine. For
-   * compatibility, the deprecated {@code TableColumn.treatment()} still returns {@link Kind#FIXED}
-   * for such a column.
-   */
-  boolean wasFixed() default false;
-
-  /**
-   * Returns whether the column is obsolete. A store does not have to persist an obsolete column;
-   * see {@link Table#stored}.
-   */
-  boolean isRetired() default false;
-
-  /**
    * Returns whether an update may set this {@link Kind#KEY} column to null. An update can never
    * replace the key with another non-null value.
    */
@@ -72,12 +59,4 @@ public @interface Column {
      */
     TIME
   }
-
-  /**
-   * Has no effect.
-   *
-   * @deprecated Use {@link Kind#TIME} alone. A time never makes an update fail.
-   */
-  @Deprecated
-  boolean isSequential() default false;
 }

@@ -40,7 +40,7 @@ public record CouponRow(
     @Column(value = KEY, isCorrectable = true) @Nullable String externalId,
     Instant createdAt,
     @Column(TIME) Instant modifiedAt,
-    @Column(isCorrectable = true, wasFixed = true) @Nullable String name,
+    @Column(isCorrectable = true) @Nullable String name,
     long percent,
     @Nullable Long highestDiscount,
     long minimumOrder,
@@ -152,78 +152,4 @@ public record CouponRow(
         usable,
         earlier);
   }
-
-  // Deprecated
-
-  /**
-   * Returns a copy that cannot be issued or used from {@code at} on.
-   *
-   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
-   *     accessors.
-   */
-  @Deprecated
-  public CouponRow stopped(Instant at) {
-    return ending(at, at);
-  }
-
-  /**
-   * Returns a copy with a new end date that has not yet been applied to the issued coupons. A
-   * coupon that was valid until the old end date is now valid until the new one. {@code issueUntil}
-   * also becomes {@code end}, unless it is before both the old and the new end date.
-   *
-   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
-   *     accessors.
-   */
-  @Deprecated
-  public CouponRow ending(Instant end, Instant at) {
-    Instant old = usableUntil;
-    boolean isIssuedToTheEnd =
-        issueUntil == null || (old != null && !issueUntil.isBefore(old)) || issueUntil.isAfter(end);
-    boolean isValidToTheEnd = old != null && validityMicros == microsUntil(old);
-    return with(
-        quantity,
-        openingQuantity,
-        validityMicros(isValidToTheEnd ? null : validity(), end),
-        isIssuedToTheEnd ? end : issueUntil,
-        name,
-        end,
-        justBeforeEarliest(end, old, earlierEnd),
-        at);
-  }
-
-  // Deprecated constructors. They never change, so they are not formatted.
-  // spotless:off
-
-  /**
-   * Creates a coupon row with no change of the end date in progress.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code earlierEnd}.
-   */
-  @Deprecated
-  public CouponRow(
-      long id, long discountPrice, long quantity, long openingQuantity, long validityMicros,
-      @Nullable Instant issueFrom, @Nullable Instant issueUntil, @Nullable String externalId,
-      Instant createdAt, Instant modifiedAt, @Nullable String name, long percent,
-      @Nullable Long highestDiscount, long minimumOrder, @Nullable Instant usableUntil) {
-    this(
-        id, discountPrice, quantity, openingQuantity, validityMicros, issueFrom, issueUntil,
-        externalId, createdAt, modifiedAt, name, percent, highestDiscount, minimumOrder,
-        usableUntil, null);
-  }
-
-  /**
-   * Creates a coupon row with a fixed discount, and no name or end date.
-   *
-   * @deprecated Use the canonical constructor, which takes all components.
-   */
-  @Deprecated
-  public CouponRow(
-      long id, long discountPrice, long quantity, long openingQuantity, long validityMicros,
-      @Nullable Instant issueFrom, @Nullable Instant issueUntil, @Nullable String externalId,
-      Instant createdAt, Instant modifiedAt) {
-    this(
-        id, discountPrice, quantity, openingQuantity, validityMicros, issueFrom, issueUntil,
-        externalId, createdAt, modifiedAt, null, 0, null, 0, null);
-  }
-  // spotless:on
 }

@@ -18,7 +18,7 @@ public record CustomerLimitRow(
     long id,
     @Column(KEY) long userId,
     @Column(KEY) long productDetailId,
-    @Column(isCorrectable = true, wasFixed = true) long mostUnits,
+    @Column(isCorrectable = true) long mostUnits,
     @Column(COUNTER) long unitsLeft,
     Instant createdAt,
     @Column(TIME) Instant modifiedAt)

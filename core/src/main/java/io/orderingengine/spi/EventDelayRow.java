@@ -62,27 +62,4 @@ public record EventDelayRow(
   public EventDelayRow afresh(Instant next) {
     return new EventDelayRow(id, subjectId, eventId, 0, reason, next, createdAt, false);
   }
-
-  /**
-   * Creates a row that counts as being delivered if {@code reason} is null.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code isBeingTried}.
-   */
-  @Deprecated
-  public EventDelayRow(
-      long id,
-      long subjectId,
-      long eventId,
-      long failures,
-      @Nullable String reason,
-      @Nullable Instant retryAt,
-      Instant createdAt) {
-    this(id, subjectId, eventId, failures, reason, retryAt, createdAt, reason == null);
-  }
-
-  /** Returns {@link #reason}. */
-  @Deprecated
-  public @Nullable String lastReason() {
-    return reason;
-  }
 }

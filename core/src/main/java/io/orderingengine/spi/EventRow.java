@@ -62,43 +62,4 @@ public record EventRow(
   public long leasedBucket() {
     return Math.floorMod(bucket, (long) BUCKETS);
   }
-
-  /**
-   * Creates an event without a subtype.
-   *
-   * @deprecated Use the canonical constructor.
-   */
-  @Deprecated
-  public EventRow(
-      long id,
-      long bucket,
-      EventType type,
-      long subjectId,
-      long userId,
-      long amount,
-      long version,
-      Instant createdAt) {
-    this(id, bucket, type, subjectId, userId, amount, version, createdAt, null);
-  }
-
-  /**
-   * Creates an event as earlier versions did: types after {@code ORDER_EXPIRED} get a bucket number
-   * that is {@link #BUCKETS} lower. Such events are still delivered, but not in order with the
-   * other events of their subject.
-   *
-   * @deprecated Use {@link #about}.
-   */
-  @Deprecated
-  public static EventRow of(
-      long id,
-      EventType type,
-      long subjectId,
-      long userId,
-      long amount,
-      long version,
-      Instant createdAt) {
-    boolean isEarly = type.compareTo(EventType.ORDER_EXPIRED) <= 0;
-    long bucket = subjectId % BUCKETS - (isEarly ? 0 : BUCKETS);
-    return new EventRow(id, bucket, type, subjectId, userId, amount, version, createdAt, null);
-  }
 }

@@ -12,7 +12,7 @@ public record PaymentRow(
     long id,
     long orderId,
     @Column(STATE) PaymentStatus status,
-    @Column(isCorrectable = true, wasFixed = true) long amount,
+    @Column(isCorrectable = true) long amount,
     @Column(STATE) @Nullable Instant paidAt,
     @Column(STATE) @Nullable String reference,
     Instant createdAt,
@@ -22,24 +22,5 @@ public record PaymentRow(
   public PaymentRow with(PaymentStatus next, @Nullable Instant paidAt, Instant at) {
     return new PaymentRow(
         id, orderId, next, amount, paidAt, reference, createdAt, Table.later(modifiedAt, at));
-  }
-
-  /**
-   * Returns a copy marked as paid by the provider payment with the given reference.
-   *
-   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
-   *     accessors.
-   */
-  @Deprecated
-  public PaymentRow paid(String outside, Instant at) {
-    return new PaymentRow(
-        id,
-        orderId,
-        PaymentStatus.PAID,
-        amount,
-        at,
-        outside,
-        createdAt,
-        Table.later(modifiedAt, at));
   }
 }

@@ -38,8 +38,6 @@ final class ProductOptionRowBuilder {
         modifiedAt,
         row.itemName(),
         perCustomer,
-        /* onLimitedSale= */ false,
-        /* onSharedSale= */ false,
         limitOptionId,
         countedAt,
         shortage,

@@ -28,14 +28,4 @@ public record ProductRow(
     String whole = brand.isEmpty() ? name : brand + " " + name;
     return optionValue.isEmpty() ? whole : whole + ", " + optionValue;
   }
-
-  /**
-   * Returns a copy with the given name.
-   *
-   * @deprecated Use {@link #renamed(String, String, Instant)}.
-   */
-  @Deprecated
-  public ProductRow renamed(String next, Instant at) {
-    return renamed(brand, next, at);
-  }
 }

@@ -26,44 +26,4 @@ public record RefundRow(
     @Nullable Long releasedAmount,
     @Nullable Long returnedAmount,
     @Nullable Long units)
-    implements Row {
-  /**
-   * Creates a refund with the columns of schema version 6.
-   *
-   * @deprecated Use the canonical constructor.
-   */
-  @Deprecated
-  public RefundRow(
-      long id,
-      long orderId,
-      long amount,
-      Instant createdAt,
-      @Nullable Long balanceAmount,
-      @Nullable Long deductedAmount,
-      @Nullable Long releasedAmount) {
-    this(id, orderId, amount, createdAt, balanceAmount, deductedAmount, releasedAmount, null, null);
-  }
-
-  /**
-   * Creates a refund of a paid order without a chargeback.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code deductedAmount} and {@code
-   *     releasedAmount}.
-   */
-  @Deprecated
-  public RefundRow(
-      long id, long orderId, long amount, Instant createdAt, @Nullable Long balanceAmount) {
-    this(id, orderId, amount, createdAt, balanceAmount, null, null);
-  }
-
-  /**
-   * Creates a refund of an order with one payment method.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code balanceAmount}, {@code
-   *     deductedAmount} and {@code releasedAmount}.
-   */
-  @Deprecated
-  public RefundRow(long id, long orderId, long amount, Instant createdAt) {
-    this(id, orderId, amount, createdAt, null);
-  }
-}
+    implements Row {}

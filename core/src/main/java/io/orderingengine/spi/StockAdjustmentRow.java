@@ -25,30 +25,4 @@ public record StockAdjustmentRow(
     @Nullable Long orderId,
     @Nullable String reason,
     @Nullable Long shelfUnits)
-    implements Row {
-  /**
-   * Creates an adjustment with the columns of schema version 6.
-   *
-   * @deprecated Use the canonical constructor.
-   */
-  @Deprecated
-  public StockAdjustmentRow(
-      long id,
-      long productDetailId,
-      long units,
-      Instant createdAt,
-      @Nullable Long orderId,
-      @Nullable String reason) {
-    this(id, productDetailId, units, createdAt, orderId, reason, null);
-  }
-
-  /**
-   * Creates an adjustment without an order or a reason.
-   *
-   * @deprecated Use the canonical constructor, which also takes {@code orderId} and {@code reason}.
-   */
-  @Deprecated
-  public StockAdjustmentRow(long id, long productDetailId, long units, Instant createdAt) {
-    this(id, productDetailId, units, createdAt, null, null);
-  }
-}
+    implements Row {}

@@ -26,10 +26,8 @@ public final class TableColumn<R> {
   private final Class<?> type;
   private final Kind kind;
   private final Kind guard;
-  private final Kind treatment;
   private final boolean isErasable;
   private final boolean isReplaceable;
-  private final boolean isRetired;
   private final Function<R, @Nullable Object> accessor;
 
   /** The accessor for a {@code long} column, which avoids boxing; null for other types. */
@@ -44,9 +42,9 @@ public final class TableColumn<R> {
     boolean isCorrectable = column != null && column.isCorrectable();
     isReplaceable = isCorrectable && kind == Kind.KEY;
     guard = isCorrectable && !isReplaceable ? Kind.STATE : kind;
-    treatment = column != null && column.wasFixed() ? Kind.FIXED : guard;
+
     isErasable = column != null && column.isErasable();
-    isRetired = column != null && column.isRetired();
+
     accessor =
         (Function<R, @Nullable Object>) accessor(component.getAccessor(), Function.class, "apply");
     longAccessor =
@@ -105,11 +103,6 @@ public final class TableColumn<R> {
 
   private boolean isReplaced(R before, R after) {
     return isReplaceable && !areEqual(before, after);
-  }
-
-  /** Returns whether the column is retired, which means that only earlier versions stored it. */
-  boolean isRetired() {
-    return isRetired;
   }
 
   /** Creates an accessor that is as fast as a direct call, unlike reflection. */
@@ -194,25 +187,5 @@ public final class TableColumn<R> {
   @Override
   public String toString() {
     return name;
-  }
-
-  /**
-   * Returns the value of {@link #guard} in earlier versions.
-   *
-   * @deprecated Use {@link #guard}.
-   */
-  @Deprecated
-  public Kind treatment() {
-    return treatment;
-  }
-
-  /**
-   * Returns false, because a time never makes an update fail.
-   *
-   * @deprecated Use {@link #guard}, and store the later time in every {@code TIME} column.
-   */
-  @Deprecated
-  public boolean isSequential() {
-    return false;
   }
 }

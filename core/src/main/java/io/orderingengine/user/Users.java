@@ -3,7 +3,6 @@ package io.orderingengine.user;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Outcome;
-import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.SearchText;
 import java.util.List;
 import java.util.Optional;
@@ -72,9 +71,7 @@ public interface Users {
    *
    * @param text 1 to 255 characters, not blank
    */
-  default List<User> searchByExternalId(String text) {
-    return findByExternalId(text).stream().toList();
-  }
+  List<User> searchByExternalId(String text);
 
   /**
    * Returns the users whose email address equals {@code text}, ignoring {@linkplain
@@ -84,13 +81,7 @@ public interface Users {
    * @param text 1 to 255 characters, not blank
    * @param limit the maximum number of users, 1 to 1,000
    */
-  default List<User> searchByEmail(String text, int limit) {
-    String wanted = SearchText.foldId(text);
-    return search(wanted, PageRequest.MAX_SIZE).stream()
-        .filter(user -> user.email() != null && SearchText.foldId(user.email()).equals(wanted))
-        .limit(limit)
-        .toList();
-  }
+  List<User> searchByEmail(String text, int limit);
 
   /**
    * Returns the users whose name or email address contains {@code text}, ignoring {@linkplain
@@ -102,12 +93,4 @@ public interface Users {
    * @param limit the maximum number of users, 1 to 1,000
    */
   List<User> search(String text, int limit);
-
-  /**
-   * Returns at most 20 users whose name or email address contains the text.
-   *
-   * @deprecated Use {@link #search(String, int)}, which makes the limit explicit.
-   */
-  @Deprecated
-  List<User> search(String text);
 }

@@ -111,15 +111,4 @@ public class OutcomeAssert<T> extends AbstractAssert<OutcomeAssert<T>, Outcome<T
         value -> (actual.wasReplayed() ? "a replay of:\n  " : "accepted with:\n  ") + value,
         reason -> "rejected with " + reason + ":\n  " + reason.message());
   }
-
-  /**
-   * Returns the assertions for an outcome.
-   *
-   * @deprecated Use {@link #assertThatOutcome(Outcome)}. A static import of this method hides the
-   *     {@code assertThat} methods of a wildcard import.
-   */
-  @Deprecated
-  public static <T> OutcomeAssert<T> assertThat(Outcome<T> actual) {
-    return assertThatOutcome(actual);
-  }
 }

@@ -13,7 +13,6 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Outcome;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -123,55 +122,5 @@ public sealed class ShopFixtures permits TestShop {
     return IntStream.rangeClosed(1, buyers)
         .mapToObj(i -> user("Buyer " + i, BUYER_BALANCE))
         .toList();
-  }
-
-  /**
-   * Races a call that returns the outcome of an order, and must not throw.
-   *
-   * @deprecated Use {@code race(buyers).run(purchase)}.
-   */
-  @Deprecated
-  public final RaceResult race(int buyers, Function<User, Outcome<Order>> purchase) {
-    Objects.requireNonNull(purchase, "purchase");
-    List<User> users = buyers(buyers);
-    RaceResult result =
-        RaceResult.of(new PurchaseRace<>(users, purchase::apply).run(PurchaseRace.TIMEOUT));
-    new RaceVerifier(engine, users, result.orders()).check();
-    return result;
-  }
-
-  /**
-   * Races a call that returns an order. An exception of one of the given types counts as a
-   * rejection, under that type's simple name.
-   *
-   * @deprecated Use {@code race(buyers).rejecting(type, code).run(service)}.
-   */
-  @Deprecated
-  @SafeVarargs
-  @SuppressWarnings("varargs") // the array is only copied
-  public final RaceResult raceOrders(
-      int buyers, ServiceCall<Order> service, Class<? extends Exception>... rejections) {
-    var race = new ServiceRace<>(service, bySimpleName(List.of(rejections)));
-    List<User> users = buyers(buyers);
-    List<Order> orders = race.run(users);
-    new RaceVerifier(engine, users, orders).check();
-    return new RaceResult(orders, race.rejected(), List.of());
-  }
-
-  /**
-   * Races a call that returns an issued coupon. Exceptions count as in {@link #raceOrders}.
-   *
-   * @deprecated Use {@code race(buyers).rejecting(type, code).run(service)}.
-   */
-  @Deprecated
-  @SafeVarargs
-  @SuppressWarnings("varargs") // the array is only copied
-  public final RaceResult raceCoupons(
-      int buyers, ServiceCall<IssuedCoupon> service, Class<? extends Exception>... rejections) {
-    var race = new ServiceRace<>(service, bySimpleName(List.of(rejections)));
-    List<User> users = buyers(buyers);
-    List<IssuedCoupon> coupons = race.run(users);
-    RaceVerifier.checkCoupons(engine, users, coupons);
-    return new RaceResult(List.of(), race.rejected(), coupons);
   }
 }

@@ -87,9 +87,8 @@ public sealed interface Decision<T> {
    * The command was rejected.
    *
    * @param unusedKey the command's idempotency key if it was found to be unused, and otherwise null
-   * @param changes the changes to write despite the rejection; usually none
    */
-  record Reject<T>(Rejection reason, @Nullable UniqueKey<CommandKeyRow> unusedKey, Changes changes)
+  record Reject<T>(Rejection reason, @Nullable UniqueKey<CommandKeyRow> unusedKey)
       implements Decision<T> {
     @Override
     public Outcome<T> outcome(
@@ -136,7 +135,7 @@ public sealed interface Decision<T> {
    * discarded.
    */
   static <T> Decision<T> reject(Rejection reason) {
-    return new Reject<>(reason, null, Changes.none());
+    return new Reject<>(reason, null);
   }
 
   /** Accepts the command with the changes that the context has collected. */
@@ -148,10 +147,5 @@ public sealed interface Decision<T> {
   static <T> Decision<T> acceptAndRead(
       DecisionContext context, ReadBackCommand<T> command, long resultId) {
     return new AcceptAndRead<>(command, resultId, context.changes());
-  }
-
-  /** Rejects the command, but still writes the context's changes. */
-  static <T> Decision<T> rejectAndWrite(DecisionContext context, Rejection reason) {
-    return new Reject<>(reason, null, context.changes());
   }
 }

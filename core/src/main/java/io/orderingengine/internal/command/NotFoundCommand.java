@@ -1,7 +1,6 @@
 package io.orderingengine.internal.command;
 
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.UniqueKey;
@@ -23,6 +22,6 @@ public record NotFoundCommand<T>(
 
   @Override
   public Decision<T> decide(DecisionContext context) {
-    return new Decision.Reject<>(reason, key, Changes.none());
+    return new Decision.Reject<>(reason, key);
   }
 }

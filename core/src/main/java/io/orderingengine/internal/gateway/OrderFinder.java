@@ -4,7 +4,6 @@ import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderSelection;
-import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param caller the user whose orders are visible, or null for the shop, which sees all orders
  */
-public record OrderFinder(
-    QueryGateway reader, RefundTrackingResolver trackingResolver, @Nullable UserId caller) {
-  public RefundTrackingMode tracking() {
-    return trackingResolver.mode();
-  }
+public record OrderFinder(QueryGateway reader, @Nullable UserId caller) {
 
   /**
    * Looks up an order id with the given query, and returns that order if it is visible to the
@@ -47,7 +41,7 @@ public record OrderFinder(
         queries ->
             id.apply(queries)
                 .map(found -> visible(found, queries))
-                .map(rows -> OrderConverter.order(rows, tracking(), queries)));
+                .map(rows -> OrderConverter.order(rows, queries)));
   }
 
   /**
@@ -79,15 +73,10 @@ public record OrderFinder(
   public <R> List<R> loadAs(
       RowIds ids, OrderSelection selection, BiFunction<LoadedOrder, Order, R> view) {
     return reader.read(
-        queries -> {
-          List<LoadedOrder> loaded = visible(OrderLoader.load(ids, selection, queries));
-          List<Order> orders =
-              OrderConverter.orders(
-                  loaded.stream().map(StoredOrder::of).toList(), tracking(), queries);
-          return IntStream.range(0, loaded.size())
-              .mapToObj(i -> view.apply(loaded.get(i), orders.get(i)))
-              .toList();
-        });
+        queries ->
+            visible(OrderLoader.load(ids, selection, queries)).stream()
+                .map(loaded -> view.apply(loaded, OrderConverter.order(StoredOrder.of(loaded))))
+                .toList());
   }
 
   public Page<Order> page(PageRequest request, QueryGateway.PageQuery<OrderRows> query) {
@@ -99,7 +88,7 @@ public record OrderFinder(
     return reader.page(
         request,
         (queries, keyset) ->
-            OrderConverter.orders(query.rows(queries, keyset), tracking(), queries),
+            query.rows(queries, keyset).stream().map(OrderConverter::order).toList(),
         order -> new Position(order.createdAt(), order.id().value()),
         Function.identity());
   }

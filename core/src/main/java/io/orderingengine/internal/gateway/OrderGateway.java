@@ -9,7 +9,6 @@ import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
-import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
@@ -23,7 +22,6 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +41,10 @@ public record OrderGateway(
     Runnable checks) {
 
   /** Creates an instance that acts on behalf of the shop. */
-  public OrderGateway(
-      CommandGateway gateway, RefundTrackingResolver trackingResolver, boolean metadataEvents) {
+  public OrderGateway(CommandGateway gateway, boolean metadataEvents) {
     this(
         gateway,
-        new OrderFinder(gateway.reader(), trackingResolver, null),
+        new OrderFinder(gateway.reader(), null),
         metadataEvents,
         OrderChangeOptions.NONE,
         () -> {});
@@ -57,17 +54,13 @@ public record OrderGateway(
     return gateway.reader();
   }
 
-  public RefundTrackingMode tracking() {
-    return finder.tracking();
-  }
-
   public OrderGateway with(OrderChangeOptions others) {
     return new OrderGateway(gateway, finder, metadataEvents, others, checks);
   }
 
   /** Returns an instance that acts on behalf of a user. */
   public OrderGateway forUser(UserId userId) {
-    var own = new OrderFinder(reader(), finder.trackingResolver(), userId);
+    var own = new OrderFinder(reader(), userId);
     return new OrderGateway(gateway, own, metadataEvents, options, checks);
   }
 
@@ -84,11 +77,6 @@ public record OrderGateway(
   /** Returns an instance whose commands need a table that an older store may lack. */
   public OrderGateway requiring(Table<? extends Row> table) {
     return withCheck(() -> gateway.tables().requireTable(table));
-  }
-
-  /** Returns an instance whose commands need the tracking of refunds. */
-  public OrderGateway requiringTracking() {
-    return withCheck(finder.trackingResolver()::requireOn);
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {
@@ -118,18 +106,6 @@ public record OrderGateway(
     if (options.asCredit()) {
       gateway.tables().requireTable(Table.STORE_CREDITS);
     }
-  }
-
-  public <T> CompletionStage<Outcome<T>> submit(
-      OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
-    if (options.isDryRun()) {
-      throw new IllegalStateException(
-          "a dry run is not asynchronous: call the same method without Async");
-    }
-    CommandLookup<T> lookup = lookup(orderId, operation, key);
-    AsyncCall call = gateway.beginAsync(operation.kind(), orderId);
-    call.check(checks);
-    return call.submit(lookup);
   }
 
   /**
@@ -184,8 +160,7 @@ public record OrderGateway(
         return notFound(operation, new OrderNotFound(orderId), key);
       }
 
-      var command =
-          new OrderCommand<>(PrefetchedOrder.of(known), operation, scope(), tracking(), options);
+      var command = new OrderCommand<>(PrefetchedOrder.of(known), operation, scope(), options);
       return key == null || options.isDryRun() ? command : new KeyedCommand<>(command, key);
     };
   }
@@ -197,6 +172,6 @@ public record OrderGateway(
   }
 
   public Outcome<Order> record(OrderId orderId, PaymentEvent event) {
-    return requiringTracking().run(orderId, PaymentOperations.record(event));
+    return run(orderId, PaymentOperations.record(event));
   }
 }

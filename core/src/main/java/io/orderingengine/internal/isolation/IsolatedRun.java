@@ -44,7 +44,6 @@ public final class IsolatedRun {
   private final Set<WorkItem> failed = new LinkedHashSet<>();
   private final Set<WorkItem> setAside = new HashSet<>();
   private @Nullable RuntimeException firstFailure;
-  private @Nullable RuntimeException firstCurableFailure;
   private boolean hasNewSuspect;
   private long lostNanos;
 
@@ -125,9 +124,7 @@ public final class IsolatedRun {
       hasNewSuspect |= suspects.add(item);
       RuntimeException failure = item.attachTo(naming(item, cause));
       firstFailure = Objects.requireNonNullElse(firstFailure, failure);
-      if (firstCurableFailure == null && !(cause instanceof DamagedRowException)) {
-        firstCurableFailure = failure;
-      }
+
       supervisor.onFailure().accept(failure);
     }
   }
@@ -189,13 +186,6 @@ public final class IsolatedRun {
   private synchronized void log() {
     if (firstFailure != null) {
       suspects.log(failed, hasNewSuspect, firstFailure);
-    }
-  }
-
-  /** Throws the first failure other than a damaged row, for a caller that gets no report. */
-  public synchronized void throwCurableFailure() {
-    if (firstCurableFailure != null) {
-      throw firstCurableFailure;
     }
   }
 }

@@ -236,7 +236,6 @@ final class ExpiryRun {
   private ExpireOrders command(List<OrderRows> orders, StoreQueries queries) {
     return new ExpireOrders(
         OrderLoader.complete(orders, SELECTION, queries).stream().map(PrefetchedOrder::of).toList(),
-        calls.tracking(),
         period);
   }
 

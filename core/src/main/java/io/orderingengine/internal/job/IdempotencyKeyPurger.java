@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 
 /** Deletes old idempotency keys. Thread-safe. */
 public final class IdempotencyKeyPurger {
@@ -39,15 +38,7 @@ public final class IdempotencyKeyPurger {
    * number.
    */
   public int purge(Duration age, int max, Supervisor supervisor) {
-    return purge(age, max, supervisor, run -> {});
-  }
 
-  /** If the store fails for one key, the others are deleted before the failure is thrown. */
-  public int purgeOrThrow(Duration age, int max) {
-    return purge(age, max, Supervisor.NONE, IsolatedRun::throwCurableFailure);
-  }
-
-  private int purge(Duration age, int max, Supervisor supervisor, Consumer<IsolatedRun> atEnd) {
     return gateway.outsideTransaction(
         "the deletion of idempotency keys",
         () -> {
@@ -55,7 +46,7 @@ public final class IdempotencyKeyPurger {
           IsolatedRun run = suspects.begin(supervisor.until(() -> deleted.get() >= max));
           purgeBefore(gateway.reader().now().minus(age), max, deleted, run);
           run.finish();
-          atEnd.accept(run);
+
           return deleted.get();
         });
   }

@@ -1,21 +1,17 @@
 package io.orderingengine.internal.job;
 
 import io.orderingengine.internal.gateway.OrderGateway;
-import io.orderingengine.internal.isolation.IsolatedRun;
 import io.orderingengine.internal.isolation.Supervisor;
 import io.orderingengine.internal.isolation.Suspects;
 import io.orderingengine.internal.isolation.Watchdog;
 import io.orderingengine.internal.order.model.GracePeriod;
 import io.orderingengine.payment.PaymentCloser;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Cancels the orders that were not paid in time. Thread-safe. */
 public final class OrderExpiry {
   private final OrderGateway calls;
   private final Duration grace;
-  private final Supplier<Optional<PaymentCloser>> engineCloser;
   private final Watchdog watchdog;
   private final Suspects unexpired = new Suspects("io.orderingengine.orders", "cannot expire");
   private final Suspects unchecked =
@@ -25,17 +21,13 @@ public final class OrderExpiry {
    * Creates an instance.
    *
    * @param grace the length of the {@link GracePeriod}
-   * @param engineCloser supplies the engine's current payment closer
    * @param watchdog watches the calls of any closer
    */
-  public OrderExpiry(
-      OrderGateway calls,
-      Duration grace,
-      Supplier<Optional<PaymentCloser>> engineCloser,
-      Watchdog watchdog) {
+  public OrderExpiry(OrderGateway calls, Duration grace, Watchdog watchdog) {
+
     this.calls = calls;
     this.grace = grace;
-    this.engineCloser = engineCloser;
+
     this.watchdog = watchdog;
   }
 
@@ -43,21 +35,6 @@ public final class OrderExpiry {
   public boolean closePayments(PaymentCloser closer, Supervisor supervisor) {
     var period = new GracePeriod(grace, true);
     return new OpenPaymentCloser(calls, closer, period, watchdog, unchecked, supervisor).run();
-  }
-
-  /**
-   * Does the work of the maintenance task, but calls no provider from inside a transaction. If the
-   * store fails for one order, the others expire before the failure is thrown.
-   */
-  public int closeAndExpire(int max) {
-    Optional<PaymentCloser> closer =
-        calls.reader().isJoined() ? Optional.empty() : engineCloser.get();
-    closer.ifPresent(it -> closePayments(it, Supervisor.NONE));
-    IsolatedRun run = unexpired.begin(Supervisor.NONE);
-    int expired =
-        new ExpiryRun(calls, new GracePeriod(grace, closer.isPresent()), max, run).execute();
-    run.throwCurableFailure();
-    return expired;
   }
 
   /**

@@ -55,13 +55,9 @@ public final class UnsentRefundMonitor {
   }
 
   private List<RepaymentRow> oldestPending() {
-    try {
-      return reader
-          .page(OLDEST, StoreQueries::dueRepayments, QueryGateway::position, row -> row)
-          .items();
-    } catch (UnsupportedOperationException olderStore) {
-      return List.of();
-    }
+    return reader
+        .page(OLDEST, StoreQueries::dueRepayments, QueryGateway::position, row -> row)
+        .items();
   }
 
   private synchronized boolean claimCheck(Instant now) {

@@ -48,7 +48,7 @@ final class UpdateSql<R extends Row> {
     columns.add(new SqlColumn<>("id", SqlType.BIGINT, update -> update.after().id()));
     for (int i = 0; i < rows.columns.size(); i++) {
       SqlColumn<R> column = rows.columns.get(i);
-      TableColumn<R> model = rows.table.stored().get(i);
+      TableColumn<R> model = rows.table.columns().get(i);
       if (model.guard() == Column.Kind.STATE && unused.contains(column)) {
         guards.add("t." + column.name() + " IS NULL");
       } else {

@@ -44,8 +44,6 @@ public record ChangeOptionExternalId(long id, @Nullable String externalId)
             context.now(),
             row.itemName(),
             row.perCustomer(),
-            /* onLimitedSale= */ false,
-            /* onSharedSale= */ false,
             row.limitOptionId(),
             row.countedAt(),
             row.shortage(),

@@ -69,8 +69,6 @@ final class NewOptionWriter {
             createdAt,
             product.itemName(option.value()),
             option.perCustomer(),
-            /* onLimitedSale= */ false,
-            /* onSharedSale= */ false,
             /* limitOptionId= */ null,
             /* countedAt= */ createdAt.equals(now) ? null : now.minus(1, ChronoUnit.MICROS),
             /* shortage= */ null,

@@ -17,7 +17,6 @@ import io.orderingengine.order.PaymentAmountChanged;
 import io.orderingengine.order.Quote;
 import io.orderingengine.order.QuoteLine;
 import io.orderingengine.order.RemainderUnpaid;
-import io.orderingengine.order.TotalChanged;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.Table;
@@ -120,7 +119,7 @@ final class CartCheck {
     boolean isWhole = items.size() == checkout.items().size();
     Rejection unusable = chosen.applyTo(price);
     price.applyTax();
-    report(isWhole ? checkExpectedTotal() : null);
+
     // An amount that lacks an item or the coupon says nothing about what the customer expects.
     boolean dependsOnItems =
         unusable instanceof BelowMinimumOrder || unusable instanceof CouponNotApplicable;
@@ -155,13 +154,6 @@ final class CartCheck {
       }
     }
     price.discountOrder(checkout.discount().amount());
-  }
-
-  private @Nullable Rejection checkExpectedTotal() {
-    Money expected = checkout.expectedTotal();
-    return expected == null || expected.amount() == price.total()
-        ? null
-        : new TotalChanged(expected, Money.of(price.total()));
   }
 
   private @Nullable Rejection checkExpectedPayment() {

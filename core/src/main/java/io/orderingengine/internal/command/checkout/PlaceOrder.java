@@ -10,7 +10,6 @@ import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
 import io.orderingengine.internal.order.mapper.NewOrderWriter;
 import io.orderingengine.internal.order.mapper.OrderConverter;
-import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.rows.CachedRows;
 import io.orderingengine.internal.rows.DecisionContext;
@@ -38,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * the same {@link #kind}, so that one idempotency key cannot create both a paid and an unpaid
  * order.
  */
-public record PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTrackingMode tracking)
+public record PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms)
     implements IdempotentCommand<Order> {
   /** The command kind, which is stored with idempotency keys. */
   public static final String KIND = "order";
@@ -68,9 +67,10 @@ public record PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTr
   @Override
   public void describe(Fingerprint fingerprint) {
     IssuedCouponId held = checkout.issuedCouponId();
-    Money expected = checkout.expectedTotal();
+
     fingerprint.flag(paysNow()).number(held == null ? null : held.value());
-    fingerprint.number(expected == null ? null : expected.amount()).text(checkout.externalId());
+    // Stored fingerprints have a number here, which only the keys of old checkouts fill.
+    fingerprint.number(null).text(checkout.externalId());
     CheckoutItem[] items = checkout.items().toArray(CheckoutItem[]::new);
     Arrays.sort(items, BY_OPTION);
     for (CheckoutItem item : items) {
@@ -182,9 +182,7 @@ public record PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTr
 
   @Override
   public Decision<Order> decide(DecisionContext context) {
-    // Validate only after the idempotency key was looked up. A checkout that an older version
-    // accepted must stay replayable, even if it is invalid under the current rules.
-    checkout.validate();
+
     var cart = new CartCheck(this, context);
     if (cart.problems().isEmpty() && !cart.checkTerms()) {
       return Decision.needsRows();
@@ -193,8 +191,7 @@ public record PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTr
       return Decision.reject(cart.problems().get(0));
     }
     StoredOrder order = cart.writer().write(terms);
-    return Decision.accept(
-        context, OrderConverter.order(order, /* hidesToReturn= */ false), order.id());
+    return Decision.accept(context, OrderConverter.order(order), order.id());
   }
 
   /**
@@ -220,7 +217,7 @@ public record PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTr
 
     @Override
     public Decision<Quote> decide(DecisionContext context) {
-      order.checkout.validate();
+
       var cart = new CartCheck(order, context);
       if (!cart.checkTerms()) {
         return Decision.needsRows();
@@ -239,6 +236,6 @@ public record PlaceOrder(Checkout checkout, NewOrderWriter.Terms terms, RefundTr
 
   @Override
   public Order read(StoreQueries queries, long resultId, Instant now) {
-    return OrderConverter.order(requireVisible(queries.order(resultId)), tracking, queries);
+    return OrderConverter.order(requireVisible(queries.order(resultId)), queries);
   }
 }

@@ -82,7 +82,6 @@ record ReplacedOrder(
             keepsClaim ? old.withoutClaim() : old,
             OrderOperation.replace(cart.replacesPaidOrder()),
             owner,
-            next.tracking(),
             OrderChangeOptions.NONE);
     List<OrderReplacementRow> links = loaded.get(Table.ORDER_REPLACEMENTS);
     return new ReplacedOrder(

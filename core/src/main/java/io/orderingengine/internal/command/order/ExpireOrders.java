@@ -3,7 +3,6 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
-import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.model.GracePeriod;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.SalesOrder;
@@ -19,8 +18,7 @@ import java.util.List;
  *
  * @param grace how long open payments may delay an order's expiry
  */
-public record ExpireOrders(
-    List<PrefetchedOrder> orders, RefundTrackingMode tracking, GracePeriod grace)
+public record ExpireOrders(List<PrefetchedOrder> orders, GracePeriod grace)
     implements Command<ExpireOrders.Result> {
   /**
    * The result of expiring a batch of orders.
@@ -53,7 +51,7 @@ public record ExpireOrders(
     int expired = 0;
     List<Long> broken = new ArrayList<>();
     for (PrefetchedOrder prefetched : orders) {
-      var update = new OrderUpdate(prefetched, tracking, OrderChangeOptions.NONE, context);
+      var update = new OrderUpdate(prefetched, OrderChangeOptions.NONE, context);
       SalesOrder order = update.order();
       if (!order.isOverdue()) {
         continue;

@@ -4,7 +4,6 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
-import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
@@ -24,11 +23,7 @@ import java.time.Instant;
  * @param scope the scope of the idempotency key: the user's id, or 0 for the shop
  */
 public record OrderCommand<T>(
-    PrefetchedOrder prefetched,
-    OrderOperation<T> operation,
-    long scope,
-    RefundTrackingMode tracking,
-    OrderChangeOptions options)
+    PrefetchedOrder prefetched, OrderOperation<T> operation, long scope, OrderChangeOptions options)
     implements IdempotentCommand<T> {
   @Override
   public String kind() {
@@ -72,7 +67,7 @@ public record OrderCommand<T>(
       return Decision.needsRows();
     }
     try {
-      var update = new OrderUpdate(prefetched, tracking, options, context);
+      var update = new OrderUpdate(prefetched, options, context);
       Rejection unsuitable = operation.topUps().check(update.order().facts());
       return unsuitable == null ? operation.body().apply(update) : Decision.reject(unsuitable);
     } catch (ArithmeticException beyond64Bits) {
@@ -95,7 +90,6 @@ public record OrderCommand<T>(
 
   @Override
   public T read(StoreQueries queries, long resultId, Instant now) {
-    return requireVisible(
-        operation.requireIdempotency().reader().read(resultId, tracking, queries));
+    return requireVisible(operation.requireIdempotency().reader().read(resultId, queries));
   }
 }

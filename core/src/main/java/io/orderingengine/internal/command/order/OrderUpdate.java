@@ -7,12 +7,10 @@ import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.OrderCoupons;
 import io.orderingengine.internal.order.mapper.OrderWriter;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
-import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.model.Disposal;
 import io.orderingengine.internal.order.model.GrantedRefund;
 import io.orderingengine.internal.order.model.RefundParts;
-import io.orderingengine.internal.order.model.RefundRoute;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.Order;
@@ -24,7 +22,6 @@ import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RefundRow;
-import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
@@ -39,28 +36,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderUpdate {
   private final PrefetchedOrder prefetched;
-  private final RefundTrackingMode tracking;
   private final OrderChangeOptions options;
 
   private final DecisionContext context;
   private final OrderWriter writer;
   private final SalesOrder order;
-  private boolean isShopTracked;
 
-  OrderUpdate(
-      PrefetchedOrder prefetched,
-      RefundTrackingMode tracking,
-      OrderChangeOptions options,
-      DecisionContext context) {
+  OrderUpdate(PrefetchedOrder prefetched, OrderChangeOptions options, DecisionContext context) {
 
     this.prefetched = prefetched;
-    this.tracking = tracking;
+
     this.options = options;
     this.context = context;
     writer = new OrderWriter(prefetched, options.reason(), context);
     order = writer.order();
-    isShopTracked =
-        prefetched.hasLedger() && context.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null;
   }
 
   public SalesOrder order() {
@@ -100,28 +89,6 @@ public final class OrderUpdate {
     return prefetched.credits().ofLedgerEntry(ledgerEntryId).isPresent();
   }
 
-  public boolean isTracked() {
-    return tracking.isAlwaysOn() || hidesToReturn();
-  }
-
-  /**
-   * Returns whether the deprecated {@code toReturn()} amounts must be reported as zero. They are
-   * hidden when the engine sends the refunds, so that the application does not send them a second
-   * time.
-   */
-  public boolean hidesToReturn() {
-    return tracking == RefundTrackingMode.FOR_HANDLER
-        || (tracking == RefundTrackingMode.AS_STORED && isShopTracked);
-  }
-
-  /** Turns on refund tracking for the shop. */
-  void startTracking() {
-    if (!isShopTracked) {
-      context.insert(Table.SETTINGS, RefundTrackingMode.setting(context.now()));
-      isShopTracked = true;
-    }
-  }
-
   /** Records a payment event. The command's keys must include the payment id. */
   public @Nullable Rejection record(PaymentEvent event) {
     OrderId owner = otherOwner(event.paymentId());
@@ -146,10 +113,7 @@ public final class OrderUpdate {
   }
 
   private Order result() {
-    boolean isCredited =
-        order.effects().storeCredit() > 0 || prefetched.credits().includeCancellation();
-    return OrderConverter.order(
-        new StoredOrder(writer.rows(), order.facts()), hidesToReturn() || isCredited);
+    return OrderConverter.order(new StoredOrder(writer.rows(), order.facts()));
   }
 
   /**
@@ -173,8 +137,7 @@ public final class OrderUpdate {
                   id, GrantedRefund.between(order.factsBefore(), order.facts(), received));
           return Decision.accept(
               context,
-              OrderConverter.refund(
-                  row, writer.rows().payment(), order.effects().storeCredit(), hidesToReturn()),
+              OrderConverter.refund(row, writer.rows().payment(), order.effects().storeCredit()),
               id);
         });
   }
@@ -203,20 +166,6 @@ public final class OrderUpdate {
   }
 
   /**
-   * Rejects the command, but still saves the payment that was refused. Increments the order's
-   * version only if the order or its payment events have changed.
-   */
-  public Decision<Order> rejectAndSave(Rejection rejection) {
-    context.guard(Table.ORDERS, writer.rows().order());
-    LedgerPersistence.Change change = settle();
-    Rejection refusal =
-        writer.write(
-            change == LedgerPersistence.Change.BOOKKEEPING ? LedgerPersistence.Change.NONE : change,
-            null);
-    return refusal == null ? Decision.rejectAndWrite(context, rejection) : Decision.reject(refusal);
-  }
-
-  /**
    * Saves the order in a batch. The caller must have checked that no effect is refused, and discard
    * no units.
    */
@@ -242,7 +191,7 @@ public final class OrderUpdate {
 
   private LedgerPersistence.Change settle() {
     writer.ledger().encode(); // first, so that payment events sort before the refunds they cause
-    order.settle(new RefundRoute(isTracked(), options.asCredit()), writer::balance);
+    order.settle(options.asCredit(), writer::balance);
     return writer.ledger().save();
   }
 }

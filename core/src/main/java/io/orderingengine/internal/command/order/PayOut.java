@@ -6,7 +6,6 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
-import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.BalanceRow;
@@ -19,12 +18,7 @@ import io.orderingengine.value.Money;
 import java.time.Instant;
 
 /** Turns an amount of the balance into pending refunds of the user's top-ups, newest first. */
-public record PayOut(
-    UserId userId,
-    Money amount,
-    PayoutSources sources,
-    RefundTrackingMode tracking,
-    OrderChangeOptions options)
+public record PayOut(UserId userId, Money amount, PayoutSources sources, OrderChangeOptions options)
     implements IdempotentCommand<Balance> {
   public static final String KIND = "pay out";
 
@@ -67,7 +61,7 @@ public record PayOut(
     long rest = amount.amount();
     for (PrefetchedOrder order : sources.topUps()) {
       long part = Math.min(rest, order.refundable());
-      var update = new OrderUpdate(order, tracking, options, context);
+      var update = new OrderUpdate(order, options, context);
       update.order().payOut(part);
       update.saveOrThrow();
       rest -= part;

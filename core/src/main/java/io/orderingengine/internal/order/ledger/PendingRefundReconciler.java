@@ -8,13 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Adjusts a ledger's pending refunds so that they add up to the amount owed to the customer.
- *
- * @param isTracked false if the application sends refunds itself; new refunds are then recorded as
- *     sent
- */
-public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
+/** Adjusts a ledger's pending refunds so that they add up to the amount owed to the customer. */
+public record PendingRefundReconciler(PaymentLedger ledger) {
   /**
    * Withdraws and adds pending refunds to match {@code owed}. Refused payments are refunded in
    * full. A payment's pending refunds never exceed its net amount.
@@ -111,12 +106,10 @@ public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
             ? cause
             : earlier.reason();
     ProviderRefund refund =
-        isTracked && earlier != null && earlier.attempts().wasAttempted()
+        earlier != null && earlier.attempts().wasAttempted()
             ? ledger.addSuccessor(earlier, payment.id(), amount, reason)
             : ledger.addRefund(payment.id(), amount, reason);
-    if (!isTracked) {
-      refund.markSent(null, refund.entryId().createdAt());
-    } else if (earlier != null && earlier.isReported() && earlier.attempts().wasAttempted()) {
+    if (earlier != null && earlier.isReported() && earlier.attempts().wasAttempted()) {
       String error = "the provider reported that refund " + earlier.providerId() + " failed";
       refund.attempts().inheritAttempts(earlier.attempts());
       refund.attempts().backOff(error, ledger.clockTime());

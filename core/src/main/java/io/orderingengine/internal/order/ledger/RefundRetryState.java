@@ -119,16 +119,6 @@ public final class RefundRetryState {
     retryAt = null;
   }
 
-  /**
-   * Claims the refund until the given time, or releases the claim if {@code until} is null. A claim
-   * stops other callers from sending the refund. Unlike a lease, it does not block an operator's
-   * actions.
-   */
-  public void claim(@Nullable Instant until) {
-    leasedUntil = until;
-    retryAt = until;
-  }
-
   void endLease() {
     leasedUntil = null;
   }

@@ -5,7 +5,6 @@ import io.orderingengine.order.RepaymentReason;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Matches the refunds that a provider reports against a payment's unidentified refunds, so that no
  * refund is counted twice.
  *
- * <p>An <em>unidentified</em> refund is a sent refund without a provider id. Such refunds come from
- * the deprecated {@code done} method, from running without refund tracking, or from a lump sum
- * written by an upgrade or import. If a payment has none, a reported refund is simply added as
- * sent.
+ * <p>An <em>unidentified</em> refund is a sent refund without a provider id. Stored data has them
+ * as lump sums from an upgrade or an import, and as refunds that the application sent itself. If a
+ * payment has none, a reported refund is simply added as sent.
  *
  * <p>Otherwise the reported refund <em>consumes</em> unidentified refunds: it replaces them, up to
  * its own amount. A refund that the engine requested consumes nothing. The consumed amount is
@@ -27,39 +25,18 @@ import org.jspecify.annotations.Nullable;
  * result.
  */
 public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment payment) {
-  /** Adds a refund that the provider has reported. */
-  ProviderRefund addReported(String providerId, long amount) {
-    return add(providerId, amount, refund -> true);
-  }
-
-  /**
-   * Adds a refund that was reported through the deprecated API, and may therefore be a chargeback.
-   * The refund is matched only against lump sums, and only if they are large enough to include it.
-   * A lump sum is a refund total from an upgrade or import, or the remainder of a partly matched
-   * refund.
-   */
-  public ProviderRefund addUntyped(String providerId, long amount) {
-    Predicate<ProviderRefund> isLumpSum = refund -> refund.entryId().key() == null;
-    boolean isContained =
-        amount <= ProviderPayment.sum(unidentified().filter(isLumpSum))
-            || withAmount(amount).anyMatch(refund -> refund.is(State.REPLACED));
-    ProviderRefund refund = add(providerId, amount, isLumpSum.and(any -> isContained));
-    refund.match().setUntyped(true);
-    return refund;
-  }
 
   /**
    * Records a refund that the provider has reported. If possible, reuses an existing ledger entry
    * with the same amount. The totals are the same either way, but reuse preserves the entry's id.
-   * An application that sends refunds through the deprecated API might still refer to that id.
    */
-  private ProviderRefund add(String providerId, long amount, Predicate<ProviderRefund> mayConsume) {
+  ProviderRefund addReported(String providerId, long amount) {
     Instant requestedAt = requestWithoutCandidate(amount);
     Optional<ProviderRefund> reused = Optional.empty();
     long matched = 0;
     if (requestedAt == null) {
       reused = unidentified().filter(refund -> refund.amount() == amount).findFirst();
-      matched = reused.isPresent() ? amount : consume(amount, mayConsume);
+      matched = reused.isPresent() ? amount : consume(amount);
     }
     if (matched == 0) {
       reused =
@@ -105,7 +82,7 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
               report.attempts().resolve();
               // If both reports have the same time, restore has already matched this one.
               long matched = report.match().amount();
-              report.match().setAmount(matched + consume(report.amount() - matched, any -> true));
+              report.match().setAmount(matched + consume(report.amount() - matched));
             });
   }
 
@@ -113,9 +90,9 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
    * Marks up to {@code amount} of the unidentified refunds as replaced, and returns the replaced
    * amount.
    */
-  private long consume(long amount, Predicate<ProviderRefund> mayConsume) {
+  private long consume(long amount) {
     long rest = amount;
-    for (ProviderRefund refund : unidentified().filter(mayConsume).toList()) {
+    for (ProviderRefund refund : unidentified().toList()) {
       if (rest > 0) {
         refund.end(State.REPLACED, ledger.now());
         addLumpSum(refund, refund.amount() - rest);

@@ -25,14 +25,11 @@ import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,35 +37,11 @@ import org.jspecify.annotations.Nullable;
 public final class OrderConverter {
   private OrderConverter() {}
 
-  /**
-   * Converts stored orders to the public {@code Order} type. Queries the shop's refund tracking
-   * setting only if some order has a positive {@code toReturn()} amount.
-   */
-  public static List<Order> orders(
-      List<StoredOrder> stored, RefundTrackingMode tracking, StoreQueries queries) {
-    Instant since =
-        stored.stream().anyMatch(order -> toReturn(order.facts()) > 0)
-            ? tracking.hiddenSince(queries)
-            : Instant.MAX;
-    Predicate<StoredOrder> isUntracked =
-        order -> toReturn(order.facts()) > 0 && order.rows().payment().modifiedAt().isBefore(since);
-    LongFunction<StoreCredits> credits =
-        StoreCredits.read(
-            stored.stream().filter(isUntracked).map(StoredOrder::rows).toList(), queries);
-    return stored.stream()
-        .map(
-            order ->
-                order(
-                    order,
-                    !isUntracked.test(order) || credits.apply(order.id()).includeCancellation()))
-        .toList();
+  public static Order order(OrderRows stored, StoreQueries queries) {
+    return order(StoredOrder.read(List.of(stored), queries).get(0));
   }
 
-  public static Order order(OrderRows stored, RefundTrackingMode tracking, StoreQueries queries) {
-    return orders(StoredOrder.read(List.of(stored), queries), tracking, queries).get(0);
-  }
-
-  public static Order order(StoredOrder stored, boolean hidesToReturn) {
+  public static Order order(StoredOrder stored) {
     OrderRow row = stored.rows().order();
     PaymentRow payment = stored.rows().payment();
     OrderFacts order = stored.facts();
@@ -103,19 +76,10 @@ public final class OrderConverter {
                 ? order.refunds().ofMoney()
                 : money.refunded() - money.unitsValue()),
         Money.of(order.amountDue()),
-        Money.of(hidesToReturn ? 0 : toReturn(order)),
         order.state(),
         Money.of(money.refunded()),
         Money.of(money.takenFromBalance()),
         Money.of(money.held()));
-  }
-
-  private static long toReturn(OrderFacts order) {
-    return order.status() == OrderStatus.CANCELLED
-            && order.lifecycle().paymentId() != null
-            && !order.isTopUp()
-        ? order.money().providerPart() - order.money().providerRefunds()
-        : 0;
   }
 
   private static OrderItem item(StoredOrder order, int index) {
@@ -172,8 +136,7 @@ public final class OrderConverter {
         first.voidedAt());
   }
 
-  public static Refund refund(
-      RefundRow row, PaymentRow payment, long storeCredit, boolean hidesToReturn) {
+  public static Refund refund(RefundRow row, PaymentRow payment, long storeCredit) {
     Money deducted = money(row.deductedAmount());
     Money paidBack = Money.of(row.amount()).minus(deducted);
     String paymentId = deducted.isPositive() && !paidBack.isPositive() ? null : payment.reference();
@@ -189,7 +152,6 @@ public final class OrderConverter {
         row.createdAt(),
         toBalance,
         deducted,
-        hidesToReturn || storeCredit > 0 ? Money.ZERO : paidBack.minus(toBalance),
         money(row.returnedAmount()));
   }
 

@@ -18,14 +18,12 @@ import org.jspecify.annotations.Nullable;
 public final class OrderResults {
   private OrderResults() {}
 
-  public static @Nullable Order readOrder(
-      long id, RefundTrackingMode tracking, StoreQueries queries) {
+  public static @Nullable Order readOrder(long id, StoreQueries queries) {
     OrderRows stored = queries.order(id);
-    return stored == null ? null : OrderConverter.order(stored, tracking, queries);
+    return stored == null ? null : OrderConverter.order(stored, queries);
   }
 
-  public static @Nullable Refund readRefund(
-      long id, RefundTrackingMode tracking, StoreQueries queries) {
+  public static @Nullable Refund readRefund(long id, StoreQueries queries) {
     RefundRow row = queries.find(Table.REFUNDS, id);
     OrderRows order = row == null ? null : queries.order(row.orderId());
     return row == null || order == null
@@ -33,8 +31,7 @@ public final class OrderResults {
         : OrderConverter.refund(
             row,
             order.payment(),
-            StoreCredits.read(List.of(order), queries).apply(row.orderId()).ofRefund(id),
-            !row.createdAt().isBefore(tracking.hiddenSince(queries)));
+            StoreCredits.read(List.of(order), queries).apply(row.orderId()).ofRefund(id));
   }
 
   public static @Nullable Shipment readShipment(long id, StoreQueries queries) {

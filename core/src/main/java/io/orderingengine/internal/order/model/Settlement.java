@@ -11,13 +11,14 @@ import org.jspecify.annotations.Nullable;
  * Reconciles an order with its provider payments and the balance after a change.
  *
  * @param reportedPayment the id of the payment whose event was recorded, or null
+ * @param asCredit whether a refund or a cancellation credits provider money to the balance
  */
 record Settlement(
     OrderFacts before,
     ChangeType change,
     PaymentLedger ledger,
     @Nullable String reportedPayment,
-    RefundRoute route) {
+    boolean asCredit) {
 
   OrderFacts apply(OrderFacts changed, Effects effects) {
     OrderFacts order = paidIfCovered(changed).with(ledger);
@@ -42,13 +43,10 @@ record Settlement(
   }
 
   private void refundExcess(OrderFacts order, long excess, Effects effects) {
-    // Refunds of partial payments are always tracked. The application would not send these refunds
-    // itself, because no API result reports them.
-    boolean isPartial = order.lifecycle().paymentId() == null && before.funding().held() > 0;
-    var refunds = new PendingRefundReconciler(ledger, route.isTracked() || isPartial);
+    var refunds = new PendingRefundReconciler(ledger);
     RepaymentReason reason = reason(order, excess);
     long owed = excess;
-    if (route.asCredit() && (change == ChangeType.REFUNDED || change == ChangeType.CANCELLED)) {
+    if (asCredit && (change == ChangeType.REFUNDED || change == ChangeType.CANCELLED)) {
       long granted = before.money().entitled() - order.money().entitled();
       for (ProviderRefund credit : refunds.settleAsCredit(excess, granted, reason)) {
         effects.add(new Effects.StoreCredit(credit.id(), credit.amount()));

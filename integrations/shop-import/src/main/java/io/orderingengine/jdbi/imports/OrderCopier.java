@@ -169,7 +169,6 @@ final class OrderCopier {
         fee,
         fromBalance,
         refunds,
-        /* moneyVersion= */ null,
         held,
         /* isShared= */ false,
         /* acceptedAt= */ null,

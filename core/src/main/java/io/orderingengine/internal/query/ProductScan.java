@@ -1,5 +1,12 @@
-package io.orderingengine.catalog;
+package io.orderingengine.internal.query;
 
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductMatch;
+import io.orderingengine.catalog.ProductPage;
+import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.SearchText;
@@ -12,7 +19,7 @@ import java.util.stream.Stream;
  * Answers a {@link ProductQuery} by reading the whole catalog, or the few products that it names.
  * Keeps only the matches up to the end of the requested page in memory. Not thread-safe.
  */
-final class ProductScan {
+public final class ProductScan {
   private static final PageRequest CHUNK = PageRequest.oldestFirst(500);
 
   private final ProductQuery query;
@@ -23,7 +30,7 @@ final class ProductScan {
   /** A match with its folded name, which is empty unless the query sorts by name. */
   private record Candidate(ProductMatch match, String name) {}
 
-  ProductScan(ProductQuery query) {
+  public ProductScan(ProductQuery query) {
     this.query = query;
     order = order(query.sort());
     best = new PriorityQueue<>(order.reversed());
@@ -43,7 +50,7 @@ final class ProductScan {
     return sort == ProductSort.LOWEST_PRICE ? lowestFirst : lowestFirst.reversed();
   }
 
-  ProductPage in(Catalog catalog) {
+  public ProductPage in(Catalog catalog) {
     candidates(catalog).forEach(product -> query.match(product).ifPresent(this::add));
     List<ProductMatch> page =
         best.stream()
