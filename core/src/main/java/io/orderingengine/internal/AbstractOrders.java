@@ -17,7 +17,6 @@ import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
-import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.ItemizedRefund;
@@ -77,9 +76,7 @@ abstract class AbstractOrders {
   }
 
   public final Outcome<Order> claimCoupon(OrderId orderId, CouponId coupon) {
-    return calls
-        .requiring(Table.COUPON_CLAIMS)
-        .run(orderId, CouponOperations.apply(claimed(coupon)));
+    return calls.run(orderId, CouponOperations.apply(claimed(coupon)));
   }
 
   public final Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key) {
@@ -87,9 +84,7 @@ abstract class AbstractOrders {
   }
 
   public final Outcome<Order> payWithCoupon(OrderId orderId, CouponId coupon, String key) {
-    return calls
-        .requiring(Table.COUPON_CLAIMS)
-        .run(orderId, CouponOperations.pay(claimed(coupon)), key);
+    return calls.run(orderId, CouponOperations.pay(claimed(coupon)), key);
   }
 
   private static ChosenCoupon.Choice held(IssuedCouponId coupon) {
@@ -130,9 +125,7 @@ abstract class AbstractOrders {
       }
       copy.put(change.getKey(), value);
     }
-    return calls
-        .requiring(Table.ORDER_METADATA)
-        .run(orderId, MetadataOperation.of(copy, calls.metadataEvents()));
+    return calls.run(orderId, MetadataOperation.of(copy, calls.metadataEvents()));
   }
 
   public final Outcome<Order> removeCoupon(OrderId orderId) {
@@ -160,7 +153,6 @@ abstract class AbstractOrders {
 
   public final Map<OrderId, OrderDetails> details(Collection<OrderId> orderIds) {
     RowIds ids = idsOf(orderIds);
-    gateway.tables().requireGrants(TaxRows.TABLES);
     DetailsView view =
         calls.finder().caller() == null ? DetailsView.FOR_SHOP : DetailsView.FOR_CUSTOMER;
     Map<OrderId, OrderDetails> found = new HashMap<>();
@@ -207,7 +199,6 @@ abstract class AbstractOrders {
   /** Reads the rates first, so that a shop without rates needs only one small query. */
   public final Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
     RowIds ids = idsOf(orderIds);
-    gateway.tables().requireGrants(TaxRows.TABLES);
     Set<Long> taxed =
         gateway
             .reader()

@@ -67,14 +67,7 @@ public final class EngineCoupons implements Coupons {
 
   private Outcome<Coupon> runCreate(NewCoupon coupon, @Nullable String key) {
     var command = new CreateCoupon(Require.present("coupon", coupon));
-    return gateway.run(
-        command.kind(),
-        call -> {
-          if (!coupon.products().ids().isEmpty()) {
-            gateway.tables().requireTable(Table.COUPON_PRODUCTS);
-          }
-          return call.run(KeyedCommand.ofOptionalKey(command, key));
-        });
+    return gateway.run(KeyedCommand.ofOptionalKey(command, key));
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.internal.gateway.OrderFinder;
 import io.orderingengine.internal.gateway.QueryGateway;
-import io.orderingengine.internal.gateway.TableChecks;
 import io.orderingengine.internal.order.ledger.RefundRetryState;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
@@ -12,7 +11,6 @@ import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
-import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.query.OrderSearch;
 import io.orderingengine.internal.report.BalanceReportReader;
 import io.orderingengine.internal.report.JournalReader;
@@ -36,7 +34,6 @@ import io.orderingengine.report.Shortage;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
@@ -61,8 +58,7 @@ import java.util.stream.Stream;
  *
  * @param grace how long open payments keep an overdue order from expiring
  */
-public record EngineReports(OrderFinder orders, TableChecks tables, Duration grace)
-    implements Reports {
+public record EngineReports(OrderFinder orders, Duration grace) implements Reports {
   private static final Duration MAX_REFUND_AGE = Duration.ofHours(1);
 
   /**
@@ -81,13 +77,11 @@ public record EngineReports(OrderFinder orders, TableChecks tables, Duration gra
   @Override
   public PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone) {
     ReportDays days = ReportDays.of(first, last, zone);
-    tables.requireGrants(TaxRows.TABLES);
     return new TotalsQuery(reader(), days).taxes();
   }
 
   @Override
   public boolean hasTaxRates() {
-    tables.requireGrants(TaxRows.TABLES);
     return reader().read(TotalsQuery::hasRates);
   }
 
@@ -114,20 +108,17 @@ public record EngineReports(OrderFinder orders, TableChecks tables, Duration gra
 
   @Override
   public Map<OrderId, Money> netTax(Collection<OrderId> orderIds) {
-    tables.requireGrants(TaxRows.TABLES);
     return byOrder(orderIds, OrderTaxes::ofOrders, Money.ZERO);
   }
 
   @Override
   public PeriodBalances balances(LocalDate first, LocalDate last, ZoneId zone) {
-    return new BalanceReportReader(reader(), tables, ReportDays.of(first, last, zone)).read();
+    return new BalanceReportReader(reader(), ReportDays.of(first, last, zone)).read();
   }
 
   @Override
   public Stream<JournalLine> journal(LocalDate first, LocalDate last, ZoneId zone) {
     ReportDays days = ReportDays.of(first, last, zone);
-    tables.requireGrants(TaxRows.TABLES);
-    tables.requireGrants(List.of(Table.STORE_CREDITS));
     return new JournalReader(reader(), days.end()).linesFrom(days.start());
   }
 

@@ -21,4 +21,4 @@ public record OpenPaymentRow(
     @Column(STATE) @Nullable Instant checkAt,
     Instant createdAt,
     @Column(TIME) Instant modifiedAt)
-    implements Row {}
+    implements OrderFactRow {}

@@ -10,4 +10,4 @@ import java.time.Instant;
  */
 public record OrderReasonRow(
     long id, long orderId, long version, OrderReason.Change kind, String reason, Instant createdAt)
-    implements Row {}
+    implements OrderFactRow {}

@@ -22,7 +22,7 @@ public record OrderRows(OrderRow order, List<OrderItemRow> items, PaymentRow pay
    * Returns the items of all shipments. The units that only {@link OrderRow#shippedAt} records are
    * one shipment with the order's id, whose rows are not stored and have the id 0.
    *
-   * @param stored returns the stored rows of an order, like {@link StoreQueries#shipmentItems}
+   * @param stored returns the stored rows of an order, like {@link StoreQueries#ofOrders}
    */
   public List<ShipmentItemRow> shipmentItems(LongFunction<List<ShipmentItemRow>> stored) {
     List<ShipmentItemRow> lines =

@@ -22,7 +22,7 @@ public record OutsidePaymentRow(
     boolean isRefused,
     Instant createdAt,
     @Column(TIME) Instant modifiedAt)
-    implements Row {
+    implements OrderFactRow {
   /** Returns a copy with {@code amount} added to the amount received. */
   public OutsidePaymentRow plus(long amount, Instant at) {
     return new OutsidePaymentRow(

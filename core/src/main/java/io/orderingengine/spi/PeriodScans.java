@@ -30,8 +30,7 @@ record PeriodScans(TableScans scans, Instant from, Instant before) {
                 .all(Table.OUTSIDE_PAYMENTS)
                 .filter(row -> includes(row.createdAt()) || includes(row.modifiedAt()))
                 .mapToLong(OutsidePaymentRow::orderId),
-            OptionalTables.read(Table.ORDER_CHANGES, queries, this::changes).stream()
-                .mapToLong(OrderChangeRow::orderId));
+            changes().stream().mapToLong(OrderChangeRow::orderId));
     return RowIds.of(ids.flatMapToLong(each -> each).toArray());
   }
 

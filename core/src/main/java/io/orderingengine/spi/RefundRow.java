@@ -26,4 +26,4 @@ public record RefundRow(
     @Nullable Long releasedAmount,
     @Nullable Long returnedAmount,
     @Nullable Long units)
-    implements Row {}
+    implements OrderFactRow {}

@@ -23,4 +23,4 @@ public record ShipmentItemRow(
     @Column(STATE) @Nullable String reference,
     Instant createdAt,
     @Column(STATE) @Nullable Instant voidedAt)
-    implements Row {}
+    implements OrderFactRow {}

@@ -38,7 +38,7 @@ public record StockMovements(StockRows stock, long shipped, long adjusted, long 
     long shipped = 0;
     for (OrderRows order : queries.orderChunk(0, Integer.MAX_VALUE)) {
       shipped +=
-          order.shipmentItems(queries::shipmentItems).stream()
+          order.shipmentItems(id -> queries.ofOrders(Table.SHIPMENT_ITEMS, RowIds.of(id))).stream()
               .filter(line -> line.productDetailId() == option && line.voidedAt() == null)
               .filter(line -> !line.createdAt().isBefore(since))
               .mapToLong(ShipmentItemRow::quantity)

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * the first such row. So should a page of orders, if an order has no payment or no items.
  *
  * <p>Most default methods scan a whole table or run one query per id, so override them for large
- * data sets. {@link #dueRepayments} and {@link #repayments(String)} throw unless overridden.
+ * data sets.
  */
 public interface StoreQueries {
   // Rows of any table
@@ -83,24 +83,6 @@ public interface StoreQueries {
         .toList();
   }
 
-  /**
-   * Returns whether this store has a table. Does not query the database. Return {@code ABSENT} for
-   * any table that the store does not know, also one outside {@link Table#ALL}. The default
-   * implementation returns {@link TablePresence#UNKNOWN}.
-   */
-  default TablePresence presenceOf(Table<?> table) {
-    return TablePresence.UNKNOWN;
-  }
-
-  /**
-   * Returns whether an {@linkplain TablePresence#ABSENT absent} table may have rows that this
-   * process has no right to read. The tax queries then throw instead of reporting no tax. Does not
-   * query the database. The default implementation returns false.
-   */
-  default boolean isDenied(Table<?> table) {
-    return false;
-  }
-
   // Products and stock
 
   /** Returns a product with its options. */
@@ -122,8 +104,8 @@ public interface StoreQueries {
 
   /**
    * Like {@link #searchProducts}, for a query that sorts by {@code HIGHEST_PRICE}. Products that
-   * tie are ordered by descending id. The method is separate so that an older store never receives
-   * a sort that it does not implement.
+   * tie are ordered by descending id. The method is separate, so that a store can implement the
+   * other sorts without this one.
    *
    * <p>The default implementation returns null. The engine then scans {@link #products}.
    */
@@ -400,11 +382,9 @@ public interface StoreQueries {
    * Override this method to read them in one round trip. Without a snapshot, read the orders first,
    * and compare their rows again last.
    *
-   * <p>The engine asks only for tables that the store {@linkplain #presenceOf declares}. It reads
-   * each table that the result omits with that table's own query, and only for the orders that may
-   * have rows in it. The default implementation omits all tables, so that an older store scans none
-   * needlessly. The engine does not call this method on a dynamic proxy, whose filters it could
-   * bypass.
+   * <p>The engine reads each table that the result omits with {@link #ofOrders}, and only for the
+   * orders that may have rows in it. The default implementation omits all tables, so that no table
+   * is scanned needlessly.
    */
   default OrderSnapshot orderSnapshot(RowIds ids, List<Table<? extends Row>> tables) {
     return new OrderSnapshot(orders(ids), Map.of(), RowIds.none());
@@ -425,134 +405,24 @@ public interface StoreQueries {
     Table<ShipmentItemRow> table = Table.SHIPMENT_ITEMS;
     var scans = new TableScans(this);
     return RowIds.of(
-        OptionalTables.read(
-            table,
-            this,
-            () ->
-                scans
-                    .withText(table, ShipmentItemRow::reference, SearchText::foldReference, text)
-                    .toList()),
+        scans.withText(table, ShipmentItemRow::reference, SearchText::foldReference, text).toList(),
         ShipmentItemRow::orderId);
   }
 
   // Parts of orders
 
   /**
-   * Returns a table's rows for several orders, in any order. The default implementation scans the
+   * Returns a table's rows for several orders, ordered by id within each order. Without ids,
+   * returns an empty list, and should not query the database. The default implementation scans the
    * whole table.
    */
   default <R extends OrderFactRow> List<R> ofOrders(Table<R> table, RowIds orderIds) {
-    return new TableScans(this).ofOrders(table, OrderFactRow::orderId, orderIds);
-  }
-
-  /**
-   * Returns an order's {@code shipment_item} rows, ordered by id. The default implementation loads
-   * the whole table.
-   */
-  default List<ShipmentItemRow> shipmentItems(long orderId) {
-    return chunk(Table.SHIPMENT_ITEMS, 0, Integer.MAX_VALUE).stream()
-        .filter(row -> row.orderId() == orderId)
-        .toList();
-  }
-
-  /** Returns the refunds of several orders. The default implementation scans the whole table. */
-  default List<RefundRow> refunds(RowIds orderIds) {
-    return new TableScans(this).ofOrders(Table.REFUNDS, RefundRow::orderId, orderIds);
-  }
-
-  /**
-   * Returns the {@code order_change} rows of several orders. The default implementation scans the
-   * whole table.
-   */
-  default List<OrderChangeRow> orderChanges(RowIds orderIds) {
-    return new TableScans(this).ofOrders(Table.ORDER_CHANGES, OrderChangeRow::orderId, orderIds);
-  }
-
-  /**
-   * Returns the reasons stored for an order, ordered by id. The default implementation loads the
-   * whole table.
-   */
-  default List<OrderReasonRow> orderReasons(long orderId) {
-    return chunk(Table.ORDER_REASONS, 0, Integer.MAX_VALUE).stream()
-        .filter(reason -> reason.orderId() == orderId)
-        .toList();
-  }
-
-  /** Returns the write-offs of several orders. The default implementation scans the whole table. */
-  default List<WriteOffRow> writeOffs(RowIds orderIds) {
-    return new TableScans(this).ofOrders(Table.WRITE_OFFS, WriteOffRow::orderId, orderIds);
-  }
-
-  /**
-   * Returns an order's provider payments, ordered by id. The default implementation loads the whole
-   * table.
-   */
-  default List<OutsidePaymentRow> outsidePayments(long orderId) {
-    return chunk(Table.OUTSIDE_PAYMENTS, 0, Integer.MAX_VALUE).stream()
-        .filter(payment -> payment.orderId() == orderId)
-        .toList();
-  }
-
-  /**
-   * Returns the provider payments of several orders, ordered by id within each order. The default
-   * implementation calls {@link #outsidePayments(long)} for each order.
-   */
-  default List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
-    return LongStream.of(orderIds.toArray())
-        .boxed()
-        .flatMap(id -> outsidePayments(id).stream())
-        .toList();
-  }
-
-  /**
-   * Returns an order's provider refunds and ledger entries, ordered by id. The default
-   * implementation loads the whole table.
-   */
-  default List<RepaymentRow> repayments(long orderId) {
-    return chunk(Table.REPAYMENTS, 0, Integer.MAX_VALUE).stream()
-        .filter(repayment -> repayment.orderId() == orderId)
-        .toList();
-  }
-
-  /**
-   * Returns the provider refunds and ledger entries of several orders, ordered by id within each
-   * order. The default implementation calls {@link #repayments(long)} for each order.
-   */
-  default List<RepaymentRow> repayments(RowIds orderIds) {
-    return LongStream.of(orderIds.toArray())
-        .boxed()
-        .flatMap(id -> repayments(id).stream())
-        .toList();
-  }
-
-  /**
-   * Returns the refunds and ledger entries of the provider payment with this reference, ordered by
-   * id. Only the deprecated {@code findByReference} lookup of provider refunds uses this query. The
-   * default implementation throws {@link UnsupportedOperationException}.
-   */
-  default List<RepaymentRow> repayments(String reference) {
-    throw new UnsupportedOperationException("this store cannot look up repayments");
-  }
-
-  /**
-   * Returns an order's open and closed {@code open_payment} rows, ordered by id. The default
-   * implementation loads the whole table.
-   */
-  default List<OpenPaymentRow> openPayments(long orderId) {
-    return chunk(Table.OPEN_PAYMENTS, 0, Integer.MAX_VALUE).stream()
-        .filter(row -> row.orderId() == orderId)
-        .toList();
-  }
-
-  /**
-   * Returns the {@code open_payment} rows of several orders. The default implementation calls
-   * {@link #openPayments(long)} for each order.
-   */
-  default List<OpenPaymentRow> openPayments(RowIds orderIds) {
-    return LongStream.of(orderIds.toArray())
-        .boxed()
-        .flatMap(id -> openPayments(id).stream())
-        .toList();
+    return orderIds.isEmpty()
+        ? List.of()
+        : new TableScans(this)
+            .all(table)
+            .filter(row -> orderIds.indexOf(row.orderId()) >= 0)
+            .toList();
   }
 
   // Maintenance
@@ -608,11 +478,11 @@ public interface StoreQueries {
 
   /**
    * Returns a page of pending provider refunds, which are the rows without {@code done_at}. The
-   * engine needs this query to list and send provider refunds. The default implementation throws
-   * {@link UnsupportedOperationException}.
+   * default implementation scans the whole table.
    */
   default List<RepaymentRow> dueRepayments(Keyset keyset) {
-    throw new UnsupportedOperationException("this store cannot look up repayments");
+    return keyset.page(
+        new TableScans(this).all(Table.REPAYMENTS).filter(row -> row.doneAt() == null));
   }
 
   /**

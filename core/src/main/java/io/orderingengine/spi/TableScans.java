@@ -75,9 +75,7 @@ record TableScans(StoreQueries queries) {
     while (!chunk.isEmpty()) {
       List<OrderRows> paid = chunk.stream().filter(rows -> intervalOf(rows, bounds) >= 0).toList();
       Map<Long, List<OrderTaxRow>> taxes =
-          OptionalTables.ofOrders(
-                  Table.ORDER_TAXES, RowIds.of(paid, rows -> rows.order().id()), queries)
-              .stream()
+          queries.ofOrders(Table.ORDER_TAXES, RowIds.of(paid, rows -> rows.order().id())).stream()
               .collect(Collectors.groupingBy(OrderTaxRow::orderId));
       for (OrderRows rows : paid) {
         for (TaxSums each :
@@ -213,10 +211,6 @@ record TableScans(StoreQueries queries) {
 
   List<BalanceHistoryRow> wholeHistory(long userId) {
     return queries.balanceHistory(userId, new Keyset(true, null, Integer.MAX_VALUE));
-  }
-
-  <R extends Row> List<R> ofOrders(Table<R> table, ToLongFunction<R> orderId, RowIds orderIds) {
-    return all(table).filter(row -> orderIds.indexOf(orderId.applyAsLong(row)) >= 0).toList();
   }
 
   StatementRows statement(long userId, Keyset keyset) {

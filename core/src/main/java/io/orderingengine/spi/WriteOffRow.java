@@ -9,4 +9,4 @@ import java.time.Instant;
  * @param reversals the number of reversals that the order had; a further one is not written off
  */
 public record WriteOffRow(long id, long orderId, long amount, long reversals, Instant createdAt)
-    implements Row {}
+    implements OrderFactRow {}

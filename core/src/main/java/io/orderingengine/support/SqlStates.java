@@ -22,11 +22,6 @@ public final class SqlStates {
     return of(failure).filter(ACCESS_DENIED::contains).isPresent();
   }
 
-  /** Returns whether a database has reported that a table does not exist. */
-  public static boolean isUndefinedTable(Throwable failure) {
-    return of(failure).filter(UNDEFINED_TABLE::contains).isPresent();
-  }
-
   /** Returns the first state in the chain of causes. */
   public static Optional<String> of(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)

@@ -10,27 +10,19 @@ import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
-import io.orderingengine.spi.OpenPaymentRow;
-import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderFactRow;
 import io.orderingengine.spi.OrderItemRow;
-import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
-import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
-import io.orderingengine.spi.RefundRow;
-import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.SalesRow;
-import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TableColumn;
 import io.orderingengine.spi.UniqueKey;
-import io.orderingengine.spi.WriteOffRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -227,32 +219,8 @@ final class InMemoryCommit {
     if (row instanceof PaymentRow payment) {
       return payment.orderId();
     }
-    if (row instanceof OutsidePaymentRow payment) {
-      return payment.orderId();
-    }
-    if (row instanceof RepaymentRow repayment) {
-      return repayment.orderId();
-    }
-    if (row instanceof OpenPaymentRow payment) {
-      return payment.orderId();
-    }
-    if (row instanceof ShipmentItemRow item) {
-      return item.orderId();
-    }
-    if (row instanceof RefundRow refund) {
-      return refund.orderId();
-    }
-    if (row instanceof OrderChangeRow change) {
-      return change.orderId();
-    }
     if (row instanceof OrderFactRow fact) {
       return fact.orderId();
-    }
-    if (row instanceof WriteOffRow writeOff) {
-      return writeOff.orderId();
-    }
-    if (row instanceof OrderReasonRow reason) {
-      return reason.orderId();
     }
     if (row instanceof OrderRow order) {
       return order.userId();

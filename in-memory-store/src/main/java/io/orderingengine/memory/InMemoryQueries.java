@@ -13,33 +13,25 @@ import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Keyset;
-import io.orderingengine.spi.OpenPaymentRow;
-import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderFactRow;
 import io.orderingengine.spi.OrderFilter;
-import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderSnapshot;
-import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
-import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.SalesRow;
-import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StockMovements;
 import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.WaitingUnits;
-import io.orderingengine.spi.WriteOffRow;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -60,11 +52,6 @@ final class InMemoryQueries implements StoreQueries {
   InMemoryQueries(InMemoryTables tables, ReadIsolation isolation) {
     this.tables = tables;
     this.isolation = isolation;
-  }
-
-  @Override
-  public TablePresence presenceOf(Table<?> table) {
-    return table.ordinal() < Table.ALL.size() ? TablePresence.PRESENT : TablePresence.ABSENT;
   }
 
   @Override
@@ -205,26 +192,6 @@ final class InMemoryQueries implements StoreQueries {
   }
 
   @Override
-  public List<OrderReasonRow> orderReasons(long orderId) {
-    return isolation.read(() -> tables.timeline(orderId).rows(Table.ORDER_REASONS, tables.rows()));
-  }
-
-  @Override
-  public List<RefundRow> refunds(RowIds orderIds) {
-    return rowsOf(Table.REFUNDS, orderIds);
-  }
-
-  @Override
-  public List<OrderChangeRow> orderChanges(RowIds orderIds) {
-    return rowsOf(Table.ORDER_CHANGES, orderIds);
-  }
-
-  @Override
-  public List<WriteOffRow> writeOffs(RowIds orderIds) {
-    return rowsOf(Table.WRITE_OFFS, orderIds);
-  }
-
-  @Override
   public <R extends OrderFactRow> List<R> ofOrders(Table<R> table, RowIds orderIds) {
     return rowsOf(table, orderIds);
   }
@@ -303,11 +270,6 @@ final class InMemoryQueries implements StoreQueries {
   }
 
   @Override
-  public List<ShipmentItemRow> shipmentItems(long orderId) {
-    return isolation.read(() -> tables.timeline(orderId).rows(Table.SHIPMENT_ITEMS, tables.rows()));
-  }
-
-  @Override
   public List<OrderRows> orderChunk(long afterId, int limit) {
     return isolation.read(
         () ->
@@ -328,11 +290,6 @@ final class InMemoryQueries implements StoreQueries {
                         withItemsAndPayment(
                             Objects.requireNonNull(tables.find(Table.ORDERS, expiry.orderId()))))
                 .toList());
-  }
-
-  @Override
-  public List<OpenPaymentRow> openPayments(long orderId) {
-    return isolation.read(() -> tables.timeline(orderId).rows(Table.OPEN_PAYMENTS, tables.rows()));
   }
 
   @Override
@@ -389,25 +346,8 @@ final class InMemoryQueries implements StoreQueries {
   }
 
   @Override
-  public List<OutsidePaymentRow> outsidePayments(long orderId) {
-    return isolation.read(
-        () -> tables.timeline(orderId).rows(Table.OUTSIDE_PAYMENTS, tables.rows()));
-  }
-
-  @Override
   public List<RepaymentRow> dueRepayments(Keyset keyset) {
     return isolation.read(() -> keyset.page(repayments().filter(row -> row.doneAt() == null)));
-  }
-
-  @Override
-  public List<RepaymentRow> repayments(long orderId) {
-    return isolation.read(() -> tables.timeline(orderId).rows(Table.REPAYMENTS, tables.rows()));
-  }
-
-  @Override
-  public List<RepaymentRow> repayments(String reference) {
-    return isolation.read(
-        () -> repayments().filter(row -> row.reference().equals(reference)).toList());
   }
 
   /**

@@ -2,7 +2,6 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
-import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.RefundItemEncoding;
 import io.orderingengine.internal.order.mapper.RefundPartEncoding;
@@ -46,12 +45,11 @@ final class RefundItemAuditRules {
     links.actual(row.orderId(), 1);
   }
 
-  static OrderParts parts(OrderRows rows, boolean hasRefundParts) {
+  static OrderParts parts(OrderRows rows) {
     boolean hasReturns = rows.items().stream().anyMatch(item -> item.refunded() > 0);
-    if (hasRefundParts && (hasReturns || rows.order().otherRefunds() != null)) {
-      return OrderParts.CREDIT_NOTES;
-    }
-    return hasReturns ? OrderParts.of(OrderPart.REFUNDS, OrderPart.REFUND_ITEMS) : OrderParts.NONE;
+    return hasReturns || rows.order().otherRefunds() != null
+        ? OrderParts.CREDIT_NOTES
+        : OrderParts.NONE;
   }
 
   void order(LoadedOrder order) {

@@ -3,7 +3,6 @@ package io.orderingengine.internal.audit;
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.exception.DamagedRowException;
-import io.orderingengine.internal.execution.MissingTables;
 import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.internal.isolation.ReadableRows;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
@@ -11,11 +10,8 @@ import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
-import io.orderingengine.internal.order.mapper.RefundPartEncoding;
-import io.orderingengine.internal.rows.IncomingStock;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.CouponRow;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderingStore;
@@ -31,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
-import java.util.function.Supplier;
 
 /**
  * Checks the consistency of all rows, reading one snapshot in chunks. If the first pass finds a
@@ -71,7 +66,7 @@ public final class StoreAuditor {
   private final CouponProductAuditRules couponProducts;
   private final ExchangeAuditRules exchanges = new ExchangeAuditRules(comparisons);
   private final RefundPartAuditRules refundParts = new RefundPartAuditRules(comparisons);
-  private final boolean hasRefundParts;
+
   private final SumComparison damagedOrders = comparisons.of("number of damaged rows of order");
   private final Map<String, SumComparison> damagedRows = new HashMap<>();
   private int completedScans;
@@ -81,7 +76,7 @@ public final class StoreAuditor {
     this.queries = queries;
     this.lastId = lastId;
     this.progress = progress;
-    hasRefundParts = RefundPartEncoding.TABLE.isInUse(queries);
+
     ledgers = new LedgerAuditRules(comparisons, queries);
     credits = new StoreCreditAuditRules(comparisons, queries);
     returns = new ReturnAuditRules(comparisons, queries);
@@ -103,9 +98,8 @@ public final class StoreAuditor {
 
   private static AuditReport attempt(OrderingStore store, DoubleConsumer progress) {
     long lastId = store.reserveIds(1);
-    MissingTables missing = MissingTables.of(store.queries());
-    return store.atOneMoment(
-        queries -> new StoreAuditor(missing.declaredBy(queries), lastId, progress).report());
+
+    return store.atOneMoment(queries -> new StoreAuditor(queries, lastId, progress).report());
   }
 
   private AuditReport report() {
@@ -128,11 +122,7 @@ public final class StoreAuditor {
     eachRow(Table.CUSTOMER_LIMITS, rules::limit);
     eachRow(Table.REFUNDS, this::refund);
     eachRow(Table.REFUND_ITEMS, refundItems::line);
-    if (hasRefundParts) {
-      eachRow(Table.REFUND_PARTS, refundParts::part);
-    } else {
-      completedScans++;
-    }
+    eachRow(Table.REFUND_PARTS, refundParts::part);
     eachRow(Table.ORDER_TAXES, taxes::row);
     eachRow(Table.ORDER_ITEM_TAXES, taxes::row);
     eachRow(Table.OUTSIDE_PAYMENTS, ledgers::payment);
@@ -149,11 +139,7 @@ public final class StoreAuditor {
     var shortages = new ShortageAuditRules(shortage, invalidIncoming);
     each(Table.STOCK_ADJUSTMENTS, ORDER_CHUNK_SIZE, chunk -> adjustments(chunk, shortages));
     each(Table.ORDERS, ORDER_CHUNK_SIZE, chunk -> orders(chunk, shortages));
-    if (IncomingStock.FEATURE.isInUse(queries)) {
-      each(Table.INCOMING_STOCK, ORDER_CHUNK_SIZE, chunk -> shortages.incoming(chunk, queries));
-    } else {
-      completedScans++;
-    }
+    each(Table.INCOMING_STOCK, ORDER_CHUNK_SIZE, chunk -> shortages.incoming(chunk, queries));
     eachRow(Table.PRODUCT_OPTIONS, row -> option(row, shortages));
   }
 
@@ -192,9 +178,7 @@ public final class StoreAuditor {
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
     OrderParts parts = LedgerAuditRules.PARTS.and(OrderPart.EXCHANGES).and(taxes.parts());
     OrderSelection selection =
-        OrderSelection.of(
-                OrderParts.NONE,
-                order -> parts.and(RefundItemAuditRules.parts(order, hasRefundParts)))
+        OrderSelection.of(OrderParts.NONE, order -> parts.and(RefundItemAuditRules.parts(order)))
             .unverified();
     List<LoadedOrder> loaded = new ArrayList<>();
     skippingDamaged(whole, some -> loaded.addAll(OrderLoader.complete(some, selection, queries)));
@@ -261,9 +245,7 @@ public final class StoreAuditor {
   }
 
   private <R extends Row> void each(Table<R> table, int size, Consumer<List<R>> reader) {
-    Supplier<List<R>> first = () -> chunk(table, 0, size);
-    boolean isOptional = MissingTables.isOptional(table);
-    List<R> chunk = isOptional ? OptionalTables.read(table, queries, first) : first.get();
+    List<R> chunk = chunk(table, 0, size);
     while (!chunk.isEmpty()) {
       reader.accept(chunk);
       rows += chunk.size();

@@ -5,18 +5,12 @@ import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IdGenerator;
 import io.orderingengine.internal.sales.SalesRecorder;
 import io.orderingengine.spi.Changes;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderingStore;
-import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,46 +22,27 @@ import org.jspecify.annotations.Nullable;
  * @param clock the application's clock, truncated to microseconds like database timestamps
  * @param events whether commits include outbox events
  * @param sold adds the sales counts to each commit; null if best sellers are disabled
- * @param knownTables the tables of {@link #DETAILS} that the store is known to have
  */
 public record CommandContext(
     OrderingStore store,
     InstantSource clock,
     IdAllocator idAllocator,
     boolean events,
-    @Nullable SalesRecorder sold,
-    Set<Table<?>> knownTables)
+    @Nullable SalesRecorder sold)
     implements IdGenerator {
-  /**
-   * The tables that only add detail to a history or a refund. An older store works without them.
-   */
-  private static final List<Table<? extends Row>> DETAILS =
-      List.of(Table.ORDER_CHANGES, Table.REFUND_ITEMS);
 
   /** Returns a copy that uses a store which has joined the application's transaction. */
   public CommandContext withStore(OrderingStore joined) {
-    return new CommandContext(joined, clock, idAllocator, events, sold, knownTables);
+    return new CommandContext(joined, clock, idAllocator, events, sold);
   }
 
   public Rows read(RowKeys keys) {
     return store.read(keys);
   }
 
-  /**
-   * Gives the queries of {@code calls} a command's priority and deadline. Call this method once per
-   * attempt, because a dynamic proxy of the store can fail here too. Such a proxy may wrap the
-   * failure of {@code calls}, which is unwrapped so that it can be retried.
-   */
+  /** Gives the queries of {@code calls} a command's priority and deadline. */
   public <R extends @Nullable Object> R asCommand(Deadline deadline, Supplier<R> calls) {
-    try {
-      return store.asCommand(deadline.remaining(), calls);
-    } catch (UndeclaredThrowableException wrapped) {
-      if (wrapped.getCause() instanceof InvocationTargetException call
-          && call.getCause() instanceof RuntimeException failure) {
-        throw failure;
-      }
-      throw wrapped;
-    }
+    return store.asCommand(deadline.remaining(), calls);
   }
 
   public Instant now() {
@@ -100,15 +75,6 @@ public record CommandContext(
 
   public void commit(Changes changes) {
     Changes all = events ? changes : changes.withoutInserts(Table.EVENTS);
-    for (Table<? extends Row> table : DETAILS) {
-      if (!all.inserts(table).isEmpty() && !knownTables.contains(table)) {
-        if (OptionalTables.exists(table, store.queries())) {
-          knownTables.add(table);
-        } else {
-          all = all.withoutInserts(table);
-        }
-      }
-    }
     store.commit(sold == null ? all : sold.merge(all, store.queries(), this::next));
   }
 }

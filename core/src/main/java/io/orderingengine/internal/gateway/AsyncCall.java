@@ -22,15 +22,6 @@ public record AsyncCall(
     ExecutionStrategy execution,
     Executor executor,
     EngineLifecycle lifecycle) {
-  /** Runs a check at once, on the calling thread, and throws its failure. */
-  public void check(Runnable check) {
-    var unused =
-        call.step(
-            () -> {
-              check.run();
-              return this;
-            });
-  }
 
   public <T> CompletionStage<Outcome<T>> submit(Command<T> command) {
     return submit(new CommandCall<>(command), deadlines.get());

@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 public final class CommandGateway {
   private final Executions executions;
   private final QueryGateway reader;
-  private final TableChecks tables;
   private final Executor executor;
   private final EngineLifecycle lifecycle;
   private final CompositeListener listeners;
@@ -59,7 +58,7 @@ public final class CommandGateway {
       Duration timeout) {
     this.executions = executions;
     this.reader = new QueryGateway(executions, lifecycle, timeout);
-    this.tables = new TableChecks(reader);
+
     this.executor = executor;
     this.lifecycle = lifecycle;
     this.listeners = listeners;
@@ -68,10 +67,6 @@ public final class CommandGateway {
 
   public QueryGateway reader() {
     return reader;
-  }
-
-  public TableChecks tables() {
-    return tables;
   }
 
   public <T> Outcome<T> run(Command<T> command) {

@@ -14,7 +14,6 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.RepaymentRow;
-import io.orderingengine.spi.Row;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
@@ -30,24 +29,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param finder decides which orders the caller can see, and therefore change
  * @param metadataEvents whether a change of metadata writes an event
- * @param checks throws if the shop cannot run the command. It may read the store, so it is measured
- *     with the command
  */
 public record OrderGateway(
     CommandGateway gateway,
     OrderFinder finder,
     boolean metadataEvents,
-    OrderChangeOptions options,
-    Runnable checks) {
+    OrderChangeOptions options) {
 
   /** Creates an instance that acts on behalf of the shop. */
   public OrderGateway(CommandGateway gateway, boolean metadataEvents) {
-    this(
-        gateway,
-        new OrderFinder(gateway.reader(), null),
-        metadataEvents,
-        OrderChangeOptions.NONE,
-        () -> {});
+    this(gateway, new OrderFinder(gateway.reader(), null), metadataEvents, OrderChangeOptions.NONE);
   }
 
   public QueryGateway reader() {
@@ -55,28 +46,13 @@ public record OrderGateway(
   }
 
   public OrderGateway with(OrderChangeOptions others) {
-    return new OrderGateway(gateway, finder, metadataEvents, others, checks);
+    return new OrderGateway(gateway, finder, metadataEvents, others);
   }
 
   /** Returns an instance that acts on behalf of a user. */
   public OrderGateway forUser(UserId userId) {
     var own = new OrderFinder(reader(), userId);
-    return new OrderGateway(gateway, own, metadataEvents, options, checks);
-  }
-
-  /** Returns an instance whose commands first run a further check. */
-  public OrderGateway withCheck(Runnable check) {
-    Runnable all =
-        () -> {
-          checks.run();
-          check.run();
-        };
-    return new OrderGateway(gateway, finder, metadataEvents, options, all);
-  }
-
-  /** Returns an instance whose commands need a table that an older store may lack. */
-  public OrderGateway requiring(Table<? extends Row> table) {
-    return withCheck(() -> gateway.tables().requireTable(table));
+    return new OrderGateway(gateway, own, metadataEvents, options);
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {
@@ -88,24 +64,9 @@ public record OrderGateway(
   }
 
   private <T> Outcome<T> run(String kind, @Nullable OrderId orderId, CommandLookup<T> lookup) {
-    if (options.isDryRun()) {
-      check();
-      return gateway.dryRun(lookup);
-    }
-    return gateway.run(
-        kind,
-        orderId,
-        call -> {
-          check();
-          return call.run(lookup);
-        });
-  }
-
-  private void check() {
-    checks.run();
-    if (options.asCredit()) {
-      gateway.tables().requireTable(Table.STORE_CREDITS);
-    }
+    return options.isDryRun()
+        ? gateway.dryRun(lookup)
+        : gateway.run(kind, orderId, call -> call.run(lookup));
   }
 
   /**

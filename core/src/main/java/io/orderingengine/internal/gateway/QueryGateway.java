@@ -66,18 +66,6 @@ public final class QueryGateway {
     return lifecycle.track(() -> RetryPolicy.retryConflicts(QUERY_ROUNDS, round));
   }
 
-  /**
-   * Reads a setting of the shop, which both commands and queries need. The read has a command's
-   * priority and waits as long for a lock, but fails as quickly as a query if the store is
-   * unavailable.
-   */
-  <R> R readSetting(Function<StoreQueries, R> query) {
-    Deadline deadline = deadline();
-    Supplier<R> read =
-        () -> read(queries -> executions.context().asCommand(deadline, () -> query.apply(queries)));
-    return isJoined() ? read.get() : RetryPolicy.retryLockTimeouts(deadline, read);
-  }
-
   /** Runs a query as part of a command, within the command's deadline. */
   public <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
     return lifecycle.track(() -> executions.current().lookUp(query, deadline));

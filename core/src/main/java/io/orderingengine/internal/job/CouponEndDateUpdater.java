@@ -8,7 +8,6 @@ import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Outcome;
@@ -98,7 +97,7 @@ public final class CouponEndDateUpdater {
         gateway
             .reader()
             .readLatest(
-                queries -> OptionalTables.findByKeys(Table.COUPON_CLAIMS, ids, queries),
+                queries -> queries.findByKeys(Table.COUPON_CLAIMS, ids),
                 gateway.reader().deadline());
     return claims.stream()
         .collect(Collectors.toMap(CouponClaimRow::issuedCouponId, CouponClaimRow::createdAt));

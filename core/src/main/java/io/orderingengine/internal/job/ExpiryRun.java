@@ -149,7 +149,7 @@ final class ExpiryRun {
     RowIds waiting =
         RowIds.of(
             page.stream().filter(ExpiryRun::hasOpenPayments).toList(), rows -> rows.order().id());
-    List<OpenPaymentRow> payments = waiting.isEmpty() ? List.of() : queries.openPayments(waiting);
+    List<OpenPaymentRow> payments = queries.ofOrders(Table.OPEN_PAYMENTS, waiting);
     return page.stream()
         .filter(
             rows -> hasOpenPayments(rows) ? needsStep(rows.order(), payments, now) : includesOthers)

@@ -37,12 +37,12 @@ public record UserErasure(CommandGateway gateway) {
   }
 
   private Outcome<User> withSweeps(UserId id, Supplier<Outcome<User>> erase) {
-    boolean hasTable = gateway.tables().hasTable(Table.ORDER_METADATA);
-    if (hasTable && !gateway.reader().isJoined()) {
+
+    if (!gateway.reader().isJoined()) {
       sweep(id);
     }
     Outcome<User> outcome = erase.get();
-    if (hasTable && outcome.isAccepted()) {
+    if (outcome.isAccepted()) {
       try {
         sweep(id);
       } catch (StoreException failure) {

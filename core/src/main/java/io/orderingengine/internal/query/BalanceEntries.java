@@ -5,7 +5,6 @@ import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.BalanceHistoryRow;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreCreditRow;
@@ -29,8 +28,7 @@ public final class BalanceEntries {
     List<BalanceHistoryRow> candidates =
         rows.stream().filter(row -> OF_CREDIT.contains(row.transactionType())).toList();
     Map<Long, StoreCreditRow> credits =
-        OptionalTables.findByKeys(Table.STORE_CREDITS, RowIds.of(candidates, Row::id), queries)
-            .stream()
+        queries.findByKeys(Table.STORE_CREDITS, RowIds.of(candidates, Row::id)).stream()
             .collect(Collectors.toMap(StoreCreditRow::balanceHistoryId, credit -> credit));
     return rows.stream().map(row -> entry(row, credits.get(row.id()))).toList();
   }

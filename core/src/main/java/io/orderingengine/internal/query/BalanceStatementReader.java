@@ -7,7 +7,6 @@ import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.order.mapper.CreditRefunds;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Keyset;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StatementRows;
 import io.orderingengine.spi.StoreQueries;
@@ -78,7 +77,7 @@ public record BalanceStatementReader(QueryGateway reader) {
     }
     Map<Long, Long> amounts =
         CreditRefunds.amountsToShow(
-            reader.read(queries -> OptionalTables.ofOrders(Table.STORE_CREDITS, orders, queries)));
+            reader.read(queries -> queries.ofOrders(Table.STORE_CREDITS, orders)));
     return lines.stream().flatMap(line -> shown(line, amounts.get(line.entry().id()))).toList();
   }
 

@@ -5,7 +5,6 @@ import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.rows.CouponIssuer;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.IssuedCouponRow;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
@@ -49,7 +48,7 @@ public final class HeldCoupons {
   private static Stream<IssuedCouponRow> among(List<IssuedCouponRow> rows, StoreQueries queries) {
     RowIds used = RowIds.of(rows.stream().filter(CouponIssuer::mayBeReleased).toList(), Row::id);
     Set<Long> released =
-        OptionalTables.findByKeys(Table.COUPON_CLAIMS, used, queries).stream()
+        queries.findByKeys(Table.COUPON_CLAIMS, used).stream()
             .filter(claim -> claim.releasedAt() != null)
             .map(CouponClaimRow::issuedCouponId)
             .collect(Collectors.toSet());

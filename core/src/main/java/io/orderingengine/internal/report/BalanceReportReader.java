@@ -1,14 +1,10 @@
 package io.orderingengine.internal.report;
 
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.exception.StoreException;
 import io.orderingengine.internal.gateway.QueryGateway;
-import io.orderingengine.internal.gateway.TableChecks;
 import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.spi.BalanceSums;
-import io.orderingengine.spi.Table;
-import io.orderingengine.support.SqlStates;
 import io.orderingengine.value.Money;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -21,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the report of balances from the store's sums, or else from a scan. Thread-safe. */
-public record BalanceReportReader(QueryGateway reader, TableChecks tables, ReportDays period) {
+public record BalanceReportReader(QueryGateway reader, ReportDays period) {
   public PeriodBalances read() {
     Map<Integer, List<BalanceSums>> byDay =
         sums().stream().collect(Collectors.groupingBy(BalanceSums::interval));
@@ -39,30 +35,10 @@ public record BalanceReportReader(QueryGateway reader, TableChecks tables, Repor
     return new PeriodBalances(days, totals(opening, all));
   }
 
-  /** Refuses a user without the grant, because store credit would otherwise count as top-ups. */
   private List<BalanceSums> sums() {
-    tables.requireGrants(List.of(Table.STORE_CREDITS));
-    try {
-      return reader
-          .read(queries -> Optional.ofNullable(queries.balanceSums(period.bounds())))
-          .orElseGet(this::scan);
-    } catch (StoreException failure) {
-      // The JDBI store declares this table present even if it is denied.
-      if (SqlStates.isAccessDenied(failure)
-          || reader.read(queries -> queries.isDenied(Table.STORE_CREDITS))) {
-        throw new UnsupportedOperationException(
-            "this call reads the tables balance, balance_history and store_credit:"
-                + " GRANT SELECT on them to your database user",
-            failure);
-      }
-      throw failure;
-    }
-  }
-
-  /** Looks for the table first, because a failed query can abort the snapshot's transaction. */
-  private List<BalanceSums> scan() {
-    var scan = new BalanceScan(period, tables.hasTable(Table.STORE_CREDITS));
-    return reader.readAtOneMoment(scan::sums);
+    return reader
+        .read(queries -> Optional.ofNullable(queries.balanceSums(period.bounds())))
+        .orElseGet(() -> reader.readAtOneMoment(new BalanceScan(period)::sums));
   }
 
   private static BalanceTotals totals(Money opening, List<BalanceSums> changes) {

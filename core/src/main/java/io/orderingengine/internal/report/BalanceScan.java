@@ -18,10 +18,8 @@ import java.util.Map;
  * Calculates {@link StoreQueries#balanceSums} for a store without that query. Keeps only one chunk
  * of entries, and one sum per day and type. The sums are unbounded, because ids need not follow the
  * order in which the money moved.
- *
- * @param hasCredits whether the store has the table of store credits
  */
-public record BalanceScan(ReportDays period, boolean hasCredits) {
+public record BalanceScan(ReportDays period) {
   private static final int CHUNK = 1_000;
 
   private record Group(int day, BalanceEntryType type) {
@@ -56,8 +54,7 @@ public record BalanceScan(ReportDays period, boolean hasCredits) {
 
   private boolean mayBeCredit(BalanceHistoryRow entry) {
     BalanceEntryType type = entry.transactionType();
-    return hasCredits
-        && !entry.createdAt().isBefore(period.start())
+    return !entry.createdAt().isBefore(period.start())
         && (type == BalanceEntryType.TOP_UP || type == BalanceEntryType.WITHDRAWAL);
   }
 

@@ -5,7 +5,6 @@ import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.history.MoneyWalk;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.spi.BalanceHistoryRow;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
@@ -45,7 +44,7 @@ record JournalSlice(QueryGateway reader, Instant from, Instant before) {
     RowIds orders =
         moved
             .and(RowIds.of(byOrder.keySet(), Long::longValue))
-            .and(reader.read(queries -> TotalsQuery.writtenOffOrders(from, before, queries)));
+            .and(reader.read(queries -> queries.writtenOffOrders(from, before)));
     List<JournalLine> ofOrders = new ArrayList<>();
     for (RowIds batch : orders.chunks().toList()) {
       for (MoneyWalk walk :
@@ -71,7 +70,7 @@ record JournalSlice(QueryGateway reader, Instant from, Instant before) {
     RowIds ids = RowIds.of(entries.stream().filter(row -> row.orderId() == null).toList(), Row::id);
     for (RowIds batch : ids.chunks().toList()) {
       reader
-          .read(queries -> OptionalTables.findByKeys(Table.STORE_CREDITS, batch, queries))
+          .read(queries -> queries.findByKeys(Table.STORE_CREDITS, batch))
           .forEach(credit -> orders.put(credit.balanceHistoryId(), credit.orderId()));
     }
     return orders;

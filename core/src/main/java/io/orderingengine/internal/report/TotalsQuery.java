@@ -1,6 +1,6 @@
 package io.orderingengine.internal.report;
 
-import io.orderingengine.internal.execution.MissingTables;
+import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.history.MoneyWalk;
 import io.orderingengine.internal.history.OrderHistories;
@@ -13,7 +13,6 @@ import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.ChargeSums;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
@@ -110,13 +109,14 @@ public final class TotalsQuery {
   }
 
   public static boolean hasRates(StoreQueries queries) {
-    return MissingTables.hasRows(
-        () ->
-            OptionalTables.read(
-                Table.ORDER_TAXES, queries, () -> queries.chunk(Table.ORDER_TAXES, 0, 1)));
+    try {
+      return !queries.chunk(Table.ORDER_TAXES, 0, 1).isEmpty();
+    } catch (DamagedRowException stillARow) {
+      return true;
+    }
   }
 
-  /** A shop without rates needs no query that an older store would answer with a scan. */
+  /** A shop without rates needs only the cheaper sums of its payments. */
   private List<TaxSums> taxSums(StoreQueries queries) {
     return hasRates(queries)
         ? queries.taxSums(period.bounds())
@@ -129,13 +129,7 @@ public final class TotalsQuery {
   private RowIds changedOrders(StoreQueries queries) {
     Instant from = period.start();
     Instant before = period.end();
-    return writtenOffOrders(from, before, queries).and(queries.refundedOrders(from, before));
-  }
-
-  static RowIds writtenOffOrders(Instant from, Instant before, StoreQueries queries) {
-    return OptionalTables.exists(Table.WRITE_OFFS, queries)
-        ? queries.writtenOffOrders(from, before)
-        : RowIds.none();
+    return queries.writtenOffOrders(from, before).and(queries.refundedOrders(from, before));
   }
 
   private static Totals sales(PaidSums sums) {

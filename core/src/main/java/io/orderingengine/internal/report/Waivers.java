@@ -3,6 +3,7 @@ package io.orderingengine.internal.report;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -20,7 +21,7 @@ public final class Waivers {
 
   /** Returns the waived amount of each order that has one, by order id. */
   public static Map<Long, Money> ofOrders(RowIds orderIds, StoreQueries queries) {
-    return among(queries.refunds(orderIds), queries)
+    return among(queries.ofOrders(Table.REFUNDS, orderIds), queries)
         .collect(Collectors.toMap(RefundRow::orderId, Waivers::amount, Money::plus));
   }
 

@@ -8,7 +8,6 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -32,8 +31,7 @@ public record CouponIssuer(
    * Reads an issued coupon's claim. Both are inserted together, so a missing claim never appears.
    */
   public static @Nullable CouponClaimRow claimOf(long issuedCouponId, StoreQueries queries) {
-    return OptionalTables.findByKeys(Table.COUPON_CLAIMS, RowIds.of(issuedCouponId), queries)
-        .stream()
+    return queries.findByKeys(Table.COUPON_CLAIMS, RowIds.of(issuedCouponId)).stream()
         .findAny()
         .orElse(null);
   }

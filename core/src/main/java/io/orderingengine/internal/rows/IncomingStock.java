@@ -4,7 +4,6 @@ import io.orderingengine.spi.IncomingStockRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.List;
@@ -16,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * is why an option without that version needs no query. Not thread-safe.
  */
 public final class IncomingStock {
-  public static final FeatureTable<IncomingStockRow> FEATURE =
-      new FeatureTable<>(Table.INCOMING_STOCK, SettingRow.INCOMING_STOCK, "used incoming units");
 
   private static final Table<IncomingStockRow> TABLE = Table.INCOMING_STOCK;
   private static final String INCOMING = "incoming";
@@ -36,9 +33,9 @@ public final class IncomingStock {
   }
 
   /**
-   * Returns the incoming units, or asks for them and returns null. The row is looked up before it
-   * is named, because the store may lack the table. It is named by its id, so that a joined command
-   * finds it past an old snapshot.
+   * Returns the incoming units, or asks for them and returns null. The row is looked up first, and
+   * then named by its id, so that a joined command finds it past an old snapshot, and locks no gap
+   * if it is missing.
    */
   public static @Nullable IncomingStock read(StockEditor stock) {
     ProductOptionRow option = stock.row();
@@ -72,9 +69,7 @@ public final class IncomingStock {
 
   /** Returns the rows of those options that have one. */
   public static List<IncomingStockRow> find(RowIds options, StoreQueries queries) {
-    return options.isEmpty()
-        ? List.of()
-        : FEATURE.read(queries, () -> queries.findByKeys(TABLE, options));
+    return queries.findByKeys(TABLE, options);
   }
 
   public long units() {
@@ -87,7 +82,7 @@ public final class IncomingStock {
    */
   public long announce(long units, @Nullable String reason) {
     if (row == null) {
-      FEATURE.markInUse("incoming stock", stock.context());
+      ShopSetting.INCOMING_STOCK.store(stock.context());
     }
     add(units);
     return stock.correct(units, reason == null ? INCOMING : reason);
@@ -95,7 +90,7 @@ public final class IncomingStock {
 
   /** Gives the option its row, without units. The command must have read the setting. */
   public void start() {
-    FEATURE.markInUse("incoming stock", stock.context());
+    ShopSetting.INCOMING_STOCK.store(stock.context());
     add(0);
   }
 

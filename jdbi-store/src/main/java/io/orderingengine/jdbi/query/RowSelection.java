@@ -131,10 +131,9 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
     return page("t.done_at IS NULL AND ", List.of(), keyset);
   }
 
-  /** Selects the rows in which {@code column} equals {@code value}. */
-  static RowSelection whereEquals(String column, String parameter, Object value) {
-    return new RowSelection(
-        "t.%s = %s".formatted(column, parameter), List.of("id"), List.of(value, MAX_ROWS));
+  /** Selects all rows of an order. */
+  static RowSelection ofOrder(long orderId) {
+    return new RowSelection("t.order_id = ?", List.of("id"), List.of(orderId, Integer.MAX_VALUE));
   }
 
   /** Selects a coupon's products in the order of their unique key. */

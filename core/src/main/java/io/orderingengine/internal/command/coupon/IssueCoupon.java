@@ -88,7 +88,7 @@ public record IssueCoupon(CouponId couponId, UserId userId)
     return issue(new CouponIssuer(coupon, userId.value(), earlier, claim, context), context);
   }
 
-  /** Finds the claim with a query instead of its key, because an older store may lack the table. */
+  /** Finds the claim with a query, because its key is known only after the first read. */
   private static RowIds claimOf(IssuedCouponRow issued, StoreQueries queries) {
     CouponClaimRow claim = CouponIssuer.claimOf(issued.id(), queries);
     return claim == null ? RowIds.of() : RowIds.of(claim.id());

@@ -2,7 +2,6 @@ package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.exception.StoreConflictException;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderFactRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
@@ -11,8 +10,6 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.TablePresence;
-import io.orderingengine.support.TransparentProxy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -82,9 +79,8 @@ public final class OrderLoader {
       RowIds missing =
           RowIds.of(LongStream.of(ids.toArray()).filter(id -> found.indexOf(id) < 0).toArray());
       for (OrderRow row : queries.find(Table.ORDERS, missing)) {
-        if (!TransparentProxy.mayFilter(queries)
-            && queries.orderChunk(row.id() - 1, 1).stream()
-                .noneMatch(whole -> whole.order().id() == row.id())) {
+        if (queries.orderChunk(row.id() - 1, 1).stream()
+            .noneMatch(whole -> whole.order().id() == row.id())) {
           throw DamagedRowException.ofOrder(row.id(), "it has no payment or no items", null);
         }
       }
@@ -112,7 +108,7 @@ public final class OrderLoader {
   /** Reads one table without the orders' own rows, by order id. One query sees one moment. */
   public static <R extends OrderFactRow> Map<Long, List<R>> table(
       Table<R> table, RowIds ids, StoreQueries queries) {
-    return OptionalTables.ofOrders(table, ids, queries).stream()
+    return queries.ofOrders(table, ids).stream()
         .collect(Collectors.groupingBy(OrderFactRow::orderId));
   }
 
@@ -120,12 +116,11 @@ public final class OrderLoader {
       RowIds ids, OrderSelection selection, StoreQueries queries) {
     List<Table<? extends Row>> tables = new ArrayList<>();
     for (OrderPart part : selection.likely().list()) {
-      if (part.source.orderId() != null
-          && OptionalTables.presenceOf(part.source.table(), queries) == TablePresence.PRESENT) {
+      if (part.source.orderId() != null) {
         tables.add(part.source.table());
       }
     }
-    if (!tables.isEmpty() && !TransparentProxy.mayFilter(queries)) {
+    if (!tables.isEmpty()) {
       return queries.orderSnapshot(ids, tables);
     }
     if (ids.size() > 1) {
@@ -158,7 +153,7 @@ public final class OrderLoader {
         rows = part.source.query().read(wanting, queries);
         readLater.addAll(wanting);
       }
-      for (int i = 0; rows != null && i < wanting.size(); i++) {
+      for (int i = 0; i < wanting.size(); i++) {
         wanting.get(i).add(part.source.table(), rows.apply(wanting.get(i)));
       }
     }

@@ -5,6 +5,7 @@ import io.orderingengine.order.Refund;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -38,7 +39,9 @@ public final class OrderResults {
     ShipmentItemRow first = queries.find(Table.SHIPMENT_ITEMS, id);
     return first == null
         ? null
-        : OrderConverter.shipments(queries.shipmentItems(first.orderId())).stream()
+        : OrderConverter.shipments(
+                queries.ofOrders(Table.SHIPMENT_ITEMS, RowIds.of(first.orderId())))
+            .stream()
             .filter(shipment -> shipment.id() == id)
             .findAny()
             .orElse(null);

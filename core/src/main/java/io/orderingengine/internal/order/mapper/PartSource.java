@@ -1,7 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.spi.BalanceHistoryRow;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderFactRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderSnapshot;
@@ -15,11 +14,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,48 +32,24 @@ record PartSource(Table<? extends Row> table, @Nullable Function<Row, Long> orde
 
   /** A query for several orders. */
   interface Query {
-    /** Returns a function that selects the rows of one order, or null to leave the part unread. */
-    @Nullable Function<LoadedOrder, List<? extends Row>> read(
-        List<LoadedOrder> orders, StoreQueries queries);
-  }
-
-  static <R extends Row> PartSource byOrder(
-      Table<R> table, Function<R, Long> orderId, BiFunction<StoreQueries, RowIds, List<R>> query) {
-    return new PartSource(
-        table,
-        row -> orderId.apply(table.rowType().cast(row)),
-        (orders, queries) ->
-            index(query.apply(queries, RowIds.of(orders, LoadedOrder::id)), orderId, OrderRow::id));
-  }
-
-  /** Returns a source that has no rows if the store lacks the table. */
-  static <R extends Row> PartSource optional(
-      Table<R> table, Function<R, Long> orderId, BiFunction<StoreQueries, RowIds, List<R>> query) {
-    return byOrder(
-        table,
-        orderId,
-        (queries, ids) -> OptionalTables.read(table, queries, () -> query.apply(queries, ids)));
+    /** Returns a function that selects the rows of one order. */
+    Function<LoadedOrder, List<? extends Row>> read(List<LoadedOrder> orders, StoreQueries queries);
   }
 
   static <R extends OrderFactRow> PartSource facts(Table<R> table) {
-    return optional(table, OrderFactRow::orderId, (queries, ids) -> queries.ofOrders(table, ids));
-  }
-
-  static <R extends OrderFactRow> PartSource required(Table<R> table) {
-    return byOrder(table, OrderFactRow::orderId, (queries, ids) -> queries.ofOrders(table, ids));
-  }
-
-  /**
-   * Returns a source that stays unread if the store lacks the table, so that no command writes it.
-   */
-  static <R extends OrderFactRow> PartSource ifPresent(Table<R> table) {
     return new PartSource(
         table,
-        null,
+        row -> table.rowType().cast(row).orderId(),
         (orders, queries) ->
-            OptionalTables.exists(table, queries)
-                ? required(table).query.read(orders, queries)
-                : null);
+            index(
+                queries.ofOrders(table, RowIds.of(orders, LoadedOrder::id)),
+                OrderFactRow::orderId,
+                OrderRow::id));
+  }
+
+  /** Returns a source for rows that so few orders have that no snapshot should look for them. */
+  static <R extends OrderFactRow> PartSource rareFacts(Table<R> table) {
+    return new PartSource(table, null, facts(table).query);
   }
 
   static <R extends Row> PartSource byKey(
@@ -86,7 +59,7 @@ record PartSource(Table<? extends Row> table, @Nullable Function<Row, Long> orde
         null,
         (orders, queries) -> {
           RowIds keys = RowIds.of(orders, order -> ofOrder.applyAsLong(order.row()));
-          return index(OptionalTables.findByKeys(table, keys, queries), ofRow, ofOrder);
+          return index(queries.findByKeys(table, keys), ofRow, ofOrder);
         });
   }
 
@@ -124,15 +97,6 @@ record PartSource(Table<? extends Row> table, @Nullable Function<Row, Long> orde
 
   private static Instant earliestEntry(OrderRow order) {
     return Collections.max(List.of(Instant.EPOCH, order.createdAt().minus(CLOCK_SKEW)));
-  }
-
-  static <R> BiFunction<StoreQueries, RowIds, List<R>> each(
-      BiFunction<StoreQueries, Long, List<R>> query) {
-    return (queries, ids) ->
-        LongStream.of(ids.toArray())
-            .boxed()
-            .flatMap(id -> query.apply(queries, id).stream())
-            .toList();
   }
 
   /** Returns a function that selects an order's rows, or null if the snapshot lacks the table. */

@@ -3,12 +3,8 @@ package io.orderingengine.internal.order.mapper;
 import io.orderingengine.internal.order.model.RefundPart;
 import io.orderingengine.internal.order.model.RefundParts;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.FeatureTable;
+import io.orderingengine.internal.rows.ShopSetting;
 import io.orderingengine.spi.RefundPartRow;
-import io.orderingengine.spi.Row;
-import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.SettingRow;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.Comparator;
 import java.util.List;
@@ -16,19 +12,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stores refunded fees and price reductions as {@code refund_part} rows.
- *
- * <p>An order's own rows cannot tell a reduction from a plain refund. So a process that may not
- * read the table must fail, instead of refunding a reduction twice or reporting a wrong tax.
- */
+/** Stores refunded fees and price reductions as {@code refund_part} rows. */
 public final class RefundPartEncoding {
-  public static final List<Table<? extends Row>> TABLES =
-      List.of(Table.REFUND_PARTS, Table.REFUND_ITEMS);
-
-  public static final FeatureTable<RefundPartRow> TABLE =
-      new FeatureTable<>(
-          Table.REFUND_PARTS, SettingRow.REFUND_PARTS, "refunded fees or reductions");
 
   private RefundPartEncoding() {}
 
@@ -38,12 +23,6 @@ public final class RefundPartEncoding {
    */
   static boolean arePossible(LoadedOrder order) {
     return order.row().otherRefunds() != null || !order.get(Table.REFUNDS).isEmpty();
-  }
-
-  static List<RefundPartRow> read(StoreQueries queries, RowIds orderIds) {
-    return orderIds.isEmpty()
-        ? List.of()
-        : TABLE.read(queries, () -> queries.ofOrders(Table.REFUND_PARTS, orderIds));
   }
 
   public static RefundParts decode(LoadedOrder order) {
@@ -75,7 +54,7 @@ public final class RefundPartEncoding {
               context.nextId(), orderId, refundId, part.lineId(), part.amount(), context.now()));
     }
     if (refundId != null && parts.stream().anyMatch(part -> part.amount() > 0)) {
-      TABLE.markInUse("refund parts", context);
+      ShopSetting.REFUND_PARTS.store(context);
     }
   }
 }

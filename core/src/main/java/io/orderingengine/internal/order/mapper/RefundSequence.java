@@ -44,7 +44,9 @@ public final class RefundSequence {
     List<RefundRow> earlier =
         context
             .later()
-            .lookUp("refunds of version " + order.version(), queries -> queries.refunds(id));
+            .lookUp(
+                "refunds of version " + order.version(),
+                queries -> queries.ofOrders(Table.REFUNDS, id));
     if (earlier == null) {
       return false;
     }

@@ -14,7 +14,6 @@ import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderItemTaxRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderTaxRow;
-import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -28,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * The default is the fee's rate, or the first item's if there is no fee. Immutable.
  */
 public record TaxRows(List<OrderTaxRow> rates, List<OrderItemTaxRow> items) {
-  /** The tables that an order with rates needs. The tax of a refund follows from its lines. */
-  public static final List<Table<? extends Row>> TABLES =
-      List.of(Table.ORDER_TAXES, Table.ORDER_ITEM_TAXES, Table.REFUND_ITEMS);
 
   private static final int DECIMALS = 6;
 

@@ -16,10 +16,9 @@ import java.util.stream.Collectors;
  * The stored write-offs of an order.
  *
  * @param ended the ids of the write-offs that no longer apply
- * @param canEnd false if the store lacks the table of ended write-offs
  */
-public record WriteOffRows(List<WriteOffRow> rows, Set<Long> ended, boolean canEnd) {
-  private static final WriteOffRows NONE = new WriteOffRows(List.of(), Set.of(), false);
+public record WriteOffRows(List<WriteOffRow> rows, Set<Long> ended) {
+  private static final WriteOffRows NONE = new WriteOffRows(List.of(), Set.of());
 
   public static WriteOffRows of(LoadedOrder order) {
     List<WriteOffRow> rows = order.get(Table.WRITE_OFFS);
@@ -29,8 +28,7 @@ public record WriteOffRows(List<WriteOffRow> rows, Set<Long> ended, boolean canE
             rows,
             order.get(Table.WRITE_OFF_ENDS).stream()
                 .map(WriteOffEndRow::writeOffId)
-                .collect(Collectors.toSet()),
-            order.has(Table.WRITE_OFF_ENDS));
+                .collect(Collectors.toSet()));
   }
 
   /**
@@ -74,7 +72,7 @@ public record WriteOffRows(List<WriteOffRow> rows, Set<Long> ended, boolean canE
           new WriteOffRow(
               context.nextId(), orderId, added.amount(), added.reversals(), context.now()));
     }
-    if (canEnd && after.all().isEmpty()) {
+    if (after.all().isEmpty()) {
       stored.forEach(
           row ->
               context.insert(

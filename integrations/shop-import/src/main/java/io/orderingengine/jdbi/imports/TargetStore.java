@@ -2,7 +2,6 @@ package io.orderingengine.jdbi.imports;
 
 import io.orderingengine.jdbi.imports.BatchingRowWriter.RowGroup;
 import io.orderingengine.spi.Changes;
-import io.orderingengine.spi.OptionalTables;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
@@ -57,8 +56,6 @@ final class TargetStore {
     tables =
         Table.WITH_ID.stream()
             .filter(table -> !isHousekeeping(table))
-            .filter(
-                table -> copied.contains(table) || OptionalTables.exists(table, store.queries()))
             .filter(table -> USERS.contains(table) || !USERS.containsAll(copied))
             .toList();
     isEmpty = tables.stream().noneMatch(table -> hasMoreRows(table, 0));
