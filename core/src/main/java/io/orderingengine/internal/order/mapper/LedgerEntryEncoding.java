@@ -19,9 +19,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Encodes ledger entries as {@code repayment} rows. Engines on schema version 5 apply only two
- * rules to these rows: a row is owed while {@code done_at} is null, and is subtracted from its
- * payment while {@code failed_at} is null. Every encoding gives correct sums under those rules.
+ * Encodes ledger entries as {@code repayment} rows. The rows keep the two rules of schema version
+ * 5, on which stored data and SQL sums rely: a row is owed while {@code done_at} is null, and is
+ * subtracted from its payment while {@code failed_at} is null. Every encoding gives correct sums
+ * under those rules.
  *
  * <pre>
  * entry                      kind             movement  done_at  failed_at
@@ -134,14 +135,29 @@ public final class LedgerEntryEncoding {
         row.amount(),
         reason(row),
         new Progress(state(row), row.movement(), row.doneAt(), row.failedAt()),
-        new RefundRetryState(
-            Objects.requireNonNullElse(row.attempts(), 0L),
-            row.attemptedAt(),
-            row.claimedUntil(),
-            row.retryAt(),
-            row.lastError()),
+        attempts(row),
         new RefundMatch(
             Objects.requireNonNullElse(row.matchedAmount(), 0L), isUntyped, row.modifiedAt()));
+  }
+
+  /**
+   * Decodes the retry state. The engine counts its requests from the start of a lease, so a claim
+   * without a count was stored by an application's own refund job. That job may have sent the
+   * refund at any time since the row was created, so the outcome is unknown.
+   */
+  private static RefundRetryState attempts(RepaymentRow row) {
+    boolean isForeignClaim =
+        row.doneAt() == null
+            && row.claimedUntil() != null
+            && row.attempts() == null
+            && row.attemptedAt() == null
+            && row.lastError() == null;
+    return new RefundRetryState(
+        isForeignClaim ? 1 : Objects.requireNonNullElse(row.attempts(), 0L),
+        isForeignClaim ? row.createdAt() : row.attemptedAt(),
+        row.claimedUntil(),
+        row.retryAt(),
+        row.lastError());
   }
 
   public static RepaymentReason reason(RepaymentRow row) {
@@ -219,7 +235,9 @@ public final class LedgerEntryEncoding {
   private static void encodeAttempts(ProviderRefund refund, RepaymentRowBuilder row) {
     RefundRetryState attempts = refund.attempts();
     long matched = refund.match().amount();
-    row.attempts = attempts.count() == 0 ? null : attempts.count();
+    boolean isCounting =
+        attempts.count() > 0 || (refund.isPending() && attempts.leasedUntil() != null);
+    row.attempts = isCounting ? attempts.count() : null;
     row.attemptedAt = attempts.unresolvedSince();
     row.claimedUntil = attempts.leasedUntil();
     row.retryAt = attempts.retryAt();
