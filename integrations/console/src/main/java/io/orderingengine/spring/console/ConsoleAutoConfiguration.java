@@ -50,7 +50,6 @@ class ConsoleAutoConfiguration {
       NightlyAudit nightly,
       ObjectProvider<Clock> clocks,
       ConsoleProperties properties,
-      ObjectProvider<RepaymentAttempts> attempts,
       ObjectProvider<AccessPolicy> secured) {
     AccessPolicy access =
         secured.getIfAvailable(
@@ -58,15 +57,7 @@ class ConsoleAutoConfiguration {
     Clock clock = clocks.getIfUnique(Clock::systemUTC);
     var money = new MoneyFormat(properties.consoleCurrency());
     return new ConsoleRoutes(
-            engine,
-            recent,
-            access,
-            nightly,
-            money,
-            attempts.getIfUnique(),
-            clock,
-            properties.zone(),
-            properties.rules())
+            engine, recent, access, nightly, money, clock, properties.zone(), properties.rules())
         .routes();
   }
 

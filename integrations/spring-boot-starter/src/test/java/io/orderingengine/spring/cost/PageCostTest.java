@@ -173,7 +173,6 @@ final class PageCostTest {
                   new AccessPolicy("ADMIN", request -> true, request -> true),
                   new NightlyAudit(new AuditRunner(engine, clock), clock, ZoneOffset.UTC, null),
                   new MoneyFormat(null),
-                  null,
                   clock,
                   ZoneOffset.UTC,
                   ActionRules.DEFAULT)

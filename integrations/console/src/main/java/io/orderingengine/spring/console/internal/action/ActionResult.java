@@ -4,7 +4,6 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.ShipmentItem;
-import io.orderingengine.spring.console.internal.fallback.DeprecatedPayments;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
@@ -55,24 +54,14 @@ public record ActionResult(
         after.version() == before.version() ? ActionResultType.UNCHANGED : ActionResultType.SAVED);
   }
 
-  public static ActionResult of(Refund refund, boolean tracksRefunds) {
+  public static ActionResult of(Refund refund) {
     boolean isCredited = refund.toBalance().equals(refund.amount());
     return of(
             isCredited ? ActionResultType.REFUNDED : ActionResultType.REFUND_GRANTED,
             refund.amount().amount())
         .withNotice(Message.REFUND_CREDITED, isCredited ? Money.ZERO : refund.toBalance())
         .withNotice(Message.REFUND_DEDUCTED, refund.deducted())
-        .withNotice(Message.REFUND_NOT_SENT, refund.alreadyReturned())
-        .withNotice(
-            Message.REFUND_YOURSELF,
-            tracksRefunds ? Money.ZERO : DeprecatedPayments.toReturn(refund));
-  }
-
-  public static ActionResult of(Order cancelled, boolean tracksRefunds) {
-    return of(ActionResultType.CANCELLED)
-        .withNotice(
-            Message.REFUND_YOURSELF,
-            tracksRefunds ? Money.ZERO : DeprecatedPayments.toReturn(cancelled));
+        .withNotice(Message.REFUND_NOT_SENT, refund.alreadyReturned());
   }
 
   public static ActionResult of(Shipment shipment) {

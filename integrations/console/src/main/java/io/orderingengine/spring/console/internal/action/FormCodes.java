@@ -5,9 +5,10 @@ import static java.util.Map.entry;
 import java.util.Map;
 
 /**
- * The codes that forms post. During a rolling upgrade, a form can reach an older process, which
- * ignores unknown fields but refuses an unknown code. So a form that gains a meaningful field posts
- * a new code. Links, scripts and the hidden actions keep using the action's own code.
+ * The codes that forms post. During a rolling upgrade, a form can reach a process of the previous
+ * release, which ignores unknown fields but refuses an unknown code. So a form that gains a
+ * meaningful field posts a new code. Links, scripts and the hidden actions keep using the action's
+ * own code.
  */
 public final class FormCodes {
   /** The code that an action's form posts, if it differs from the action's code. */
@@ -23,7 +24,7 @@ public final class FormCodes {
           entry("refund", "refund-v3"), // v2: refundTo and preview; v3: the review
           entry("refund-items", "refund-items-v4")); // v3: reductions and fee; v4: return fees
 
-  /** The codes that released forms posted, each with its action. */
+  /** The other codes that scripts may post, each with its action. */
   private static final Map<String, String> SUPERSEDED =
       Map.of(
           "refund-v2",
@@ -38,12 +39,6 @@ public final class FormCodes {
   /** Returns the code that the form posts, given any code of its action. */
   public static String posted(String code) {
     return POSTED.getOrDefault(action(code), code);
-  }
-
-  /** Returns the version of a known code. An action's own code has version 1. */
-  public static int version(String code) {
-    String action = action(code);
-    return code.equals(action) ? 1 : Integer.parseInt(code.substring((action + "-v").length()));
   }
 
   /** Returns the action's own code, given any of its codes. */

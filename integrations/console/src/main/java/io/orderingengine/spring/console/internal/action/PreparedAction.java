@@ -99,4 +99,18 @@ public record PreparedAction(
       throw new OutcomeUnknownException(failure.toString(), failure);
     }
   }
+
+  /**
+   * Runs a read whose command has already committed. Whatever it throws, the action has succeeded,
+   * and an error would invite a retry.
+   */
+  public static <T> T afterCommit(Supplier<T> query, T fallback) {
+    try {
+      return query.get();
+    } catch (RuntimeException failure) {
+      System.getLogger("io.orderingengine.console")
+          .log(System.Logger.Level.DEBUG, "a detail of an action's result cannot be read", failure);
+      return fallback;
+    }
+  }
 }

@@ -152,9 +152,7 @@ public record SingleAction(
       return action.command().get();
     } catch (StoreException | InvalidInputException | InvalidArgumentException nothingWritten) {
       throw nothingWritten;
-    } catch (UnsupportedOperationException olderApplication) {
-      throw new InvalidInputException(
-          context.translate(Message.NOT_SUPPORTED) + " (" + olderApplication.getMessage() + ")");
+
     } catch (RuntimeException other) {
       submission.isInDoubt = true;
       throw other;
@@ -176,9 +174,7 @@ public record SingleAction(
   private static Optional<ActionResult> replay(ActionForm form, PreparedAction action) {
     try {
       return form.context().key().isEmpty() ? Optional.empty() : action.replay().get();
-    } catch (InvalidInputException
-        | InvalidArgumentException
-        | UnsupportedOperationException neverAccepted) {
+    } catch (InvalidInputException | InvalidArgumentException neverAccepted) {
       return Optional.empty();
     }
   }

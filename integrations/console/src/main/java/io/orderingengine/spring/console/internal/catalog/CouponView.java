@@ -13,7 +13,6 @@ import io.orderingengine.coupon.CouponProducts;
 import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -50,11 +49,9 @@ public record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock)
   }
 
   public Html of(Coupon coupon) {
-    CouponProducts products = new TolerantReads(engine).products(coupon.id()).orElse(null);
-    Html details = html.section(Message.COUPON, facts(coupon, products), links(coupon, products));
-    return products == null || products.ids().isEmpty()
-        ? details
-        : tag("div", details, productList(coupon, products));
+    CouponProducts products = engine.coupons().products(coupon.id()).orElseThrow();
+    Html details = html.section(Message.COUPON, facts(coupon, products), links(coupon));
+    return products.ids().isEmpty() ? details : tag("div", details, productList(coupon, products));
   }
 
   Html status(Coupon coupon) {
@@ -71,7 +68,7 @@ public record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock)
         : StatusBadge.OPEN.of(Message.COUPON_SCHEDULED, context);
   }
 
-  private Html facts(Coupon coupon, @Nullable CouponProducts products) {
+  private Html facts(Coupon coupon, CouponProducts products) {
     CouponTerms terms = coupon.terms();
     return html.definitionList(
         Message.ID, "" + coupon.id(),
@@ -80,7 +77,7 @@ public record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock)
         Message.STATUS, status(coupon),
         Message.DISCOUNT, terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
         Message.MAX_DISCOUNT, terms.atMost(),
-        Message.APPLIES_TO, products == null ? null : scope(products),
+        Message.APPLIES_TO, scope(products),
         Message.MINIMUM_ORDER, MoneyFormat.nullIfZero(terms.minimumOrder()),
         Message.LEFT, remainingQuantity(coupon),
         Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
@@ -94,11 +91,9 @@ public record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock)
     return html.context().translate(count == 0 ? Message.EVERY_PRODUCT : listed, count);
   }
 
-  /** A decorator that cannot read a coupon's products is also too old to stop its issuing. */
-  private Html links(Coupon coupon, @Nullable CouponProducts products) {
+  private Html links(Coupon coupon) {
     Map<String, Object> id = Map.of("id", coupon.id());
-    boolean canStopIssuing =
-        products != null && !coupon.hasStoppedIssuing() && !hasPassed(coupon.usableUntil());
+    boolean canStopIssuing = !coupon.hasStoppedIssuing() && !hasPassed(coupon.usableUntil());
     return tag(
         "p",
         Map.of("class", "links"),

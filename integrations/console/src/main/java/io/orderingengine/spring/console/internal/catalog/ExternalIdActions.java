@@ -110,8 +110,8 @@ public record ExternalIdActions(OrderingEngine engine) {
       return change
           .to(next.isEmpty() ? null : next)
           .map(changed -> ActionResult.of(ActionResultType.SAVED).withDetail(detail));
-    } catch (UnsupportedOperationException olderStore) {
-      throw new InvalidInputException(context.describe(olderStore));
+    } catch (UnsupportedOperationException storeCannotReplaceKeys) {
+      throw new InvalidInputException(context.describe(storeCannotReplaceKeys));
     }
   }
 }

@@ -6,19 +6,14 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.StockLevel;
-import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.StockFigure;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Outcome;
-import io.orderingengine.value.Rejection;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Prepares the action that sets how many units are still expected. The form also has the units on
@@ -43,7 +38,7 @@ public final class IncomingAction {
 
   public PreparedAction prepare() {
     var html = new LocalizedHtml(context);
-    boolean hasShelf = level.onHand() >= 0 && setsBothFigures();
+    boolean hasShelf = level.onHand() >= 0;
     return new PreparedAction(
             new StockActions(engine)
                 .target(context, option, level.incoming() + "@" + level.onHand(), level),
@@ -54,25 +49,6 @@ public final class IncomingAction {
                 html.hint(hasShelf ? Message.BOTH_FIGURES_HINT : Message.INCOMING_HINT)),
             this::save)
         .withReview(StockActions.review(this::effect));
-  }
-
-  private boolean setsBothFigures() {
-    return !new TolerantReads(engine).isDecorated(OrderingEngine::catalog)
-        || TolerantReads.orElse(
-            () -> trial(() -> engine.catalog().setStockLevel(option.id(), -1, 0, null)).isEmpty(),
-            () -> false);
-  }
-
-  /**
-   * Makes a call whose arguments the engine refuses, and returns the rejection of an application's
-   * guard, if any. A guard can also throw.
-   */
-  private static Optional<Rejection> trial(Supplier<Outcome<?>> call) {
-    try {
-      return call.get().rejection();
-    } catch (InvalidArgumentException reachedTheEngine) {
-      return Optional.empty();
-    }
   }
 
   private boolean hasOnHand() {
@@ -113,10 +89,7 @@ public final class IncomingAction {
     long units = context.quantity(CODE);
     String reason = context.translate(Message.INCOMING) + " " + level.incoming() + " → " + units;
     Catalog catalog = engine.catalog().withReason(context.reason(reason));
-    Optional<Rejection> refusal = refusal(catalog);
-    if (refusal.isPresent()) {
-      return Outcome.rejected(refusal.orElseThrow());
-    }
+
     Outcome<?> saved =
         PreparedAction.runMultiCommit(
             () ->
@@ -126,16 +99,6 @@ public final class IncomingAction {
                         option.id(), units - level.incoming(), context.keyOrNew()));
     String change = context.translate(Message.FROM_TO, level.incoming(), units);
     return saved.map(unused -> ActionResult.of(ActionResultType.SAVED).withDetail(change));
-  }
-
-  /** Asks the older calls, because an application's proxy forwards a newer one unchecked. */
-  private Optional<Rejection> refusal(Catalog catalog) {
-    return trial(() -> catalog.setStockOnHand(option.id(), -1))
-        .or(
-            () ->
-                hasOnHand()
-                    ? trial(() -> catalog.adjustIncoming(option.id(), 0, context.keyOrNew()))
-                    : Optional.empty());
   }
 
   private String plain(long units) {

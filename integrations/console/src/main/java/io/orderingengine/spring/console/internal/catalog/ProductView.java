@@ -7,7 +7,7 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Renders a product with its options, and an option with its stock. */
@@ -69,9 +68,9 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
 
   /** Has a column of incoming units only if an option has any. */
   private Html options(List<ProductOption> options) {
-    Optional<Map<ProductOptionId, Long>> supported =
-        new TolerantReads(engine).incoming(options.stream().map(ProductOption::id).toList());
-    Map<ProductOptionId, Long> incoming = supported.orElse(Map.of());
+    Map<ProductOptionId, Long> incoming =
+        new BatchReads(engine).incoming(options.stream().map(ProductOption::id).toList());
+
     List<Message> columns =
         new ArrayList<>(
             List.of(
@@ -84,8 +83,7 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
                 Message.FOR_SALE,
                 Message.CHANGE));
     int position = columns.indexOf(Message.AVAILABLE) + 1;
-    List<List<@Nullable Object>> rows =
-        options.stream().map(option -> row(option, supported.isPresent())).toList();
+    List<List<@Nullable Object>> rows = options.stream().map(this::row).toList();
     if (!incoming.isEmpty()) {
       columns.add(position, Message.INCOMING);
       for (int i = 0; i < rows.size(); i++) {
@@ -95,7 +93,7 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
     return html.table(columns, rows);
   }
 
-  private List<@Nullable Object> row(ProductOption option, boolean offersIncoming) {
+  private List<@Nullable Object> row(ProductOption option) {
     return new ArrayList<>(
         Arrays.asList(
             option.value(),
@@ -105,11 +103,11 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
             new StockFigure(option.stock()),
             limit(option),
             option.forSale(),
-            changes(option, offersIncoming)));
+            changes(option)));
   }
 
   /** Renders links to an option's actions and to its orders. */
-  private Html changes(ProductOption option, boolean offersIncoming) {
+  private Html changes(ProductOption option) {
     Map<String, Object> id = Map.of("id", option.id());
     Map<String, Object> sale = Map.of("id", option.id(), "on", !option.forSale());
     return tag(
@@ -121,7 +119,7 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
             sale),
         html.actionLink("price", Message.CHANGE_PRICE, id),
         html.actionLink("stock", Message.CHANGE_STOCK, id),
-        offersIncoming ? html.actionLink(IncomingAction.CODE, Message.CHANGE_INCOMING, id) : null,
+        html.actionLink(IncomingAction.CODE, Message.CHANGE_INCOMING, id),
         html.actionLink("option-external-id", Message.CHANGE_SKU, id),
         html.link("orders?option=" + option.id(), Message.ORDERS));
   }

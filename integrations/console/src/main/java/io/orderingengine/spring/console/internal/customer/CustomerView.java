@@ -12,7 +12,6 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderQuery;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.CustomerDebts;
 import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.order.OrderWithAccount;
@@ -120,10 +119,9 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
         states.status(html.context(), listed),
         order.paymentAmount(),
         listed.nonZero(OrderAccount::refunds),
-        new TolerantReads(engine)
-            .pendingRefunds(order).stream()
-                .map(refund -> html.context().format(refund.amount()))
-                .collect(Collectors.joining(" + ")),
+        engine.payments().pendingRefunds(order.id()).stream()
+            .map(refund -> html.context().format(refund.amount()))
+            .collect(Collectors.joining(" + ")),
         order.createdAt());
   }
 

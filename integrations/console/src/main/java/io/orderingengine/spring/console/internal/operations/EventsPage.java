@@ -6,14 +6,11 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Events;
 import io.orderingengine.event.WaitingEvents;
-import io.orderingengine.spring.console.internal.action.ActionLog;
-import io.orderingengine.spring.console.internal.action.PreparedAction;
-import io.orderingengine.spring.console.internal.page.FormPage;
+import io.orderingengine.spring.console.internal.page.ConsolePage;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.PageReadLimiter;
-import io.orderingengine.spring.console.internal.page.PageResponse;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Page;
@@ -26,8 +23,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the number of undelivered events, and the failed deliveries grouped by cause. */
-public record EventsPage(OrderingEngine engine, PageReadLimiter reads, ActionLog actionLog)
-    implements FormPage {
+public record EventsPage(OrderingEngine engine, PageReadLimiter reads) implements ConsolePage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(PageRequest.MAX_SIZE);
   private static final int MAX_FAILURES = 2_000;
   private static final int EXAMPLES = 3;
@@ -118,20 +114,5 @@ public record EventsPage(OrderingEngine engine, PageReadLimiter reads, ActionLog
       return Message.DEAD_LETTER;
     }
     return retryAt.isAfter(Instant.now()) ? retryAt : Message.NOW;
-  }
-
-  /** Handles the retry form of older console versions, which scripted clients may still post. */
-  @Override
-  public PageResponse submit(PageContext context) {
-    boolean isAll = !context.parameter("all").isEmpty();
-    context.requireNotHidden(isAll ? "retry-events" : "retry-event");
-    var actions = new EventActions(engine);
-    PreparedAction retry = isAll ? actions.retryAll(context) : actions.retry(context);
-    actionLog.add(
-        context,
-        isAll ? Message.RETRY_ALL : Message.RETRY_ONE,
-        retry.target().link(),
-        retry.command().get().orElseThrow().detail());
-    return PageResponse.redirect("events");
   }
 }

@@ -90,8 +90,7 @@ public final class RecentActivity implements EngineListener {
         interval.orders.increment();
         interval.orderNanos.add(command.time().toNanos());
       }
-      case "pay", "confirm", "report payment", "record payment event" ->
-          interval.payments.increment();
+      case "pay", "record payment event" -> interval.payments.increment();
       default -> {}
     }
   }

@@ -4,7 +4,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
@@ -14,8 +13,14 @@ import java.util.stream.Collectors;
 
 /** Describes an order's items, so that an exchange looks like neither a refund nor a free item. */
 public record DisplayedItems(Order order, List<Exchange> exchanges) {
+  /** Reads the exchanges only if the order can have any, because lists show many orders. */
   public static DisplayedItems of(OrderingEngine engine, Order order) {
-    return new DisplayedItems(order, new TolerantReads(engine).exchanges(order));
+    boolean mayBeExchanged =
+        order.items().stream().anyMatch(item -> !item.unitPrice().isPositive())
+            && order.items().stream().anyMatch(item -> item.refunded() > 0);
+    return new DisplayedItems(
+        order,
+        mayBeExchanged ? engine.orders().details(order.id()).orElseThrow().exchanges() : List.of());
   }
 
   /** Lists the ordered units, with replacements in place of the exchanged units. */

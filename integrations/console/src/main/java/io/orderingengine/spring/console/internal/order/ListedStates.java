@@ -8,7 +8,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.StatusBadge;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -21,18 +21,16 @@ import java.util.Set;
  * What the states of a list's orders do not show: which were replaced, and which wait for stock.
  */
 public record ListedStates(Set<OrderId> replaced, Set<OrderId> waiting) {
-  /**
-   * Makes one call per customer with a cancelled or expired order. Finds none if a decorator does
-   * not forward {@code successors}.
-   */
+  /** Makes one call per customer with a cancelled or expired order. */
   public static ListedStates of(OrderingEngine engine, List<Order> orders) {
-    var reads = new TolerantReads(engine);
+
     Set<OrderId> replaced = new HashSet<>();
     orders.stream()
         .filter(order -> order.status() == OrderStatus.CANCELLED)
         .collect(groupingBy(Order::userId, mapping(Order::id, toList())))
-        .forEach((user, ids) -> replaced.addAll(reads.successors(user, ids).keySet()));
-    return new ListedStates(replaced, reads.waitingForStock(orders));
+        .forEach(
+            (user, ids) -> replaced.addAll(engine.orders().forUser(user).successors(ids).keySet()));
+    return new ListedStates(replaced, new BatchReads(engine).waitingForStock(orders));
   }
 
   public static Html replacedBadge(PageContext context) {

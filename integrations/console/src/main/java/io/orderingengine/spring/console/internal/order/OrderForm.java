@@ -3,14 +3,15 @@ package io.orderingengine.spring.console.internal.order;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spring.console.internal.action.ActionResult;
+import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.PreparedAction.ActionTarget;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -22,6 +23,7 @@ import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The order that a form acts on, in its current state. Also provides {@code Orders} and {@code
@@ -34,8 +36,15 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
         engine, context, context.require(engine.orders().find(OrderId.of(context.id("id")))));
   }
 
-  public TolerantReads reads() {
-    return new TolerantReads(engine);
+  public List<PendingRefund> pendingRefunds() {
+    return engine.payments().pendingRefunds(order.id());
+  }
+
+  /**
+   * Returns the units that wait for stock, by option. Needs no query if nothing is left to ship.
+   */
+  public Map<ProductOptionId, Long> waitingUnits() {
+    return OrderStates.hasUnitsToShip(order) ? engine.orders().waitingUnits(order.id()) : Map.of();
   }
 
   public OrderPreview preview() {
@@ -63,11 +72,7 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
    * form was displayed. Each change is recorded with the operator's name.
    */
   public Orders orders() {
-    return atVersion(version());
-  }
-
-  public Orders atVersion(long version) {
-    return engine.orders().ifVersion(version).withReason(reason());
+    return engine.orders().ifVersion(version()).withReason(reason());
   }
 
   /**
@@ -119,7 +124,7 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
 
   public boolean offersStoreCredit() {
     return !context.rules().isHidden(ActionRules.STORE_CREDIT)
-        && preview().supportsStoreCredit()
+        && order.heldFromProviders().isPositive()
         && !isCustomerErased();
   }
 
@@ -141,7 +146,7 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
     return result.creditsBalance()
         ? result.withNotice(
             Message.CUSTOMER_OWES,
-            TolerantReads.afterCommit(
+            PreparedAction.afterCommit(
                 () -> CustomerDebts.read(engine, order.userId()).lostApartFrom(order.id()),
                 Money.ZERO))
         : result;
@@ -150,9 +155,9 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
   /** Adds to a result how much of a refund through the provider has not been sent yet. */
   public ActionResult withPending(ActionResult result, Money throughProvider) {
     Money pending =
-        TolerantReads.afterCommit(
+        PreparedAction.afterCommit(
             () ->
-                reads().pendingRefunds(order).stream()
+                pendingRefunds().stream()
                     .map(PendingRefund::amount)
                     .reduce(Money.ZERO, Money::plus),
             throughProvider);

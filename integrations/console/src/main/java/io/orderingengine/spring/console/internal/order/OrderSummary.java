@@ -9,7 +9,7 @@ import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -89,7 +89,7 @@ public record OrderSummary(
 
   public Object status() {
     return successor().isEmpty()
-        ? new ListedStates(Set.of(), new TolerantReads(engine).waitingForStock(List.of(order())))
+        ? new ListedStates(Set.of(), new BatchReads(engine).waitingForStock(List.of(order())))
             .status(html.context(), books)
         : ListedStates.replacedBadge(html.context());
   }

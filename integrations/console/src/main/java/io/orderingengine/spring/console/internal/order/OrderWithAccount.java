@@ -4,7 +4,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
 import java.util.List;
@@ -18,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 public record OrderWithAccount(Order order, OrderAccount account) {
   /** Reads the accounts of a page of orders with one call. */
   public static Stream<OrderWithAccount> read(OrderingEngine engine, List<Order> orders) {
-    Map<OrderId, OrderAccount> accounts = new TolerantReads(engine).accounts(orders);
+    Map<OrderId, OrderAccount> accounts =
+        engine.orders().accounts(orders.stream().map(Order::id).toList());
     return orders.stream()
         .map(
             order -> new OrderWithAccount(order, Objects.requireNonNull(accounts.get(order.id()))));

@@ -4,13 +4,14 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.balance.Balance;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
-import io.orderingengine.spring.console.internal.fallback.WaiverFallback;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -21,7 +22,6 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Prepares the actions that end an order's amount due without a payment from the customer. */
 public record AmountDueActions(OrderForm form) {
@@ -41,8 +41,7 @@ public record AmountDueActions(OrderForm form) {
 
   private Preview<Order> collection(Money amount) {
     return Preview.of(
-        form.engine().payments(),
-        payments -> payments.collect(form.order().id(), amount, "preview"));
+        form.engine().payments().dryRun().collect(form.order().id(), amount, "preview"));
   }
 
   public PreparedAction collect() {
@@ -103,25 +102,13 @@ public record AmountDueActions(OrderForm form) {
     if (isCurrent()) {
       requireWithinLimit(amount == null ? most : amount);
     }
+    OrderId id = form.order().id();
+    Orders orders = form.keyedOrders();
     return ActionResult.from(
-        runWaiver(amount),
+        amount == null
+            ? orders.waive(id, context.keyOrNew())
+            : orders.waive(id, amount, context.keyOrNew()),
         waiver -> ActionResult.of(ActionResultType.WAIVED, waiver.deducted().amount()));
-  }
-
-  /** Waives an amount, or all that is due if it is null. The fallback waives only all of it. */
-  private Outcome<Refund> runWaiver(@Nullable Money amount) {
-    Order order = form.order();
-    String key = form.context().keyOrNew();
-    try {
-      return amount == null
-          ? form.keyedOrders().waive(order.id(), key)
-          : form.keyedOrders().waive(order.id(), amount, key);
-    } catch (UnsupportedOperationException olderDecorator) {
-      if (WaiverFallback.appliesTo(order) && (amount == null || amount.equals(order.toPay()))) {
-        return WaiverFallback.waive(order, form.version(), form::atVersion);
-      }
-      throw olderDecorator;
-    }
   }
 
   /** An outdated form can only be replayed, and its own waiver must not count against it. */
@@ -136,8 +123,7 @@ public record AmountDueActions(OrderForm form) {
     if (limit == null) {
       return;
     }
-    Order order = form.order();
-    Money earlier = form.reads().waived(order);
+    Money earlier = form.engine().reports().waived(form.order().id());
     if (amount.compareTo(limit.minus(earlier)) > 0) {
       throw new InvalidInputException(
           AMOUNT,

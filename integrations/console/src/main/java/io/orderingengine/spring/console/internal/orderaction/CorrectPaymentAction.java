@@ -2,21 +2,15 @@ package io.orderingengine.spring.console.internal.orderaction;
 
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
-import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.Payments;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Review;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.ManualPayments;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -37,33 +31,13 @@ public record CorrectPaymentAction(OrderForm form, List<OrderHistoryEntry> histo
 
   private static final String TOTAL = "total";
 
-  /** A version that no order has, with which a trial call changes nothing. */
-  private static final long TRIAL = Long.MAX_VALUE;
-
   public static CorrectPaymentAction read(OrderForm form) {
     return new CorrectPaymentAction(form, form.engine().orders().history(form.order().id()));
   }
 
   /** Returns the payments that the operator can correct. */
   public Map<String, Money> offered() {
-    Map<String, Money> totals = new ManualPayments(history).manual();
-    return totals.isEmpty() || (form.context().mayTake(CODE) && isSupported()) ? totals : Map.of();
-  }
-
-  private boolean isSupported() {
-    Payments payments = form.engine().payments();
-    return payments.tracksRefunds()
-        && TolerantReads.orElse(
-            () ->
-                isPermitted(
-                    payments
-                        .ifVersion(TRIAL)
-                        .correctPayment(form.order().id(), ManualPayments.MANUAL, Money.ZERO)),
-            () -> false);
-  }
-
-  private static boolean isPermitted(Outcome<Order> trial) {
-    return trial.rejection().orElse(null) instanceof OrderChanged;
+    return form.context().mayTake(CODE) ? new ManualPayments(history).manual() : Map.of();
   }
 
   public PreparedAction prepare() {
@@ -80,9 +54,7 @@ public record CorrectPaymentAction(OrderForm form, List<OrderHistoryEntry> histo
         new PreparedAction(form.target(), inputs, () -> run(choice))
             .withReplay(() -> replay(choice));
     if (choice.totals().isEmpty()) {
-      boolean hasPayment = !new ManualPayments(history).manual().isEmpty();
-      return action.refused(
-          context.translate(hasPayment ? Message.NOT_SUPPORTED : Message.NO_CORRECTABLE_PAYMENT));
+      return action.refused(context.translate(Message.NO_CORRECTABLE_PAYMENT));
     }
     try {
       return action.withReview(review(choice.chosen(), total(choice)));
@@ -150,24 +122,12 @@ public record CorrectPaymentAction(OrderForm form, List<OrderHistoryEntry> histo
         : context.translate(Message.CORRECT_COVERED);
   }
 
-  /**
-   * First tries {@code record}, because a proxy that guards it forwards the newer call unchecked.
-   */
   private Outcome<ActionResult> run(PaymentChoice choice) {
     form.context().requireNote();
     Map.Entry<String, Money> payment = choice.chosen();
     Money total = total(choice);
-    OrderId id = form.order().id();
-    if (form.reads().isDecorated(OrderingEngine::payments)) {
-      var reversal =
-          PaymentEvent.reversed(payment.getKey(), "trial", payment.getValue().minus(total));
-      Outcome<Order> trial = form.engine().payments().ifVersion(TRIAL).record(id, reversal);
-      if (!isPermitted(trial)) {
-        return trial.map(unchanged -> result(total));
-      }
-    }
     return form.payments()
-        .correctPayment(id, payment.getKey(), total)
+        .correctPayment(form.order().id(), payment.getKey(), total)
         .map(after -> result(total).withDetail(payment.getKey()));
   }
 

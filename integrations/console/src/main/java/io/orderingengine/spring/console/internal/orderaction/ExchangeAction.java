@@ -18,6 +18,7 @@ import io.orderingengine.spring.console.internal.action.Review;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.RestockField;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -46,7 +47,7 @@ public record ExchangeAction(OrderForm form, Map<ProductOptionId, Product> produ
   public ExchangeAction(OrderForm form) {
     this(
         form,
-        form.reads()
+        new BatchReads(form.engine())
             .productsOf(
                 form.order().items().stream().map(OrderItem::optionId).distinct().toList()));
   }
@@ -61,8 +62,7 @@ public record ExchangeAction(OrderForm form, Map<ProductOptionId, Product> produ
     Preview<Order> preview = null;
     while (candidates.hasNext()) {
       preview = candidates.next().get();
-      Outcome<Order> outcome = preview.outcome();
-      if (outcome == null || outcome.fold(order -> true, NotExchangeable.class::isInstance)) {
+      if (preview.outcome().fold(order -> true, NotExchangeable.class::isInstance)) {
         break;
       }
     }

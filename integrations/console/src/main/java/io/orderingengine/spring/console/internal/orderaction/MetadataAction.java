@@ -45,12 +45,11 @@ public record MetadataAction(OrderForm form) {
   }
 
   private Map<String, String> read() {
-    return sorted(form.reads().metadata(form.order().id()));
+    return sorted(form.engine().orders().metadata(form.order().id()));
   }
 
   private Preview<Order> preview() {
-    return Preview.of(
-        form.engine().orders(), orders -> orders.changeMetadata(form.order().id(), Map.of()));
+    return Preview.of(form.engine().orders().dryRun().changeMetadata(form.order().id(), Map.of()));
   }
 
   /** Renders the section of the order's page, or returns null if there is nothing to show or do. */

@@ -7,6 +7,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.action.ActionResult;
+import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.action.Review;
@@ -71,9 +72,9 @@ public record OrderActions(OrderingEngine engine) {
   private PreparedAction cancellation(
       OrderForm form, Preview<Order> preview, Html warning, Supplier<Outcome<Order>> command) {
     PageContext context = form.context();
-    boolean tracksRefunds = engine.payments().tracksRefunds();
-    Money refund = refund(form, preview);
-    Money credited = credited(form, preview, RefundDestination.chosen(context));
+    Order previewed = preview.result().orElse(form.order());
+    Money refund = form.preview().released(previewed);
+    Money credited = credited(form, previewed);
     boolean needsReview =
         context.isFromBrowser() && RefundDestination.isCredit(context) && form.offersStoreCredit();
     Html inputs =
@@ -90,7 +91,7 @@ public record OrderActions(OrderingEngine engine) {
     return new PreparedAction(
             form.target(),
             inputs,
-            () -> ActionResult.from(command.get(), after -> result(form, after, tracksRefunds)))
+            () -> ActionResult.from(command.get(), after -> result(form, after)))
         .withReview(
             needsReview
                 ? Review.required(
@@ -102,14 +103,6 @@ public record OrderActions(OrderingEngine engine) {
         .offeredIf(preview, context);
   }
 
-  /** Returns a cancellation's refund. Without a dry run, that is all that the order holds. */
-  private static Money refund(OrderForm form, Preview<Order> preview) {
-    return preview
-        .result()
-        .map(form.preview()::released)
-        .orElse(OrderStates.heldForRefund(form.order()));
-  }
-
   /** Renders a cancellation's refund. The button says where the chosen destination sends it. */
   private static Html refundInputs(OrderForm form, Money refund) {
     PageContext context = form.context();
@@ -119,23 +112,18 @@ public record OrderActions(OrderingEngine engine) {
         form.offersStoreCredit() ? RefundDestination.render(form.html()) : null);
   }
 
-  private static Money credited(
-      OrderForm form, Preview<Order> preview, RefundDestination destination) {
-    return destination == RefundDestination.CREDIT
-        ? refund(form, preview)
-        : form.order()
-            .heldFromBalance()
-            .minus(preview.result().map(Order::heldFromBalance).orElse(Money.ZERO));
+  /** Returns the part of a cancellation's refund that goes to the customer's balance. */
+  private static Money credited(OrderForm form, Order after) {
+    return RefundDestination.chosen(form.context()) == RefundDestination.CREDIT
+        ? form.preview().released(after)
+        : form.order().heldFromBalance().minus(after.heldFromBalance());
   }
 
-  private static ActionResult result(OrderForm form, Order after, boolean tracksRefunds) {
+  private static ActionResult result(OrderForm form, Order after) {
     Money refund = form.preview().released(after);
-    Money credited =
-        RefundDestination.isCredit(form.context())
-            ? refund
-            : form.order().heldFromBalance().minus(after.heldFromBalance());
+    Money credited = credited(form, after);
     return form.withDebts(
-        form.withPending(ActionResult.of(after, tracksRefunds), refund.minus(credited))
+        form.withPending(ActionResult.of(ActionResultType.CANCELLED), refund.minus(credited))
             .withNotice(Message.REFUND_CREDITED, credited)
             .withDetail(form.context().format(refund)));
   }

@@ -6,17 +6,13 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
-import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.action.Review;
-import io.orderingengine.spring.console.internal.fallback.DeprecatedPayments;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.ManualPayments;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
@@ -27,7 +23,6 @@ import io.orderingengine.spring.console.internal.page.SubmissionCache;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
-import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.ArrayList;
@@ -55,7 +50,7 @@ public record PaymentActions(OrderingEngine engine) {
     String reference = reference(form, order.version());
     Map<String, Money> earlier = received(order);
     Money alreadyRecorded = earlier.getOrDefault(reference, Money.ZERO);
-    boolean isTracked = engine.payments().tracksRefunds();
+
     Optional<Money> typed =
         context
             .money()
@@ -63,7 +58,7 @@ public record PaymentActions(OrderingEngine engine) {
             .filter(Money::isPositive);
     String difference =
         typed
-            .filter(amount -> isTracked && amount.compareTo(alreadyRecorded) > 0)
+            .filter(amount -> amount.compareTo(alreadyRecorded) > 0)
             .filter(
                 amount ->
                     !alreadyRecorded.isPositive() || !wasTakenBack(reference, order.id(), form))
@@ -78,11 +73,8 @@ public record PaymentActions(OrderingEngine engine) {
     ActionResult repeat = ActionResult.of(ActionResultType.PAYMENT_KNOWN, alreadyRecorded.amount());
     return new PreparedAction(
             form.target(),
-            tag(
-                "div",
-                isTracked ? wayOut(form, reference) : null,
-                paymentInputs(form, earlier, isTracked)),
-            () -> record(form, reference, isTracked, repeat))
+            tag("div", wayOut(form, reference), paymentInputs(form, earlier)),
+            () -> record(form, reference, repeat))
         .withReview(difference.isEmpty() ? plainReview(form) : Review.required(difference))
         .withReplay(
             () ->
@@ -159,7 +151,7 @@ public record PaymentActions(OrderingEngine engine) {
    */
   private static String unusedForm(String reference, OrderForm form) {
     String next = reference;
-    for (int number = 2; number < MAX_MOVES && form.engine().payments().tracksRefunds(); number++) {
+    for (int number = 2; number < MAX_MOVES; number++) {
       OrderId holder = holderOf(next, form);
       if (holder == null || holder.equals(form.order().id()) || !wasTakenBack(next, holder, form)) {
         break;
@@ -171,20 +163,18 @@ public record PaymentActions(OrderingEngine engine) {
 
   private static @Nullable OrderId holderOf(String reference, OrderForm form) {
     try {
-      Outcome<Order> trial =
-          form.preview().receive(PaymentEvent.received(reference, Money.of(1))).outcome();
-      return trial != null && trial.rejection().orElse(null) instanceof PaymentOfAnotherOrder other
-          ? other.orderId()
-          : null;
+      return form.preview()
+          .receive(PaymentEvent.received(reference, Money.of(1)))
+          .rejection(PaymentOfAnotherOrder.class)
+          .map(PaymentOfAnotherOrder::orderId)
+          .orElse(null);
     } catch (InvalidArgumentException reportedOnSubmit) {
       return null;
     }
   }
 
   private static boolean wasTakenBack(String reference, OrderId order, OrderForm form) {
-    return TolerantReads.orElse(
-        () -> new ManualPayments(form.engine().orders().history(order)).wasTakenBack(reference),
-        () -> false);
+    return new ManualPayments(form.engine().orders().history(order)).wasTakenBack(reference);
   }
 
   /** Returns what a form shows that the operator has edited back to the amount due. */
@@ -211,7 +201,7 @@ public record PaymentActions(OrderingEngine engine) {
     return totals;
   }
 
-  private static Html paymentInputs(OrderForm form, Map<String, Money> earlier, boolean isTracked) {
+  private static Html paymentInputs(OrderForm form, Map<String, Money> earlier) {
     PageContext context = form.context();
     Money due = form.order().toPay();
     List<Html> notes = new ArrayList<>();
@@ -224,7 +214,6 @@ public record PaymentActions(OrderingEngine engine) {
     return tag(
         "div",
         notes,
-        isTracked ? null : Html.note("review", context.translate(Message.EXACT_PAYMENT_ONLY)),
         form.html().field(BANK_REFERENCE, Message.BANK_REFERENCE, ""),
         form.html().field("reference", Message.OPTIONAL_REFERENCE, ""),
         form.html().hint(Message.MANUAL_REFERENCE_HINT),
@@ -243,20 +232,15 @@ public record PaymentActions(OrderingEngine engine) {
       return form.context()
           .translate(Message.PAYMENT_TOPS_UP, form.context().format(amount.minus(alreadyRecorded)));
     }
-    Preview<Order> preview;
     try {
-      preview = form.preview().receive(PaymentEvent.received(reference, amount));
+      return form.preview()
+          .receive(PaymentEvent.received(reference, amount))
+          .result()
+          .map(after -> difference(form, after, alreadyRecorded, amount))
+          .orElse("");
     } catch (InvalidArgumentException reportedOnSubmit) {
       return "";
     }
-    if (!preview.isKnown()
-        && (alreadyRecorded.isPositive() || !amount.equals(form.order().toPay()))) {
-      return form.context().translate(Message.PAYMENT_DIFFERS, form.context().format(amount));
-    }
-    return preview
-        .result()
-        .map(after -> difference(form, after, alreadyRecorded, amount))
-        .orElse("");
   }
 
   /**
@@ -286,7 +270,7 @@ public record PaymentActions(OrderingEngine engine) {
   }
 
   private static Outcome<ActionResult> record(
-      OrderForm form, String reference, boolean isTracked, ActionResult repeat) {
+      OrderForm form, String reference, ActionResult repeat) {
     PageContext context = form.context();
     Order order = form.order();
     Money amount = context.positiveAmount("amount");
@@ -299,36 +283,18 @@ public record PaymentActions(OrderingEngine engine) {
     if (context.parameters("reference", BANK_REFERENCE).size() > 1) {
       throw new InvalidInputException("reference", context.translate(Message.TWO_REFERENCES));
     }
-    if (!isTracked && (order.status() != OrderStatus.PLACED || !amount.equals(order.toPay()))) {
-      throw new InvalidInputException(context.translate(Message.EXACT_PAYMENT_ONLY));
-    }
+
     if (repeat.value() > 0 && wasTakenBack(reference, order.id(), form)) {
       throw new InvalidInputException(
           context.parameter(BANK_REFERENCE).isEmpty() ? "reference" : BANK_REFERENCE,
           context.translate(Message.REFERENCE_TAKEN_BACK, reference));
     }
-    PaymentEvent payment = PaymentEvent.received(reference, amount);
-    Outcome<Order> outcome =
-        isTracked
-            ? form.payments().record(order.id(), payment)
-            : DeprecatedPayments.confirm(form.orders(), order, payment);
+
     ActionResult recorded = ActionResult.of(ActionResultType.PAYMENT_RECORDED, amount.amount());
-    return withHolder(form, reference, outcome)
+    return form.payments()
+        .record(order.id(), PaymentEvent.received(reference, amount))
         .map(
             after ->
                 (after.version() == order.version() ? repeat : recorded).withDetail(reference));
-  }
-
-  /**
-   * Names the order that has the reference, which a shop without refund tracking does not report.
-   */
-  private static Outcome<Order> withHolder(
-      OrderForm form, String reference, Outcome<Order> outcome) {
-    return outcome
-        .rejection()
-        .filter(KeyReused.class::isInstance)
-        .flatMap(reused -> form.engine().orders().findByPaymentReference(reference))
-        .map(holder -> Outcome.<Order>rejected(new PaymentOfAnotherOrder(reference, holder.id())))
-        .orElse(outcome);
   }
 }

@@ -53,7 +53,7 @@ public record ShipmentActions(OrderingEngine engine) {
       context.requireNotHidden("ship");
     }
     LocalizedHtml html = form.html();
-    Map<ProductOptionId, Long> waiting = hasLeft ? Map.of() : form.reads().waitingUnits(order);
+    Map<ProductOptionId, Long> waiting = hasLeft ? Map.of() : form.waitingUnits();
     Html inputs =
         tag(
             "div",

@@ -5,7 +5,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.spring.console.internal.action.ActionLog;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.FormPage;
@@ -121,7 +121,7 @@ public record BulkAction(
   @Override
   public PageResponse submit(PageContext context) {
     BulkCommand command = type.command(engine, clock, context);
-    var run = new BulkActionProgress(type.title, command, engine, context);
+    var run = new BulkActionProgress(command, engine, context);
     if (run.remaining.isEmpty() || !LocalizedHtml.isConfirmed(type.title, context)) {
       return PageResponse.page(
           HttpStatus.CONFLICT,
@@ -190,15 +190,6 @@ public record BulkAction(
             remaining == 0
                 ? back
                 : new BulkForm(type, html, run.remaining, back).next(run.fields())),
-        run.untracked.isEmpty()
-            ? null
-            : html.section(
-                Message.UNTRACKED_REFUNDS,
-                html.table(
-                    List.of(Message.ORDER, Message.AMOUNT),
-                    run.untracked.stream()
-                        .map(order -> List.of(Links.to(order.id()), order.refund()))
-                        .toList())),
         run.skipped.isEmpty() ? null : skipped(html, run));
   }
 
@@ -211,7 +202,7 @@ public record BulkAction(
     for (DisplayedOrder order : run.skipped) {
       Object state =
           run.remaining.isEmpty() && rows.size() < MAX_LOOKUPS
-              ? TolerantReads.afterCommit(
+              ? PreparedAction.afterCommit(
                   () ->
                       engine
                           .orders()

@@ -2,7 +2,6 @@ package io.orderingengine.spring.console.internal.orderlist;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Orders;
-import io.orderingengine.spring.console.internal.action.ActionLog;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -28,12 +27,6 @@ final class BulkActionProgress {
   final Deque<DisplayedOrder> remaining;
   final List<DisplayedOrder> skipped;
 
-  /**
-   * The orders that the operator must refund manually, each with the amount to send. Used only if
-   * the shop does not track refunds.
-   */
-  final List<DisplayedOrder> untracked;
-
   long done;
   long doneBefore;
   Money refunded;
@@ -49,25 +42,22 @@ final class BulkActionProgress {
    */
   @Nullable RuntimeException failure;
 
-  private final Message title;
   private final BulkCommand command;
   private final Predicate<DisplayedOrder> admission;
   private final OrderingEngine engine;
   private final PageContext context;
   private final String key;
-  private final boolean tracksRefunds;
 
-  BulkActionProgress(
-      Message title, BulkCommand command, OrderingEngine engine, PageContext context) {
-    this.title = title;
+  BulkActionProgress(BulkCommand command, OrderingEngine engine, PageContext context) {
+
     this.command = command;
     this.engine = engine;
     this.context = context;
     key = context.keyOrNew();
-    tracksRefunds = engine.payments().tracksRefunds();
+
     remaining = new ArrayDeque<>(DisplayedOrder.decode(context, "orders"));
     skipped = new ArrayList<>(DisplayedOrder.decode(context, "skipped"));
-    untracked = new ArrayList<>(DisplayedOrder.decode(context, "untracked"));
+
     done = context.number("done");
     doneBefore = context.number("doneBefore");
     refunded = Money.of(context.number("refunded"));
@@ -86,8 +76,6 @@ final class BulkActionProgress {
             context.note(),
             "skipped",
             DisplayedOrder.encode(skipped),
-            "untracked",
-            DisplayedOrder.encode(untracked),
             "done",
             done,
             "doneBefore",
@@ -135,8 +123,7 @@ final class BulkActionProgress {
         return;
       }
       Outcome<ActionResult> outcome =
-          command.run(
-              orders.ifVersion(order.version()), order, key + ":" + order.id(), tracksRefunds);
+          command.run(orders.ifVersion(order.version()), order, key + ":" + order.id());
       boolean wasDone =
           !outcome.isAccepted()
               && engine.orders().find(order.id()).filter(command::isAlreadyDone).isPresent();
@@ -168,14 +155,7 @@ final class BulkActionProgress {
       refunded = refunded.plus(order.refund());
       alreadyReturned =
           alreadyReturned.plus(outcome.orElseThrow().amountOf(Message.REFUND_NOT_SENT));
-      Money toSend = outcome.orElseThrow().amountOf(Message.REFUND_YOURSELF);
-      if (toSend.isPositive()) {
-        untracked.add(new DisplayedOrder(order.id(), order.version(), toSend));
-        ActionLog.log(
-            context,
-            title,
-            order.id() + ". " + context.translate(Message.REFUND_YOURSELF, context.format(toSend)));
-      }
+
     } else {
       skipped.add(order);
     }

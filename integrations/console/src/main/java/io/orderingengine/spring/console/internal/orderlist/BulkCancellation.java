@@ -5,6 +5,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.action.ActionResult;
+import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
@@ -49,9 +50,8 @@ record BulkCancellation(OrderingEngine engine, Clock clock, PageContext context)
   }
 
   @Override
-  public Outcome<ActionResult> run(
-      Orders orders, DisplayedOrder shown, String key, boolean tracksRefunds) {
-    return orders.cancel(shown.id(), key).map(order -> ActionResult.of(order, tracksRefunds));
+  public Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
+    return orders.cancel(shown.id(), key).map(order -> ActionResult.of(ActionResultType.CANCELLED));
   }
 
   @Override

@@ -37,7 +37,7 @@ interface BulkCommand {
    *
    * @param orders a view that requires the version that the operator saw
    */
-  Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key, boolean tracksRefunds);
+  Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key);
 
   /**
    * Returns whether a rejected order already has this action's result, for example because another

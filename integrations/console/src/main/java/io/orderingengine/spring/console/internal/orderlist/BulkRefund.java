@@ -47,11 +47,8 @@ record BulkRefund(OrderingEngine engine, Clock clock, PageContext context) imple
   }
 
   @Override
-  public Outcome<ActionResult> run(
-      Orders orders, DisplayedOrder shown, String key, boolean tracksRefunds) {
-    return orders
-        .refund(shown.id(), shown.refund(), key)
-        .map(refund -> ActionResult.of(refund, tracksRefunds));
+  public Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
+    return orders.refund(shown.id(), shown.refund(), key).map(ActionResult::of);
   }
 
   @Override

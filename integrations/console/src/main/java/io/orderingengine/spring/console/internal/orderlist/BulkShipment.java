@@ -6,10 +6,10 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.action.ActionResult;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
 import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -36,7 +36,7 @@ record BulkShipment(OrderingEngine engine, Clock clock, PageContext context)
 
   @Override
   public BulkReview review(OrderSearchResult selected) {
-    Set<OrderId> waiting = new TolerantReads(engine).waitingForStock(selected.orders());
+    Set<OrderId> waiting = new BatchReads(engine).waitingForStock(selected.orders());
     List<Order> orders = new ArrayList<>();
     Map<Order, Message> leftOut = new LinkedHashMap<>();
     for (Order order : selected.orders()) {
@@ -80,8 +80,7 @@ record BulkShipment(OrderingEngine engine, Clock clock, PageContext context)
   }
 
   @Override
-  public Outcome<ActionResult> run(
-      Orders orders, DisplayedOrder shown, String key, boolean tracksRefunds) {
+  public Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
     return orders
         .ship(shown.id(), new TrackingFields(context).shipment(shown.id()), key)
         .map(ActionResult::of);

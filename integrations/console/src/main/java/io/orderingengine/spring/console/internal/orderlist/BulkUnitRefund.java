@@ -6,7 +6,6 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.action.ActionResult;
-import io.orderingengine.spring.console.internal.order.GuardedRefund;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
@@ -70,7 +69,7 @@ final class BulkUnitRefund implements BulkCommand {
     if (remaining.isEmpty()) {
       return order -> true;
     }
-    UnitRefund now = UnitRefund.submitted(context).withMissing(engine, context);
+    UnitRefund now = UnitRefund.submitted(context).withMissing(engine);
     return order ->
         !isFilled(order, now)
             && !(fee(refund(order)).isPositive() && order.isRestrictedWaiver(engine, context));
@@ -88,12 +87,8 @@ final class BulkUnitRefund implements BulkCommand {
   }
 
   @Override
-  public Outcome<ActionResult> run(
-      Orders orders, DisplayedOrder shown, String key, boolean tracksRefunds) {
-    NewRefund refund = refund(shown);
-    return new GuardedRefund(engine, shown.id(), refund)
-        .runIfPermitted(orders, fee(refund), key)
-        .map(granted -> ActionResult.of(granted, tracksRefunds));
+  public Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
+    return orders.grantRefund(shown.id(), refund(shown), key).map(ActionResult::of);
   }
 
   private NewRefund refund(DisplayedOrder order) {
@@ -128,7 +123,7 @@ final class BulkUnitRefund implements BulkCommand {
       if (!filter.hasGoods()) {
         throw new InvalidInputException(context.translate(Message.NO_GOODS));
       }
-      units = UnitRefund.of(filter.options(), context).withMissing(engine, context);
+      units = UnitRefund.of(filter.options(), context).withMissing(engine);
     }
     return units;
   }

@@ -4,7 +4,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -30,20 +29,12 @@ record CancellableOrders(OrderingEngine engine) {
 
   /** Returns queries that find at least those orders of the given queries that reserve units. */
   List<OrderQuery> narrow(List<OrderQuery> queries) {
-    if (new TolerantReads(engine).isDecorated(OrderingEngine::reports)) {
-      return queries;
-    }
-    return TolerantReads.orElse(
-        () -> {
-          Page<Order> refunded = engine.reports().refundedUnshippedOrders(OLDEST);
-          Page<Order> reversed = engine.reports().reversedOrders(OLDEST);
-          List<Order> open =
-              Stream.concat(refunded.items().stream(), reversed.items().stream()).toList();
-          return refunded.next().isPresent() || reversed.next().isPresent()
-              ? queries
-              : queries.stream().flatMap(query -> narrow(query, open)).toList();
-        },
-        () -> queries);
+    Page<Order> refunded = engine.reports().refundedUnshippedOrders(OLDEST);
+    Page<Order> reversed = engine.reports().reversedOrders(OLDEST);
+    List<Order> open = Stream.concat(refunded.items().stream(), reversed.items().stream()).toList();
+    return refunded.next().isPresent() || reversed.next().isPresent()
+        ? queries
+        : queries.stream().flatMap(query -> narrow(query, open)).toList();
   }
 
   private static Stream<OrderQuery> narrow(OrderQuery query, List<Order> open) {

@@ -4,7 +4,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
 import io.orderingengine.report.Reports;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.EntityType;
@@ -102,15 +101,13 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
         context);
   }
 
-  private Html actions(LocalizedHtml html, ProductOptionId option) {
-    var reads = new TolerantReads(engine);
-    boolean findsMissing =
-        !reads.isDecorated(OrderingEngine::orders) || reads.missingUnits(option).isPresent();
+  private static Html actions(LocalizedHtml html, ProductOptionId option) {
+
     return Html.tag(
         "span",
         Map.of("class", "links"),
         html.actionLink("stock", Message.CHANGE_STOCK, Map.of("id", option)),
-        findsMissing ? UnitScope.MISSING.link(html, Map.of("option", option)) : null,
+        UnitScope.MISSING.link(html, Map.of("option", option)),
         html.link("orders?option=" + option, Message.ORDERS));
   }
 

@@ -9,7 +9,6 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.report.Charges;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderStates;
@@ -81,12 +80,13 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
   }
 
   private Stream<List<@Nullable Object>> rows(List<Order> batch, PageContext context) {
-    var reads = new TolerantReads(engine);
-    Map<OrderId, Money> waived = reads.waived(batch);
-    Map<OrderId, Charges> charges = reads.charges(batch);
-    Map<OrderId, OrderTax> taxes = reads.taxes(batch);
-    Map<OrderId, Money> netTax = reads.netTax(taxes.keySet());
-    Map<OrderId, Map<String, String>> metadata = reads.metadata(batch);
+    List<OrderId> ids = batch.stream().map(Order::id).toList();
+    Map<OrderId, Money> waived = engine.reports().waived(ids);
+    Map<OrderId, Charges> charges = engine.reports().charges(ids);
+    Map<OrderId, OrderTax> taxes = engine.orders().taxes(ids);
+    Map<OrderId, Money> netTax =
+        taxes.isEmpty() ? Map.of() : engine.reports().netTax(taxes.keySet());
+    Map<OrderId, Map<String, String>> metadata = engine.orders().metadata(ids);
     Map<UserId, Optional<User>> customers = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
         .map(
@@ -96,7 +96,9 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
                   customers.computeIfAbsent(each.order().userId(), engine.users()::find);
               String name = customer.map(User::name).orElse("");
               List<@Nullable Object> cells =
-                  ChargeColumns.append(row(each, name, waived.get(id)), charges.get(id));
+                  ChargeColumns.append(
+                      row(each, name, waived.getOrDefault(id, Money.ZERO)),
+                      charges.getOrDefault(id, Charges.ZERO));
               addTax(each, taxes.get(id), cells);
               addAddress(metadata.getOrDefault(id, Map.of()), context.rules().addressKeys(), cells);
               cells.add(netTax.get(id));
@@ -148,8 +150,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
     }
   }
 
-  private List<@Nullable Object> row(
-      OrderWithAccount listed, String customer, @Nullable Money waived) {
+  private List<@Nullable Object> row(OrderWithAccount listed, String customer, Money waived) {
     Order order = listed.order();
     OrderAccount account = listed.account();
     return Arrays.asList(

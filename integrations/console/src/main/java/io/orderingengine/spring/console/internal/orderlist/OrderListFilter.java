@@ -9,9 +9,9 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.PageReadLimiter;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OrderListFilter {
   static final String[] FIELDS = {
-    "option", "product", "coupon", "state", "status", "hours", "least", "most", "first", "last"
+    "option", "product", "coupon", "state", "hours", "least", "most", "first", "last"
   };
 
   private static final List<OrderState> STATES = List.of(OrderState.values());
@@ -123,14 +123,8 @@ final class OrderListFilter {
     return isToShip() || isWaiting();
   }
 
-  /**
-   * Returns the name of the selected order state. Links from older console versions use {@code
-   * status=ship}, which is read as "awaiting shipment".
-   */
   private String state() {
-    return context.parameter("status").equals("ship")
-        ? OrderState.AWAITING_SHIPMENT.name()
-        : context.parameter("state");
+    return context.parameter("state");
   }
 
   private long hours() {
@@ -229,13 +223,9 @@ final class OrderListFilter {
   private Predicate<Order> otherConditions() {
     Money minTotal = has("least") ? context.amount("least") : Money.ZERO;
     Money maxTotal = has("most") ? context.amount("most") : Money.of(Long.MAX_VALUE);
-    String status = context.parameter("status");
     return order ->
         order.paymentAmount().compareTo(minTotal) >= 0
-            && order.paymentAmount().compareTo(maxTotal) <= 0
-            && (status.isEmpty()
-                || status.equals("ship")
-                || (status.equals(order.status().name()) && order.state() != OrderState.TOPPED_UP));
+            && order.paymentAmount().compareTo(maxTotal) <= 0;
   }
 
   /**
@@ -288,13 +278,13 @@ final class OrderListFilter {
     var request =
         new PageRequest(Math.min(limit + 1, PageRequest.MAX_SIZE), !isOldestFirst(), from);
     List<Order> found = new ArrayList<>();
-    boolean skipsWaiting = maySkipWaiting();
+    boolean skipsWaiting = hasLeftOutWaiting;
 
     while (true) {
       List<Order> page = page(queries, request, skipsWaiting);
       List<Order> matching = page.stream().filter(matches).toList();
       List<Order> selected = skipsWaiting ? matching : withSelectedStock(matching);
-      if (!skipsWaiting && page.size() == request.size() && maySkipWaiting()) {
+      if (!skipsWaiting && page.size() == request.size() && hasLeftOutWaiting) {
         skipsWaiting = true;
         continue;
       }
@@ -324,7 +314,7 @@ final class OrderListFilter {
     if (!isWaiting() && (!isToShip() || keepsWaiting)) {
       return orders;
     }
-    Set<OrderId> waiting = new TolerantReads(engine).waitingForStock(orders);
+    Set<OrderId> waiting = new BatchReads(engine).waitingForStock(orders);
     hasLeftOutWaiting |= isToShip() && !waiting.isEmpty();
     return orders.stream().filter(order -> waiting.contains(order.id()) == isWaiting()).toList();
   }
@@ -332,11 +322,6 @@ final class OrderListFilter {
   /** Returns whether a search for orders to ship has passed one that waits for stock. */
   boolean hasLeftOutWaiting() {
     return hasLeftOutWaiting;
-  }
-
-  /** A decorator may hide orders from {@code page}, so {@code readyToShip} must not replace it. */
-  private boolean maySkipWaiting() {
-    return hasLeftOutWaiting && !new TolerantReads(engine).isDecorated(OrderingEngine::orders);
   }
 
   private List<Order> page(List<OrderQuery> queries, PageRequest request, boolean skipsWaiting) {
@@ -370,31 +355,15 @@ final class OrderListFilter {
     return periods;
   }
 
-  /**
-   * Renders a drop-down list for the legacy {@code status} parameter, or returns null if the
-   * request does not filter by status. Only links from older console versions use this parameter.
-   */
-  private @Nullable Html status(LocalizedHtml html) {
-    String status = context.parameter("status");
-    return status.isEmpty() || status.equals("ship")
-        ? null
-        : html.dropDown(
-            "status",
-            Message.STATUS,
-            new TreeMap<>(Map.of("", Message.ALL, status, status)),
-            status);
-  }
-
   /** Lists the conditions other than the option, the product and the coupon. */
   Html conditions(LocalizedHtml html) {
     Object state =
         isWaiting()
             ? Message.WAITING_FOR_STOCK
             : STATES.stream().filter(each -> each.name().equals(state())).findAny().orElse(null);
-    String status = context.parameter("status");
+
     return html.definitionList(
         Message.STATUS, state,
-        Message.STATUS, status.isEmpty() || status.equals("ship") ? null : status,
         Message.CREATED, hours() == UNLIMITED_HOURS ? null : periods().get("" + hours()),
         Message.FIRST_DAY, has("first") ? date("first").toString() : null,
         Message.LAST_DATE, has("last") ? date("last").toString() : null,
@@ -412,7 +381,6 @@ final class OrderListFilter {
         "orders",
         Html.hidden(context.parameters("option", "product", "coupon")),
         html.dropDown("state", Message.STATUS, states, state()),
-        status(html),
         html.dropDown("hours", Message.CREATED, periods(), "" + hours()),
         html.dateField("first", Message.FIRST_DAY, context.parameter("first")),
         html.dateField("last", Message.LAST_DATE, context.parameter("last")),

@@ -8,7 +8,6 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.order.OrderWithAccount;
@@ -99,7 +98,7 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
             Map.of("class", "links"),
             filter.months(html),
             html.export("orders.csv", Message.EXPORT),
-            new TolerantReads(engine).hasTaxRates() && InvoiceTaxExport.isOffered(engine)
+            engine.reports().hasTaxRates()
                 ? html.export(InvoiceTaxExport.FILE, Message.EXPORT_INVOICE_TAX)
                 : null));
   }

@@ -8,11 +8,11 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
 import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.ConsolePage;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -50,7 +50,8 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
                 OrderStates::canShip,
                 MAX_SLIPS,
                 SEARCH_TIME_LIMIT);
-    Map<OrderId, Map<String, String>> metadata = new TolerantReads(engine).metadata(found.orders());
+    Map<OrderId, Map<String, String>> metadata =
+        engine.orders().metadata(found.orders().stream().map(Order::id).toList());
     Map<ProductOptionId, ProductOption> options = options(found.orders());
     return tag(
         "div",
@@ -114,6 +115,6 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
             .map(units -> units.first().optionId())
             .distinct()
             .toList();
-    return new TolerantReads(engine).options(ids);
+    return new BatchReads(engine).options(ids);
   }
 }

@@ -69,7 +69,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
   Html of(List<Order> orders, OrderSearchResult all, boolean hasWaiting) {
     PageContext context = html.context();
     String count = context.translate(Message.TO_SHIP_COUNT, all.orders().size());
-    Map<String, String> filter = context.without("status").parameters(OrderListFilter.FIELDS);
+    Map<String, String> filter = context.parameters(OrderListFilter.FIELDS);
     return tag(
         "form",
         Map.of("action", "act"),

@@ -8,7 +8,6 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.ReturnedItem.Origin;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.RestockField;
@@ -48,20 +47,13 @@ record UnitRefund(
   }
 
   /** Returns a copy with the units that are missing now, if the scope takes only those. */
-  UnitRefund withMissing(OrderingEngine engine, PageContext context) {
+  UnitRefund withMissing(OrderingEngine engine) {
     if (scope != UnitScope.MISSING) {
       return this;
     }
-    var reads = new TolerantReads(engine);
+
     Map<ProductOptionId, Map<OrderId, Long>> found = new HashMap<>();
-    for (ProductOptionId option : options) {
-      found.put(
-          option,
-          reads
-              .missingUnits(option)
-              .orElseThrow(
-                  () -> new InvalidInputException(context.translate(Message.NOT_SUPPORTED))));
-    }
+    options.forEach(option -> found.put(option, engine.orders().missingUnits(option)));
     return new UnitRefund(options, scope, found);
   }
 

@@ -11,7 +11,6 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.RestockField;
@@ -173,15 +172,11 @@ record UnitRefundReview(
 
   /** Renders the choice of units as links, so that the page always shows the chosen ones. */
   private Html choice() {
-    boolean findsMissing =
-        units.options().stream()
-            .limit(1)
-            .anyMatch(option -> new TolerantReads(engine).missingUnits(option).isPresent());
+
     return tag(
         "p",
         Map.of("class", "links count"),
         Stream.of(UnitScope.values())
-            .filter(scope -> scope != UnitScope.MISSING || findsMissing)
             .map(
                 scope ->
                     scope == units.scope()

@@ -1,9 +1,7 @@
 package io.orderingengine.spring.console.internal.orderlist;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -42,15 +40,12 @@ enum UnitScope {
    * the list of waiting orders, must not suggest a refund of the units that the shop has.
    */
   static UnitScope suggested(OrderingEngine engine, OrderListFilter filter) {
-    var reads = new TolerantReads(engine);
     boolean isShort =
-        TolerantReads.orElse(
-                () -> reads.options(filter.options()), Map::<ProductOptionId, ProductOption>of)
-            .values()
-            .stream()
-            .filter(option -> option.stock() == 0 || filter.isWaiting())
-            .flatMap(option -> reads.missingUnits(option.id()).stream())
-            .anyMatch(missing -> filter.isWaiting() || !missing.isEmpty());
+        filter.isWaiting()
+            || new BatchReads(engine)
+                .options(filter.options()).values().stream()
+                    .filter(option -> option.stock() == 0)
+                    .anyMatch(option -> !engine.orders().missingUnits(option.id()).isEmpty());
     return isShort ? MISSING : UNSHIPPED;
   }
 

@@ -104,13 +104,13 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
     add(all, preview.acceptUnpaid().isOffered(), "accept", Message.ACCEPT_UNPAID);
     add(all, new RefundForm(form).isOffered(), "refund-items", Message.REFUND_ITEMS);
     add(all, isOffered(new ExchangeAction(form).preview()), "exchange", Message.EXCHANGE);
-    // A released script submits the forms in this sequence, and a refund would outdate the
-    // cancellation.
+
     add(all, canCancel, "cancel", Message.CANCEL_ORDER);
     add(all, OrderStates.offersRefund(order), "refund", Message.REFUND_ORDER);
+    // Spent credit is offered too, so that its page can name the way out.
     add(
         all,
-        new StoreCreditAction(form, books.account().storeCredit()).isOffered(),
+        books.account().storeCredit().isPositive(),
         StoreCreditAction.CODE,
         Message.REFUND_CREDIT);
     add(all, new AmountDueActions(form).offersWaiver(), "waive", Message.WAIVE);

@@ -13,6 +13,7 @@ import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -34,8 +35,9 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
   Html render(List<Shipment> shipments) {
     List<OrderItem> all = form.order().items();
     Map<ProductOptionId, ProductOption> options =
-        form.reads().options(all.stream().map(OrderItem::optionId).distinct().toList());
-    Map<ProductOptionId, Long> waiting = form.reads().waitingUnits(form.order());
+        new BatchReads(form.engine())
+            .options(all.stream().map(OrderItem::optionId).distinct().toList());
+    Map<ProductOptionId, Long> waiting = form.waitingUnits();
     return tag(
         "section",
         Map.of("class", "items"),

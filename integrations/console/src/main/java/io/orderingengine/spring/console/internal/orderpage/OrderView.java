@@ -5,9 +5,8 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.spring.console.internal.fallback.OrderContents;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
@@ -32,19 +31,17 @@ public record OrderView(
     OrderContents contents,
     OrderSummary summary) {
   public static Html of(OrderingEngine engine, LocalizedHtml html, Order found) {
-    OrderContents contents = OrderContents.read(new TolerantReads(engine), found);
-    var items = new DisplayedItems(contents.order(), contents.exchanges());
+    OrderContents contents = OrderContents.read(engine.orders(), found.id());
+    DisplayedItems items = contents.items();
     return new OrderView(
-            engine, html, contents.order(), contents, OrderSummary.of(engine, html, items))
+            engine, html, items.order(), contents, OrderSummary.of(engine, html, items))
         .render();
   }
 
   private Html render() {
     var form = new OrderForm(engine, html.context(), order);
-    ReceiptTax tax =
-        contents.tax() == null
-            ? null
-            : new ReceiptTax(form, contents.tax(), contents.taxedRefunds());
+    OrderDetails details = contents.details();
+    ReceiptTax tax = contents.tax(form);
     return tag(
         "div",
         Map.of("class", "order"),
@@ -58,10 +55,10 @@ public record OrderView(
             summary.successor(),
             summary.openPaymentWarning(),
             new OrderActionLinks(form, summary.books(), summary.steps()).render()),
-        new OrderItemsSection(form, summary.items(), tax).render(contents.shipments()),
-        new MetadataAction(form).section(contents.metadata()),
+        new OrderItemsSection(form, summary.items(), tax).render(details.shipments()),
+        new MetadataAction(form).section(details.metadata()),
         new OrderReceipt(form, summary.books().account(), summary.steps(), tax)
-            .section(contents.creditNotes()),
+            .section(details.creditNotes()),
         summary.history());
   }
 

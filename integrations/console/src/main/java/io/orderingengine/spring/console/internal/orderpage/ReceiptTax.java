@@ -2,11 +2,11 @@ package io.orderingengine.spring.console.internal.orderpage;
 
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
+import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxedAmount;
-import io.orderingengine.spring.console.internal.fallback.OrderContents;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -16,11 +16,12 @@ import io.orderingengine.value.Money;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Renders the tax of an order and of its refunds, per rate. */
-record ReceiptTax(OrderForm form, TaxBreakdown tax, List<OrderContents.TaxedRefund> refunds) {
+record ReceiptTax(OrderForm form, TaxBreakdown tax, List<CreditNote> refunds) {
   private static final List<Message> COLUMNS =
       List.of(Message.TYPE, Message.TAX_RATE, Message.NET, Message.TAX, Message.GROSS);
 
@@ -50,9 +51,13 @@ record ReceiptTax(OrderForm form, TaxBreakdown tax, List<OrderContents.TaxedRefu
 
   Html table() {
     List<List<Object>> rows = new ArrayList<>(rows(Message.ORDER, tax, 1));
-    for (OrderContents.TaxedRefund refund : refunds) {
+    for (CreditNote refund : refunds) {
       Html time = tag("small", LocalizedHtml.time(refund.createdAt()));
-      rows.addAll(rows(List.of(form.context().label(title(refund)), " ", time), refund.tax(), -1));
+      rows.addAll(
+          rows(
+              List.of(form.context().label(title(refund)), " ", time),
+              Objects.requireNonNull(refund.tax()),
+              -1));
     }
     return tag(
         "div",
@@ -62,13 +67,14 @@ record ReceiptTax(OrderForm form, TaxBreakdown tax, List<OrderContents.TaxedRefu
         form.html().hint(Message.RECEIPT_TAX_HINT));
   }
 
-  private static Enum<?> title(OrderContents.TaxedRefund refund) {
+  private static Enum<?> title(CreditNote refund) {
     if (refund.cancellation()) {
       return OrderState.CANCELLED;
-    } else if (!refund.onlyLoweredDue()) {
+    } else if (!refund.deducted().equals(refund.amount())) {
       return Message.REFUND;
     }
-    return refund.hasUnits() ? Message.DUE_REDUCED : Message.WAIVED;
+    boolean hasUnits = refund.lines().stream().anyMatch(line -> line.quantity() > 0);
+    return hasUnits ? Message.DUE_REDUCED : Message.WAIVED;
   }
 
   /** Returns a row per rate, and their sum if there are several. Only the first has the title. */

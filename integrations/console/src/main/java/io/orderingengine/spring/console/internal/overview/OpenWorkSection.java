@@ -8,8 +8,8 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.OpenWork;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.DashboardTile;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -36,44 +36,40 @@ record OpenWorkSection(
 
   /** Without an audit, {@code lastAudit} is a warning too. */
   Html html(List<Html> warnings, Html lastAudit, boolean isAudited) {
-    OpenWork work = new TolerantReads(engine).openWork().orElse(null);
+    OpenWork work = engine.reports().openWork();
     List<Html> tiles = toShip();
     tiles.add(awaitingPayment());
-    int transfers = (int) pending.stream().filter(refunds::isTransfer).count();
+    int transfers = (int) pending.stream().filter(PendingRefund::awaitsTransfer).count();
     if (transfers > 0) {
       tiles.add(
           tile(Message.TRANSFERS, transfers, pending.size() == RefundWork.MAX_READ)
               .link("repayments", "is-open"));
     }
-    int stuck = work == null ? 0 : stuckRefunds(work, transfers);
-    if (work != null) {
-      unpaidInvoices().ifPresent(tiles::add);
-      tiles.add(problem(Message.STUCK_REFUNDS, stuck, "repayments?stuck=true"));
-      tiles.add(problem(Message.REVERSED_ORDERS, work.reversedOrders(), "reversed-orders"));
-      tiles.add(
-          problem(
-              Message.REFUNDED_UNSHIPPED,
-              work.refundedUnshippedOrders(),
-              "refunded-unshipped-orders"));
-      tiles.add(problem(Message.OVERDUE_ORDERS, work.overdueOrders(), "overdue-orders"));
-      tiles.add(problem(Message.SHORTAGES, work.shortages(), "shortages"));
-      tiles.add(problem(Message.DEAD_LETTERS, work.deadLetters(), "events"));
-    }
+    int stuck = stuckRefunds(work, transfers);
+    tiles.add(unpaidInvoices());
+    tiles.add(problem(Message.STUCK_REFUNDS, stuck, "repayments?stuck=true"));
+    tiles.add(problem(Message.REVERSED_ORDERS, work.reversedOrders(), "reversed-orders"));
+    tiles.add(
+        problem(
+            Message.REFUNDED_UNSHIPPED,
+            work.refundedUnshippedOrders(),
+            "refunded-unshipped-orders"));
+    tiles.add(problem(Message.OVERDUE_ORDERS, work.overdueOrders(), "overdue-orders"));
+    tiles.add(problem(Message.SHORTAGES, work.shortages(), "shortages"));
+    tiles.add(problem(Message.DEAD_LETTERS, work.deadLetters(), "events"));
     boolean isAllClear =
         warnings.isEmpty()
-            && work != null
             && stuck == 0
             && new OpenWork(work.stuckRefunds(), 0, 0, 0, 0, 0).equals(work);
     return new LocalizedHtml(context)
         .section(
             Message.OPEN_WORK,
             DashboardTile.row(tiles),
-            work == null || work.deadLetters() == 0
+            work.deadLetters() == 0
                 ? null
                 : Html.note(
                     "problem",
                     new LocalizedHtml(context).link("events", Message.FOLLOW_UPS_FAILED)),
-            work == null ? Html.note("notice", context.translate(Message.NO_REPORTS)) : null,
             warnings.isEmpty() ? null : tag("div", Map.of("class", "warnings"), warnings),
             lastAudit,
             isAllClear
@@ -83,14 +79,11 @@ record OpenWorkSection(
                 : null);
   }
 
-  /**
-   * Counts the orders to ship, and those that wait for stock, up to a limit. A decorator may hide
-   * orders from {@code page}, so behind one, the count only pages until its time is up.
-   */
+  /** Counts the orders to ship, and those that wait for stock, up to a limit. */
   private List<Html> toShip() {
     long start = System.nanoTime();
-    var reads = new TolerantReads(engine);
-    boolean maySkip = !reads.isDecorated(OrderingEngine::orders);
+    var reads = new BatchReads(engine);
+
     OrderQuery query = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
     int ready = 0;
     int waiting = 0;
@@ -103,12 +96,12 @@ record OpenWorkSection(
       next = page.next();
     } while (next.isPresent()
         && ready < MAX_ORDERS
-        && (waiting < MAX_ORDERS || !maySkip)
+        && waiting < MAX_ORDERS
         && System.nanoTime() - start < COUNT_TIME.toNanos());
     Html waitingTile =
         tile(Message.WAITING_FOR_STOCK, waiting, next.isPresent())
             .link("orders?state=" + Addresses.WAITING_STATE, "is-notice");
-    if (next.isPresent() && ready < MAX_ORDERS && waiting > 0 && maySkip) {
+    if (next.isPresent() && ready < MAX_ORDERS && waiting > 0) {
       Page<Order> rest = engine.orders().readyToShip(query, next.orElseThrow());
       ready += rest.items().size();
       next = rest.next();
@@ -140,15 +133,11 @@ record OpenWorkSection(
     return DashboardTile.of(context, label, shown, hasMore ? shown : MAX_ORDERS);
   }
 
-  /** Returns no tile if the application's own {@code Reports} do not list invoices. */
-  private Optional<Html> unpaidInvoices() {
-    return new TolerantReads(engine)
-        .unpaidInvoices(PageRequest.oldestFirst(MAX_INVOICES))
-        .map(page -> page.items().size())
-        .map(
-            count ->
-                DashboardTile.of(context, Message.UNPAID_INVOICES, count, MAX_INVOICES)
-                    .link("unpaid-invoices", count == 0 ? "is-closed" : "is-notice"));
+  private Html unpaidInvoices() {
+    int count =
+        engine.reports().unpaidInvoices(PageRequest.oldestFirst(MAX_INVOICES)).items().size();
+    return DashboardTile.of(context, Message.UNPAID_INVOICES, count, MAX_INVOICES)
+        .link("unpaid-invoices", count == 0 ? "is-closed" : "is-notice");
   }
 
   private Html problem(Message label, int count, String list) {

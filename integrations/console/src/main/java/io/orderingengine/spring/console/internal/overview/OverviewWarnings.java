@@ -9,7 +9,6 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.Events;
 import io.orderingengine.event.WaitingEvents;
 import io.orderingengine.payment.PendingRefund;
-import io.orderingengine.spring.console.RepaymentAttempts;
 import io.orderingengine.spring.console.internal.operations.AuditPage;
 import io.orderingengine.spring.console.internal.operations.AuditRunner;
 import io.orderingengine.spring.console.internal.operations.AuditRunner.CompletedAudit;
@@ -38,8 +37,7 @@ import org.jspecify.annotations.Nullable;
  * audit problems. These problems are not included in the engine's {@code OpenWork} counts. A
  * warning links to the relevant page, if there is one.
  */
-public record OverviewWarnings(
-    OrderingEngine engine, AuditRunner audits, @Nullable RepaymentAttempts attempts, Clock clock) {
+public record OverviewWarnings(OrderingEngine engine, AuditRunner audits, Clock clock) {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(100);
 
   /**
@@ -97,13 +95,9 @@ public record OverviewWarnings(
   }
 
   private List<Html> failingTasks(PageContext context) {
-    try {
-      return engine.maintenance().failingTasks().stream()
-          .map(task -> failing(context, task))
-          .toList();
-    } catch (RuntimeException refusedByAnOlderProxy) {
-      return List.of();
-    }
+    return engine.maintenance().failingTasks().stream()
+        .map(task -> failing(context, task))
+        .toList();
   }
 
   /** Shows only the failure's class and item, because its message can quote a row. */
@@ -179,7 +173,7 @@ public record OverviewWarnings(
    */
   private Optional<Html> failedRefund(PageContext context, List<PendingRefund> pending) {
     for (PendingRefund each : pending) {
-      String reason = PendingRefundActions.lastError(each, attempts);
+      String reason = PendingRefundActions.lastError(each);
       if (reason != null) {
         String money = context.format(each.amount());
         return warning(

@@ -61,9 +61,7 @@ public final class TodaysSalesSection {
     var html = new LocalizedHtml(context);
     CachedTotals reading = current();
     RuntimeException failed = failure;
-    if (failed instanceof UnsupportedOperationException) {
-      return Html.NOTHING; // OpenWorkSection already shows this error
-    }
+
     return html.section(
         Message.TODAY,
         failed == null ? null : Html.note("problem", context.describe(failed)),

@@ -42,7 +42,7 @@ public record ActionRules(
 
   /**
    * Returns whether the action is hidden, or repeats a hidden action. Hiding both refund forms also
-   * hides the refund of store credit, which older settings cannot name.
+   * hides the refund of store credit, which also pays money out.
    */
   public boolean isHidden(String code) {
     return hidden.contains(code)

@@ -39,8 +39,8 @@ public final class Names {
   }
 
   /**
-   * Returns an item's name, or its option id if the item has no name. Older engine versions did not
-   * store item names.
+   * Returns an item's name, or its option id if the item has no name. Items that were stored before
+   * names were recorded have none.
    */
   public static String of(OrderItem item) {
     return Objects.requireNonNullElse(item.name(), "" + item.optionId());

@@ -231,7 +231,7 @@ public record PageContext(
 
   /**
    * Returns whether a browser has submitted the form. Only the submit button sends this field, so
-   * released scripts are exempt from the rules that were added for operators.
+   * scripts are exempt from the reviews and notes that protect operators.
    */
   public boolean isFromBrowser() {
     return !parameter(PRESSED).isEmpty();

@@ -8,7 +8,6 @@ import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundOutcomeUnknown;
-import io.orderingengine.spring.console.RepaymentAttempts;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
@@ -34,23 +33,21 @@ import org.jspecify.annotations.Nullable;
  * changed. Every attempt to send the refund changes that version, so the operator cannot overlook
  * an attempt that may have moved money.
  */
-public record PendingRefundActions(
-    OrderForm form, PendingRefund refund, @Nullable RepaymentAttempts attempts) {
+public record PendingRefundActions(OrderForm form, PendingRefund refund) {
   private static final String FIELD = "repayment";
   private static final String LIST = "repayments";
 
-  public static PendingRefundActions read(
-      OrderingEngine engine, PageContext context, @Nullable RepaymentAttempts attempts) {
+  public static PendingRefundActions read(OrderingEngine engine, PageContext context) {
     var form = OrderForm.read(engine, context);
     PendingRefund refund =
-        form.reads().pendingRefunds(form.order()).stream()
+        form.pendingRefunds().stream()
             .filter(each -> each.id() == context.number(FIELD))
             .findAny()
             .orElseThrow(
                 () ->
                     new InvalidInputException(
                         context.translate(Message.NOT_PENDING, form.order().id())));
-    return new PendingRefundActions(form, refund, attempts);
+    return new PendingRefundActions(form, refund);
   }
 
   /** Renders the links for a refund whose last attempt has failed. */
@@ -65,7 +62,7 @@ public record PendingRefundActions(
   public static @Nullable Html creditLink(OrderForm form, PendingRefund refund) {
     Map<String, Object> ids = Map.of(FIELD, refund.id());
     LocalizedHtml html = form.html();
-    return form.isCustomerErased() || !credit(form, refund).isKnown()
+    return form.isCustomerErased()
         ? null
         : form.order().topsUpBalance()
             ? html.actionLink("return-payout", Message.RETURN_PAYOUT, form.order(), ids)
@@ -80,30 +77,19 @@ public record PendingRefundActions(
   }
 
   /**
-   * Returns the error of the last failed attempt to send a refund, or null if there is no error.
+   * Returns the error of the last failed attempt to send a refund, or null if there is no error. A
+   * refund that awaits a transfer is ordinary work for an operator, so it shows no error.
    */
-  public static @Nullable String lastError(
-      PendingRefund refund, @Nullable RepaymentAttempts attempts) {
-    String error = refund.awaitsTransfer() ? null : refund.lastError();
-    return error != null || attempts == null ? error : attempts.failure(refund.id());
+  public static @Nullable String lastError(PendingRefund refund) {
+    return refund.awaitsTransfer() ? null : refund.lastError();
   }
 
-  /** Returns whether a refund is ordinary work for an operator, who transfers the money. */
-  public static boolean isTransfer(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
-    return refund.awaitsTransfer() && lastError(refund, attempts) == null;
-  }
-
-  public static Enum<?> status(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
-    return isTransfer(refund, attempts) ? Message.TO_TRANSFER : refund.status();
+  public static Enum<?> status(PendingRefund refund) {
+    return refund.awaitsTransfer() ? Message.TO_TRANSFER : refund.status();
   }
 
   public static String transfer(PageContext context, PendingRefund refund) {
     return context.translate(Message.TRANSFER_REFUND, context.format(refund.amount()));
-  }
-
-  private static Preview<Order> credit(OrderForm form, PendingRefund refund) {
-    return Preview.of(
-        form.engine().payments(), payments -> payments.settleAsStoreCredit(refund.id(), "preview"));
   }
 
   public PreparedAction markRefunded() {
@@ -119,15 +105,7 @@ public record PendingRefundActions(
             LIST,
             checkFirst(Message.RETRY_REFUND_HINT),
             ActionResult.of(ActionResultType.RETRY_SCHEDULED),
-            payments -> {
-              Outcome<Order> outcome = payments.retryRefund(refund.id());
-              if (attempts != null && outcome.isAccepted()) {
-                // The result is ignored: if the refund job does not run in this process, another
-                // process sends the refund.
-                var unused = attempts.retry(refund.id());
-              }
-              return outcome;
-            })
+            payments -> payments.retryRefund(refund.id()))
         .paying(form.context().translate(Message.PAYS_THROUGH_PROVIDER, amount()));
   }
 
@@ -140,7 +118,8 @@ public record PendingRefundActions(
   /** Prepares the credit. After an unknown outcome, the operator must first rule out a refund. */
   public PreparedAction settleAsCredit() {
     PageContext context = form.context();
-    Preview<Order> preview = credit(form, refund);
+    Preview<Order> preview =
+        Preview.of(form.engine().payments().dryRun().settleAsStoreCredit(refund.id(), "preview"));
     PreparedAction action =
         prepare(
                 EntityType.ORDER.url(form.order().id().value()),
@@ -155,7 +134,7 @@ public record PendingRefundActions(
       return action.refused(context.translate(Message.CUSTOMER_ERASED));
     }
     Html check =
-        preview.isRejectedWith(RefundOutcomeUnknown.class)
+        preview.rejection(RefundOutcomeUnknown.class).isPresent()
                 && refund.status() == PendingRefund.Status.NEEDS_OPERATOR
             ? form.html()
                 .actionLink(
@@ -182,7 +161,7 @@ public record PendingRefundActions(
     PageContext context = form.context();
     return tag(
         "div",
-        lastError(refund, attempts) == null
+        lastError(refund) == null
             ? null
             : Html.note("review", context.translate(Message.CHECK_PROVIDER)),
         tag("p", context.translate(hint, amount())));
@@ -197,8 +176,8 @@ public record PendingRefundActions(
                 Message.ORDER, Links.to(order.id()),
                 Message.AMOUNT, refund.amount(),
                 Message.REFERENCE, refund.paymentId(),
-                Message.STATUS, status(refund, attempts),
-                Message.LAST_ERROR, lastError(refund, attempts));
+                Message.STATUS, status(refund),
+                Message.LAST_ERROR, lastError(refund));
     ActionResult done = result.withDetail(amount() + ", " + refund.paymentId());
     return new PreparedAction(
         new PreparedAction.ActionTarget(next, form.name(), order.version(), facts, Html.NOTHING),

@@ -11,11 +11,9 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
-import io.orderingengine.spring.console.internal.action.FormCodes;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.action.Review;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.RefundDestination;
@@ -35,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Prepares the actions that refund an amount, or the units, reductions and fee of an order. */
 public record RefundActions(OrderingEngine engine) {
-  /** The version of both forms' codes from which a pressed button needs a review. */
-  private static final int REVIEWED_VERSION = 3;
 
   public PreparedAction refund(PageContext context) {
     var form = OrderForm.read(engine, context);
@@ -73,7 +69,7 @@ public record RefundActions(OrderingEngine engine) {
     var refund = new RefundForm(form);
     PreparedAction action =
         reviewed(
-            confirmation(form, tag("div", refund.render(), warning(form)), refund::runIfPermitted),
+            confirmation(form, tag("div", refund.render(), warning(form)), refund::run),
             form,
             refund::run,
             refund::quote);
@@ -89,7 +85,7 @@ public record RefundActions(OrderingEngine engine) {
             inputs,
             form.offersStoreCredit() ? RefundDestination.render(form.html()) : null,
             form.html().note());
-    boolean tracksRefunds = engine.payments().tracksRefunds();
+
     return new PreparedAction(
             form.target(),
             fields,
@@ -98,8 +94,7 @@ public record RefundActions(OrderingEngine engine) {
                     command.apply(form.refundingAsChosen(form.keyedOrders())),
                     refund ->
                         form.withPending(
-                            form.withDebts(result(form.order(), refund, tracksRefunds)),
-                            throughProvider(refund))))
+                            form.withDebts(result(form.order(), refund)), throughProvider(refund))))
         .withEngineReplay();
   }
 
@@ -115,15 +110,11 @@ public record RefundActions(OrderingEngine engine) {
       Function<Orders, Outcome<Refund>> command,
       Supplier<Optional<CreditNote>> quote) {
     PageContext context = form.context();
-    boolean needsTotal =
-        context.isFromBrowser() && FormCodes.version(context.parameter("do")) >= REVIEWED_VERSION;
+
     InvalidInputException problem;
     try {
       Preview<Refund> preview =
-          Preview.of(engine.orders(), orders -> command.apply(form.refundingAsChosen(orders)));
-      if (needsTotal && !preview.isKnown()) {
-        return action.withReview(Review.required(context.translate(Message.TOTAL_UNKNOWN)));
-      }
+          Preview.of(command.apply(form.refundingAsChosen(engine.orders().dryRun())));
       Refund refund =
           preview
               .result()
@@ -131,7 +122,7 @@ public record RefundActions(OrderingEngine engine) {
       Money sent = throughProvider(refund);
       String destination =
           RefundDestination.chosen(context).describe(context, refund.toBalance(), sent);
-      boolean isRequired = needsTotal || RefundDestination.isCredit(context);
+      boolean isRequired = context.isFromBrowser() || RefundDestination.isCredit(context);
       String total = context.translate(Message.REFUND_SUM, context.format(refund.amount()));
       Html receipt = new ReceiptCreditNotes(form).draft(refund.amount(), quote.get().orElse(null));
       return action
@@ -144,12 +135,12 @@ public record RefundActions(OrderingEngine engine) {
     } catch (InvalidArgumentException invalid) {
       problem = new InvalidInputException(context.describe(invalid));
     }
-    return action.withReview(new Review("", needsTotal, problem, null));
+    return action.withReview(new Review("", context.isFromBrowser(), problem, null));
   }
 
   /** Describes a refund. Refunding the last unit of an unpaid order can cancel that order. */
-  private ActionResult result(Order before, Refund refund, boolean tracksRefunds) {
-    ActionResult result = ActionResult.of(refund, tracksRefunds);
+  private ActionResult result(Order before, Refund refund) {
+    ActionResult result = ActionResult.of(refund);
     return before.payment().paidAt() == null && isCancelled(before)
         ? result
             .withType(ActionResultType.REFUND_CANCELLED)
@@ -158,7 +149,7 @@ public record RefundActions(OrderingEngine engine) {
   }
 
   private boolean isCancelled(Order order) {
-    return TolerantReads.afterCommit(
+    return PreparedAction.afterCommit(
             () -> engine.orders().find(order.id()), Optional.<Order>empty())
         .filter(after -> after.status() == OrderStatus.CANCELLED)
         .isPresent();

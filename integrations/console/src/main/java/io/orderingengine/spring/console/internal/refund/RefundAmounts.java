@@ -7,7 +7,6 @@ import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.RefundPartTooLarge;
-import io.orderingengine.spring.console.internal.action.FormCodes;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
@@ -23,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The amount fields of the Refund form: a price reduction per option, and the fee. */
@@ -70,10 +68,7 @@ record RefundAmounts(OrderForm form) {
     if (!areAllowed() || !form.order().refundableAmount().isPositive()) {
       return List.of();
     }
-    return form.reads()
-        .detailsForRefund(form.order().id())
-        .map(RefundAmounts::parts)
-        .orElse(List.of());
+    return parts(form.engine().orders().details(form.order().id()).orElseThrow());
   }
 
   private static List<Part> parts(OrderDetails details) {
@@ -95,34 +90,14 @@ record RefundAmounts(OrderForm form) {
     return refund;
   }
 
-  /** The first codes take no amount, because security rules may allow them as refunds of units. */
   private Money amount(String field) {
     PageContext context = form.context();
     Money amount = context.parameter(field).isEmpty() ? Money.ZERO : context.amount(field);
     if (amount.isPositive() && !areAllowed()) {
       throw new InvalidInputException(field, context.translate(Message.ONLY_UNITS_ALLOWED));
     }
-    if (amount.isPositive()) {
-      requireFormVersion(context, field, 3);
-    }
+
     return amount;
-  }
-
-  /** Refuses a field under a code that an older process would accept without reading the field. */
-  static void requireFormVersion(PageContext context, String field, int version) {
-    String code = context.parameter("do");
-    if (FormCodes.version(code) < version) {
-      throw new InvalidInputException(
-          field, context.translate(Message.FIELD_NEEDS_CODE, field, FormCodes.posted(code)));
-    }
-  }
-
-  /** Returns the sum of the entered amounts, up to the order's total. */
-  Money total() {
-    Money most = form.order().paymentAmount();
-    return Stream.concat(Stream.of(amount(FEE)), entered().reductions().values().stream())
-        .reduce(
-            Money.ZERO, (sum, next) -> sum.plus(Collections.min(List.of(next, most.minus(sum)))));
   }
 
   /** Translates a rejection into an error at its field. */

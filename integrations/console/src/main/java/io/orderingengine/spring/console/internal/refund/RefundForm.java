@@ -12,7 +12,6 @@ import io.orderingengine.order.RefundPartTooLarge;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
-import io.orderingengine.spring.console.internal.order.GuardedRefund;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.RestockField;
@@ -137,31 +136,16 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
   }
 
   Outcome<Refund> run(Orders orders) {
-    return explained(refund().run(orders, form.context().keyOrNew()));
-  }
-
-  Outcome<Refund> runIfPermitted(Orders orders) {
-    boolean isReplay = form.version() < form.order().version();
-    return isReplay
-        ? run(orders)
-        : explained(refund().runIfPermitted(orders, amounts.total(), form.context().keyOrNew()));
-  }
-
-  private GuardedRefund refund() {
-    return new GuardedRefund(form.engine(), form.order().id(), entered());
-  }
-
-  private Outcome<Refund> explained(Outcome<Refund> outcome) {
+    Outcome<Refund> outcome =
+        orders.grantRefund(form.order().id(), entered(), form.context().keyOrNew());
     if (outcome.rejection().orElse(null) instanceof RefundPartTooLarge part) {
       throw amounts.explain(part);
     }
     return outcome;
   }
 
-  /** Returns the credit note that the entered refund would get, if the application can tell. */
+  /** Returns the credit note that the entered refund would get, unless the engine rejects it. */
   Optional<CreditNote> quote() {
-    return Preview.of(
-            form.engine().orders(), orders -> orders.quoteRefund(form.order().id(), entered()))
-        .result();
+    return Preview.of(form.engine().orders().quoteRefund(form.order().id(), entered())).result();
   }
 }

@@ -2,28 +2,20 @@ package io.orderingengine.spring.console.internal.refund;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.payment.PendingRefund;
-import io.orderingengine.spring.console.RepaymentAttempts;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Tells the refunds that have a problem from those that an operator only has to transfer. */
-public record RefundWork(OrderingEngine engine, @Nullable RepaymentAttempts attempts) {
+public record RefundWork(OrderingEngine engine) {
   /** The most refunds that one call reads. */
   public static final int MAX_READ = 1_000;
 
   /** Returns the oldest pending refunds. */
   public List<PendingRefund> pending() {
-    return engine.payments().tracksRefunds()
-        ? engine.payments().pendingRefunds(PageRequest.oldestFirst(MAX_READ)).items()
-        : List.of();
-  }
-
-  public boolean isTransfer(PendingRefund refund) {
-    return PendingRefundActions.isTransfer(refund, attempts);
+    return engine.payments().pendingRefunds(PageRequest.oldestFirst(MAX_READ)).items();
   }
 
   /**
@@ -36,7 +28,7 @@ public record RefundWork(OrderingEngine engine, @Nullable RepaymentAttempts atte
         next.isPresent() && found.size() < request.size() && read < MAX_READ;
         read += request.size()) {
       Page<PendingRefund> page = engine.reports().stuckRefunds(next.orElseThrow());
-      page.items().stream().filter(refund -> !isTransfer(refund)).forEach(found::add);
+      page.items().stream().filter(refund -> !refund.awaitsTransfer()).forEach(found::add);
       next = page.next();
     }
     return new Page<>(found, next);

@@ -5,19 +5,14 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.payment.PendingRefund;
-import io.orderingengine.spring.console.RepaymentAttempts;
-import io.orderingengine.spring.console.internal.action.ActionLog;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.OrderForm;
-import io.orderingengine.spring.console.internal.page.FormPage;
+import io.orderingengine.spring.console.internal.page.ConsolePage;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.PageReadLimiter;
-import io.orderingengine.spring.console.internal.page.PageResponse;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
-import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Arrays;
@@ -26,12 +21,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the pending provider refunds. */
-public record RefundsPage(
-    OrderingEngine engine,
-    PageReadLimiter reads,
-    @Nullable RepaymentAttempts attempts,
-    ActionLog actionLog)
-    implements FormPage {
+public record RefundsPage(OrderingEngine engine, PageReadLimiter reads) implements ConsolePage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
 
   /**
@@ -45,12 +35,7 @@ public record RefundsPage(
 
   @Override
   public Html content(PageContext context) {
-    return reads.read(
-        () ->
-            engine.payments().tracksRefunds()
-                ? list(new LocalizedHtml(context))
-                : tag("p", context.translate(Message.REFUNDS_OFF)),
-        context);
+    return reads.read(() -> list(new LocalizedHtml(context)), context);
   }
 
   private Html list(LocalizedHtml html) {
@@ -58,12 +43,11 @@ public record RefundsPage(
     PageRequest request = html.pageRequest("from", OLDEST);
     Page<PendingRefund> pending =
         onlyStuck
-            ? new RefundWork(engine, attempts).stuck(request)
+            ? new RefundWork(engine).stuck(request)
             : engine.payments().pendingRefunds(request);
     return html.section(
         onlyStuck ? Message.STUCK_REFUNDS : Message.PENDING_REFUNDS,
-        pending.items().stream()
-                .allMatch(refund -> PendingRefundActions.isTransfer(refund, attempts))
+        pending.items().stream().allMatch(PendingRefund::awaitsTransfer)
             ? null
             : html.hint(Message.PENDING_REFUNDS_HINT),
         html.table(
@@ -82,14 +66,14 @@ public record RefundsPage(
 
   private List<@Nullable Object> row(LocalizedHtml html, PendingRefund refund) {
     Order order = engine.orders().find(refund.orderId()).orElseThrow();
-    String error = PendingRefundActions.lastError(refund, attempts);
+    String error = PendingRefundActions.lastError(refund);
     return Arrays.asList(
         tag("div", Links.to(order.id()), tag("div", Links.toCustomer(engine, order))),
         refund.amount(),
         PendingRefundActions.reason(order, refund),
         refund.paymentId(),
         refund.createdAt(),
-        PendingRefundActions.isTransfer(refund, attempts)
+        refund.awaitsTransfer()
             ? PendingRefundActions.transfer(html.context(), refund)
             : refund.status(),
         error,
@@ -117,7 +101,7 @@ public record RefundsPage(
    */
   private @Nullable Html markRefunded(
       LocalizedHtml html, Order order, PendingRefund refund, boolean hasFailed) {
-    if (!new TolerantReads(engine).pendingRefunds(order).contains(refund)) {
+    if (!engine.payments().pendingRefunds(order.id()).contains(refund)) {
       return null;
     }
     return html.inlineAction(
@@ -127,25 +111,5 @@ public record RefundsPage(
         hasFailed ? Html.note("review", html.context().translate(Message.CHECK_PROVIDER)) : null,
         html.hint(Message.MARK_REFUNDED_HINT, html.context().format(refund.amount())),
         html.note());
-  }
-
-  /**
-   * Handles the manual refund form of older console versions, which scripted clients may still
-   * post.
-   */
-  @Override
-  public PageResponse submit(PageContext context) {
-    context.requireNotHidden("returned");
-    long id = context.number("repayment");
-    if (id > 0) {
-      Outcome<Order> outcome =
-          engine.payments().withReason(context.reason()).recordManualRefund(id);
-      actionLog.add(
-          context,
-          Message.MARK_REFUNDED,
-          tag("span", id),
-          outcome.fold(order -> "", context::describe));
-    }
-    return PageResponse.redirect("repayments");
   }
 }

@@ -33,7 +33,7 @@ record ReturnFeeField(OptionUnits units, PageContext context) {
     if (!fee.isPositive()) {
       return returned;
     }
-    RefundAmounts.requireFormVersion(context, name(), 4);
+
     if (returned.isEmpty()) {
       throw new InvalidInputException(name(), context.translate(Message.RETURN_FEE_WITHOUT_UNITS));
     }

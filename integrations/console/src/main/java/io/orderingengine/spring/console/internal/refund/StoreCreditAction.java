@@ -3,16 +3,13 @@ package io.orderingengine.spring.console.internal.refund;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 import static java.util.Objects.requireNonNull;
 
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
-import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
-import io.orderingengine.spring.console.internal.action.FormCodes;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.action.Review;
@@ -29,7 +26,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,23 +40,16 @@ public record StoreCreditAction(OrderForm form, Money credit) {
 
   public static StoreCreditAction read(OrderForm form) {
     OrderId id = form.order().id();
-    OrderAccount account = requireNonNull(form.reads().accounts(List.of(form.order())).get(id));
+    OrderAccount account = requireNonNull(form.engine().orders().accounts(List.of(id)).get(id));
     return new StoreCreditAction(form, account.storeCredit());
   }
 
-  /** Spent credit is offered too, so that its page can name the way out. */
-  public boolean isOffered() {
-    return credit.isPositive()
-        && form.engine().payments().tracksRefunds()
-        && preview(null).isKnown();
-  }
-
   private Preview<Order> preview(@Nullable Money most) {
-    return Preview.of(form.engine().payments(), payments -> refund(payments, most, "preview"))
+    return Preview.of(refund(form.engine().payments().dryRun(), most, "preview"))
         .onlyIf(after -> credit.isPositive());
   }
 
-  /** Refunds all credit if {@code most} is null, with the call that older decorators forward. */
+  /** Refunds all credit if {@code most} is null. */
   private Outcome<Order> refund(Payments payments, @Nullable Money most, String key) {
     OrderId id = form.order().id();
     return most == null
@@ -70,19 +59,15 @@ public record StoreCreditAction(OrderForm form, Money credit) {
 
   public PreparedAction prepare() {
     PageContext context = form.context();
-    if (!form.engine().payments().tracksRefunds()) {
-      throw new InvalidInputException(context.translate(Message.REFUNDS_OFF));
-    }
+
     Preview<Order> whole = preview(null);
-    Money left = shortage(whole).map(InsufficientBalance::available).orElse(credit);
+    Optional<InsufficientBalance> spent = whole.rejection(InsufficientBalance.class);
+    Money left = spent.map(InsufficientBalance::available).orElse(credit);
     if (left.isPositive() && preview(left).isOffered()) {
       return withAmount(left);
     }
-    PreparedAction action = action(form.html().hint(Message.REFUND_CREDIT_HINT));
-    return whole
-        .result()
-        .map(after -> reviewed(action, credit, after))
-        .orElseGet(() -> action.refused(refusal(whole)));
+    return action(Html.NOTHING)
+        .refused(spent.map(this::describe).orElseGet(() -> whole.refusal(context)));
   }
 
   private PreparedAction withAmount(Money left) {
@@ -105,10 +90,8 @@ public record StoreCreditAction(OrderForm form, Money credit) {
     }
   }
 
-  /** The released code ignores the amount, and takes all of the credit or nothing. */
   private boolean hasAmount() {
-    return FormCodes.version(form.context().parameter("do")) > 1
-        && form.context().parameters().containsKey(AMOUNT);
+    return form.context().parameters().containsKey(AMOUNT);
   }
 
   private Money taken(@Nullable Money most) {
@@ -137,23 +120,10 @@ public record StoreCreditAction(OrderForm form, Money credit) {
     return taken.minus(after.heldFromProviders().minus(form.order().heldFromProviders()));
   }
 
-  private static Optional<InsufficientBalance> shortage(Preview<Order> preview) {
-    Outcome<Order> outcome = preview.outcome();
-    return outcome != null && outcome.rejection().orElse(null) instanceof InsufficientBalance spent
-        ? Optional.of(spent)
-        : Optional.empty();
-  }
-
-  private String refusal(Preview<Order> preview) {
+  private String describe(InsufficientBalance spent) {
     PageContext context = form.context();
-    return shortage(preview)
-        .map(
-            spent ->
-                context.translate(
-                    Message.CREDIT_SPENT,
-                    context.format(spent.required()),
-                    context.format(spent.available())))
-        .orElseGet(() -> preview.refusal(context));
+    return context.translate(
+        Message.CREDIT_SPENT, context.format(spent.required()), context.format(spent.available()));
   }
 
   private Outcome<ActionResult> run() {
@@ -169,33 +139,18 @@ public record StoreCreditAction(OrderForm form, Money credit) {
   }
 
   /**
-   * Uses the call without an amount for all of the credit, because a proxy may permit only that
-   * one. A repeated form can find less credit than it did, and then needs the call that it first
-   * made.
+   * Uses the call without an amount for all of the credit, because the two calls store different
+   * fingerprints with their keys. A repeated form can find less credit than it did, and then needs
+   * the call that it first made.
    */
   private Outcome<Order> refund(@Nullable Money most) {
+    String key = form.context().keyOrNew();
     if (most != null && most.compareTo(credit) < 0) {
-      return refundPart(most);
+      return refund(form.payments(), most, key);
     }
-    Outcome<Order> whole = refund(form.payments(), null, form.context().keyOrNew());
+    Outcome<Order> whole = refund(form.payments(), null, key);
     return most != null && whole.rejection().orElse(null) instanceof KeyReused
-        ? refundPart(most)
+        ? refund(form.payments(), most, key)
         : whole;
-  }
-
-  /**
-   * A proxy that guards the refund of all credit forwards the one with an amount unchecked. So it
-   * first gets the older call for a version that no order has, which the engine rejects.
-   */
-  private Outcome<Order> refundPart(Money most) {
-    boolean isReplay = form.version() < form.order().version();
-    if (form.reads().isDecorated(OrderingEngine::payments) && !isReplay) {
-      Payments probe = form.engine().payments().withReason(form.reason()).ifVersion(Long.MAX_VALUE);
-      Outcome<Order> check = refund(probe, null, UUID.randomUUID().toString());
-      if (!(check.rejection().orElse(null) instanceof OrderChanged)) {
-        return check;
-      }
-    }
-    return refund(form.payments(), most, form.context().keyOrNew());
   }
 }

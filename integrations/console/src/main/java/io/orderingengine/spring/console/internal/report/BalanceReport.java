@@ -3,7 +3,6 @@ package io.orderingengine.spring.console.internal.report;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.PeriodBalances;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.DashboardTile;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -14,7 +13,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +33,10 @@ record BalanceReport(OrderingEngine engine, ReportPeriod period, PageContext con
 
   private record Column(Message title, Function<BalanceTotals, Money> amount) {}
 
-  /** Returns nothing if all figures are zero, or if the query is not forwarded or granted. */
+  /** Returns nothing if all figures are zero. */
   @Override
   public Html section() {
-    BalanceTotals total = read().map(PeriodBalances::total).orElse(BalanceTotals.ZERO);
+    BalanceTotals total = read().total();
     if (total.equals(BalanceTotals.ZERO)) {
       return Html.NOTHING;
     }
@@ -64,7 +62,7 @@ record BalanceReport(OrderingEngine engine, ReportPeriod period, PageContext con
   /** Returns no days after an overflow, so that one huge balance cannot prevent the export. */
   Map<LocalDate, BalanceTotals> days() {
     try {
-      return read().map(PeriodBalances::days).orElse(Map.of());
+      return read().days();
     } catch (ArithmeticException overflow) {
       return Map.of();
     }
@@ -77,7 +75,7 @@ record BalanceReport(OrderingEngine engine, ReportPeriod period, PageContext con
     return row;
   }
 
-  private Optional<PeriodBalances> read() {
-    return new TolerantReads(engine).balances(period.first(), period.last(), context.zone());
+  private PeriodBalances read() {
+    return engine.reports().balances(period.first(), period.last(), context.zone());
   }
 }

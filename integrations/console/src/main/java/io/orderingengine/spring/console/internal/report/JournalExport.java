@@ -2,15 +2,12 @@ package io.orderingengine.spring.console.internal.report;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.report.JournalLine;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,22 +36,8 @@ public record JournalExport(OrderingEngine engine, ReportPeriod period, PageCont
 
   private record Column(Message title, Function<JournalLine, @Nullable Object> cell) {}
 
-  /** Returns false behind an older decorator, or without the grants. Reads no line. */
-  boolean isOffered() {
-    return TolerantReads.orElse(() -> Optional.of(lines()), Optional::empty).isPresent();
-  }
-
-  private Stream<JournalLine> lines() {
-    return engine.reports().journal(period.first(), period.last(), context.zone());
-  }
-
   CsvFile file() {
-    Stream<JournalLine> lines =
-        TolerantReads.orElse(
-            this::lines,
-            () -> {
-              throw new UnsupportedOperationException("these reports have no journal");
-            });
+
     List<String> titles =
         COLUMNS.stream()
             .map(Column::title)
@@ -66,7 +49,10 @@ public record JournalExport(OrderingEngine engine, ReportPeriod period, PageCont
     return new CsvFile(
         "journal-" + period.first() + "-" + period.last() + ".csv",
         titles,
-        lines.map(JournalExport::row));
+        engine
+            .reports()
+            .journal(period.first(), period.last(), context.zone())
+            .map(JournalExport::row));
   }
 
   private static List<@Nullable Object> row(JournalLine line) {

@@ -4,26 +4,19 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderQuery;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.order.ManualPayments;
 import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Page;
-import io.orderingengine.value.PageRequest;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,18 +36,12 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
           Message.AMOUNT);
 
   CsvFile file() {
-    if (!new TolerantReads(engine).hasPaymentEvents()) {
-      throw new UnsupportedOperationException("these reports have no payment events");
-    }
+
     List<String> titles = new ArrayList<>();
     titles.add(context.translate(Message.WHEN) + " (" + context.zone() + ")");
     COLUMNS.forEach(column -> titles.add(context.translate(column)));
     return new CsvFile(
-        "payments-" + period.first() + "-" + period.last() + ".csv",
-        titles,
-        new TolerantReads(engine).isDecorated(OrderingEngine::orders)
-            ? ofAllOrders()
-            : TolerantReads.orElse(this::ofPeriod, this::ofAllOrders));
+        "payments-" + period.first() + "-" + period.last() + ".csv", titles, ofPeriod());
   }
 
   /** Returns the rows of the newest order first. */
@@ -67,37 +54,20 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
     Collections.reverse(ids);
     return IntStream.iterate(0, from -> from < ids.size(), from -> from + BATCH_SIZE)
         .mapToObj(from -> ids.subList(from, Math.min(from + BATCH_SIZE, ids.size())))
-        .flatMap(batch -> rows(batch, id -> engine.orders().find(id)).stream());
+        .flatMap(batch -> rows(batch).stream());
   }
 
-  /** Reads all orders through a decorator, and exports the orders that both of its queries show. */
-  private Stream<List<@Nullable Object>> ofAllOrders() {
-    return Page.stream(
-        PageRequest.newestFirst(BATCH_SIZE),
-        request -> {
-          Page<Order> page = engine.orders().page(OrderQuery.all(), request);
-          Map<OrderId, Order> orders =
-              page.items().stream().collect(Collectors.toMap(Order::id, order -> order));
-          return new Page<>(
-              rows(
-                  page.map(Order::id).items(),
-                  id ->
-                      TolerantReads.orElse(
-                          () -> engine.orders().find(id),
-                          () -> Optional.ofNullable(orders.get(id)))),
-              page.next());
-        });
-  }
-
-  private List<List<@Nullable Object>> rows(
-      List<OrderId> ids, Function<OrderId, Optional<Order>> orders) {
+  private List<List<@Nullable Object>> rows(List<OrderId> ids) {
     Map<OrderId, List<RecordedPaymentEvent>> events = engine.reports().paymentEvents(ids);
     List<List<@Nullable Object>> rows = new ArrayList<>();
     for (OrderId id : ids) {
       List<RecordedPaymentEvent> own =
           events.getOrDefault(id, List.of()).stream().filter(this::isInPeriod).toList();
       if (!own.isEmpty()) {
-        orders.apply(id).ifPresent(order -> own.forEach(event -> rows.add(row(order, event))));
+        engine
+            .orders()
+            .find(id)
+            .ifPresent(order -> own.forEach(event -> rows.add(row(order, event))));
       }
     }
     return rows;

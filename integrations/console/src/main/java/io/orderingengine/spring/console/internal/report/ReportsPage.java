@@ -8,7 +8,6 @@ import io.orderingengine.report.Charges;
 import io.orderingengine.report.DayTotals;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.Totals;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.ConsolePage;
 import io.orderingengine.spring.console.internal.page.CsvFile;
@@ -141,18 +140,16 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
     PageContext context = html.context();
     PeriodTotals totals = totals(period, context.zone());
     Map<LocalDate, Money> waived =
-        new TolerantReads(engine).waived(period.first(), period.last(), context.zone());
+        engine.reports().waived(period.first(), period.last(), context.zone());
     Map<LocalDate, Charges> charges = chargesToShow(period, context.zone());
-    Money allWaived = waived.values().stream().reduce(Money::plus).orElse(null);
+
     List<DashboardTile> tiles = new ArrayList<>(tiles(totals.total(), context));
-    if (allWaived != null) {
-      tiles.add(DashboardTile.of(context, Message.WAIVED, allWaived));
-    }
+    tiles.add(DashboardTile.of(context, Message.WAIVED, sum(waived)));
     return new Sections(
         html.section(
             Message.REPORTS,
             form,
-            exports(period, html),
+            exports(html),
             DashboardTile.row(tiles.stream().map(DashboardTile::html).toList()),
             totals.days().size() == 1 ? null : DailySalesChart.of(totals.days(), context),
             split(totals.total(), html),
@@ -165,8 +162,7 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
 
   /** Returns no days if no charge was collected or refunded, as in a shop that has none. */
   private Map<LocalDate, Charges> chargesToShow(ReportPeriod period, ZoneId zone) {
-    Map<LocalDate, Charges> days =
-        new TolerantReads(engine).charges(period.first(), period.last(), zone);
+    Map<LocalDate, Charges> days = engine.reports().charges(period.first(), period.last(), zone);
     boolean hasNone =
         days.values().stream()
             .flatMap(day -> Stream.of(day.collected(), day.refunded()))
@@ -174,14 +170,16 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
     return hasNone ? Map.of() : days;
   }
 
-  private Html exports(ReportPeriod period, LocalizedHtml html) {
-    boolean hasJournal = new JournalExport(engine, period, html.context()).isOffered();
-    boolean hasPayments = new TolerantReads(engine).hasPaymentEvents();
+  private static Money sum(Map<LocalDate, Money> days) {
+    return days.values().stream().reduce(Money.ZERO, Money::plus);
+  }
+
+  private static Html exports(LocalizedHtml html) {
     return tag(
         "p",
         Map.of("class", "links count"),
-        hasJournal ? html.export(JournalExport.FILE, Message.EXPORT_JOURNAL) : null,
-        hasPayments ? html.export(PaymentExport.FILE, Message.EXPORT_PAYMENTS) : null);
+        html.export(JournalExport.FILE, Message.EXPORT_JOURNAL),
+        html.export(PaymentExport.FILE, Message.EXPORT_PAYMENTS));
   }
 
   /**
@@ -214,13 +212,18 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
       LocalizedHtml html) {
     List<List<@Nullable Object>> rows = new ArrayList<>();
     for (DayTotals day : totals.days()) {
-      rows.add(row(day.date(), day.totals(), waived.get(day.date()), charges.get(day.date())));
+      rows.add(
+          row(
+              day.date(),
+              day.totals(),
+              waived.getOrDefault(day.date(), Money.ZERO),
+              charges.get(day.date())));
     }
     rows.add(
         row(
             tag("b", html.context().translate(Message.ALL)),
             totals.total(),
-            waived.values().stream().reduce(Money::plus).orElse(null),
+            sum(waived),
             charges.values().stream().reduce(Charges::plus).orElse(null)));
     Collections.reverse(rows);
     List<Message> columns =
@@ -231,7 +234,7 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
   }
 
   private static List<@Nullable Object> row(
-      Object title, Totals totals, @Nullable Money waived, @Nullable Charges charges) {
+      Object title, Totals totals, Money waived, @Nullable Charges charges) {
     List<@Nullable Object> cells =
         new ArrayList<>(join(title, FIGURES.stream().map(figure -> figure.of(totals))));
     cells.add(waived);
@@ -271,10 +274,8 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
     ChargeColumns.TITLES.forEach(title -> columns.add(context.translate(title)));
     BalanceReport.TITLES.forEach(title -> columns.add(context.translate(title)));
     Map<LocalDate, BalanceTotals> balances = new BalanceReport(engine, period, context).days();
-    Map<LocalDate, Charges> charges =
-        new TolerantReads(engine).charges(period.first(), period.last(), zone);
-    Map<LocalDate, Money> waived =
-        new TolerantReads(engine).waived(period.first(), period.last(), zone);
+    Map<LocalDate, Charges> charges = engine.reports().charges(period.first(), period.last(), zone);
+    Map<LocalDate, Money> waived = engine.reports().waived(period.first(), period.last(), zone);
     return new CsvFile(
         "totals-" + period.first() + "-" + period.last() + ".csv",
         columns,
@@ -282,19 +283,18 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
             .map(
                 day ->
                     BalanceReport.append(
-                        exported(day, waived.get(day.date()), charges.get(day.date())),
-                        balances.get(day.date()))));
+                        exported(day, waived, charges), balances.get(day.date()))));
   }
 
   private static List<@Nullable Object> exported(
-      DayTotals day, @Nullable Money waived, @Nullable Charges charges) {
+      DayTotals day, Map<LocalDate, Money> waived, Map<LocalDate, Charges> charges) {
     List<@Nullable Object> cells = new ArrayList<>();
     cells.add(day.date());
     for (TotalsColumn figure : FIGURES) {
       cells.add(figure.of(day.totals()));
       cells.addAll(figure.parts(day.totals()));
     }
-    cells.add(waived);
-    return ChargeColumns.append(cells, charges);
+    cells.add(waived.get(day.date()));
+    return ChargeColumns.append(cells, charges.getOrDefault(day.date(), Charges.ZERO));
   }
 }

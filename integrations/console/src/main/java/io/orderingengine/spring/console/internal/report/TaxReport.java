@@ -3,8 +3,8 @@ package io.orderingengine.spring.console.internal.report;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.TaxTotals;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -61,11 +61,10 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
         export(html));
   }
 
-  /** Returns nothing if the period has no rates, or if the query is not forwarded or granted. */
+  /** Returns nothing if the period has no rates. */
   @Override
   public Html section() {
-    List<TaxTotals> rates =
-        new TolerantReads(engine).taxes(period.first(), period.last(), context.zone());
+    List<TaxTotals> rates = engine.reports().hasTaxRates() ? read().total() : List.of();
     if (rates.stream().allMatch(rate -> rate.percent() == null)) {
       return Html.NOTHING;
     }
@@ -79,6 +78,10 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
         export(html));
   }
 
+  private PeriodTaxes read() {
+    return engine.reports().taxes(period.first(), period.last(), context.zone());
+  }
+
   private Html export(LocalizedHtml html) {
     return tag("p", Map.of("class", "links"), html.export(FILE, Message.EXPORT_TAX));
   }
@@ -90,9 +93,7 @@ public record TaxReport(OrderingEngine engine, ReportPeriod period, PageContext 
     titles.add(context.translate(Message.TAX_RATE) + " (%)");
     COLUMNS.forEach(column -> titles.add(context.translate(column.title())));
     List<List<@Nullable Object>> rows = new ArrayList<>();
-    engine
-        .reports()
-        .taxes(period.first(), period.last(), context.zone())
+    read()
         .days()
         .forEach(
             (day, rates) ->

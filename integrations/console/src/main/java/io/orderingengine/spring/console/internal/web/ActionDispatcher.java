@@ -1,7 +1,6 @@
 package io.orderingengine.spring.console.internal.web;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.spring.console.RepaymentAttempts;
 import io.orderingengine.spring.console.internal.action.ActionLog;
 import io.orderingengine.spring.console.internal.action.FormCodes;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
@@ -42,7 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Dispatches a request to the action named by the request parameter {@code do}. */
 final class ActionDispatcher implements FormPage {
@@ -57,7 +55,6 @@ final class ActionDispatcher implements FormPage {
       OrderingEngine engine,
       PageReadLimiter reads,
       ActionLog actionLog,
-      @Nullable RepaymentAttempts attempts,
       Clock clock,
       Set<String> hidden) {
     this.reads = reads;
@@ -117,7 +114,7 @@ final class ActionDispatcher implements FormPage {
         Message.TAKE_BACK_PAYMENT,
         form.andThen(order -> new TakeBackPaymentAction(order).prepare()));
     Function<PageContext, PendingRefundActions> pending =
-        context -> PendingRefundActions.read(engine, context, attempts);
+        context -> PendingRefundActions.read(engine, context);
     add("returned", Message.MARK_REFUNDED, pending.andThen(PendingRefundActions::markRefunded));
     add("try-again", Message.RETRY_REFUND, pending.andThen(PendingRefundActions::retry));
     add(

@@ -31,8 +31,7 @@ record NameSearch(List<String> words) {
    */
   List<User> customers(Users users, int limit) {
     if (words.size() == 1) {
-      String word = words.get(0);
-      return word.indexOf('@') < 1 ? users.search(word, limit) : byAddress(word, users, limit);
+      return users.search(words.get(0), limit);
     }
     String longest = Collections.max(words, Comparator.comparingInt(String::length));
     List<User> candidates = new ArrayList<>(users.search(longest, PageRequest.MAX_SIZE));
@@ -43,14 +42,6 @@ record NameSearch(List<String> words) {
           .forEach(name -> candidates.addAll(users.search(name, limit)));
     }
     return matching(candidates, limit);
-  }
-
-  /** Lists the exact address first, because newer customers' addresses can contain it. */
-  private static List<User> byAddress(String address, Users users, int limit) {
-    return users.search(address, PageRequest.MAX_SIZE).stream()
-        .sorted(Comparator.comparing(user -> !address.equalsIgnoreCase(user.email())))
-        .limit(limit)
-        .toList();
   }
 
   private String rotated(int distance) {

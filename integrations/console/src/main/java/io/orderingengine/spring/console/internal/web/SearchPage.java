@@ -18,8 +18,6 @@ import io.orderingengine.spring.console.internal.catalog.CouponView;
 import io.orderingengine.spring.console.internal.catalog.ProductView;
 import io.orderingengine.spring.console.internal.catalog.ProductsPage;
 import io.orderingengine.spring.console.internal.customer.CustomerView;
-import io.orderingengine.spring.console.internal.fallback.DeprecatedPayments;
-import io.orderingengine.spring.console.internal.fallback.TolerantReads;
 import io.orderingengine.spring.console.internal.orderpage.OrderView;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.ConsolePage;
@@ -307,9 +305,7 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
 
   private Stream<Html> byEmail(String address, Views views) {
     List<User> users =
-        address.indexOf('@') < 1
-            ? List.of()
-            : new TolerantReads(engine).byEmail(address, DEFAULT_LIMIT);
+        address.indexOf('@') < 1 ? List.of() : engine.users().searchByEmail(address, DEFAULT_LIMIT);
     return users.size() < 2
         ? users.stream().map(views::of)
         : Stream.of(customers(users, DEFAULT_LIMIT, address, views.html));
@@ -332,12 +328,11 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         .orders()
         .findByExternalId(id)
         .or(() -> engine.orders().findByPaymentReference(id))
-        .or(() -> engine.payments().findByOpenedPayment(id))
-        .or(() -> DeprecatedPayments.byRejectedPayment(engine, id));
+        .or(() -> engine.payments().findByOpenedPayment(id));
   }
 
   private Stream<Html> byTracking(String number, PageContext context, Views views) {
-    List<Order> orders = new TolerantReads(engine).byTrackingNumber(number, DEFAULT_LIMIT + 1);
+    List<Order> orders = engine.orders().searchByShipmentReference(number, DEFAULT_LIMIT + 1);
     Stream<Html> shown = orders.stream().limit(DEFAULT_LIMIT).map(views::of);
     Html hint = Html.note("hint", context.translate(Message.MORE_TRACKED_ORDERS, DEFAULT_LIMIT));
     return orders.size() > DEFAULT_LIMIT ? Stream.concat(Stream.of(hint), shown) : shown;
