@@ -129,7 +129,7 @@ final class SupportTasksInBrowserTest {
         },
         "Units exchanged: 1.");
 
-    assertThat(engine.orders().exchanges(order.id())).hasSize(1);
+    assertThat(engine.orders().details(order.id()).orElseThrow().exchanges()).hasSize(1);
     assertThat(visit.text()).contains("Exchanged 1 × Shirt, S for Shirt, M.");
   }
 

@@ -23,10 +23,8 @@ import org.springframework.core.io.Resource;
 /** Tests the partial German translation in this module's test resources. */
 final class AddedLanguageTest {
   private final ConsoleFixture shop =
-      new ConsoleFixture(
-          InMemoryStore.create(),
-          builder -> builder.repayments(true),
-          new MoneyFormat(Currency.getInstance("EUR")));
+      new ConsoleFixture(InMemoryStore.create(), new MoneyFormat(Currency.getInstance("EUR")));
+
   private final Checkout cart = Checkout.by(shop.customer("Ada", 0)).item(shop.mug(18_246_31), 1);
 
   private String plainText(String page) {

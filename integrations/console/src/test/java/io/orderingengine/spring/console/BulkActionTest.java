@@ -155,13 +155,8 @@ final class BulkActionTest {
   void invalidOrMissingFilterSelectsNoOrders() throws Exception {
     buy(1);
     for (String condition :
-        List.of(
-            "&most=1.200",
-            "&coupon=x",
-            "&state=PAYED",
-            "&hours=-1",
-            "&status=x",
-            "&product=987654321")) {
+        List.of("&most=1.200", "&coupon=x", "&state=PAYED", "&hours=-1", "&product=987654321")) {
+
       assertThat(shop.page(cancelAll + condition)).as(condition).doesNotContain("<button class");
     }
     assertThat(shop.text("act?do=cancel-orders")).contains("Filter by an option");

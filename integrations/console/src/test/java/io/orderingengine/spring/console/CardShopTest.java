@@ -31,13 +31,11 @@ final class CardShopTest {
   void hiddenStoreCreditIsNeitherOfferedNorGranted() throws Exception {
     ConsoleFixture cards = withoutCredit();
     shop.engine.orders().refund(order.id(), Money.of(1)).orElseThrow();
-    shop.engine
-        .payments()
-        .sendRefunds(
+    var unused =
+        shop.sendRefunds(
             request -> {
               throw new RefundRefusedException("too old");
-            },
-            1);
+            });
     String ofOrder = "&refundTo=credit&id=" + order.id();
 
     for (String action :

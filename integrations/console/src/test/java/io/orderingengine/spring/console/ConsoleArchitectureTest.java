@@ -23,16 +23,14 @@ final class ConsoleArchitectureTest {
     slices().matching(ROOT + ".internal.(**)").should().beFreeOfCycles().check(CLASSES);
   }
 
-  /** The root package holds the wiring, and two released types that the starter uses too. */
+  /** The root package holds the wiring, and {@link BackgroundRead}, which the starter uses too. */
   @Test
   void internalsDoNotUseTheWiring() {
     noClasses()
         .that()
         .resideInAPackage(ROOT + ".internal..")
         .should()
-        .dependOnClassesThat(
-            resideInAPackage(ROOT)
-                .and(not(belongToAnyOf(BackgroundRead.class, RepaymentAttempts.class))))
+        .dependOnClassesThat(resideInAPackage(ROOT).and(not(belongToAnyOf(BackgroundRead.class))))
         .check(CLASSES);
   }
 }

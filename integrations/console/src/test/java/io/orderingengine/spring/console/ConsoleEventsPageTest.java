@@ -23,13 +23,13 @@ class ConsoleEventsPageTest {
 
   @Test
   void failuresWithSameCauseAreGroupedAndRetriedTogether() throws Exception {
-    shop.engine.events().deliver(Delivery.to(event -> {}));
+    shop.deliverEvents(Delivery.to(event -> {}));
     assertThat(shop.text("events")).contains("|None.|").doesNotContain("Retry");
     OrderId first = buy();
     for (int i = 0; i < 4; i++) {
       buy();
     }
-    shop.engine.events().deliver(Delivery.to(event -> failWithTimeout()).attempts(1));
+    shop.deliverEvents(Delivery.to(event -> failWithTimeout()).attempts(1));
     String page = shop.page("events");
     assertThat(ConsoleFixture.textOf(page))
         .containsPattern("timeout after 500\\d ms\\|Order paid\\|5\\|")
@@ -38,16 +38,16 @@ class ConsoleEventsPageTest {
     assertThat(shop.text("find?q=" + first))
         .contains("|Event delivery failed|: java.lang.IllegalStateException: timeout after");
     shop.submitForm(page);
-    shop.submit("events", "all", "true"); // the form that older console versions post
+
     assertThat(shop.text("events")).doesNotContain("Dead letter");
-    assertThat(shop.engine.events().deliver(Delivery.to(event -> {}))).isEqualTo(5);
+    assertThat(shop.deliverEvents(Delivery.to(event -> {}))).isEqualTo(5);
     assertThat(shop.text("events")).contains("|None.|");
   }
 
   @Test
   void orderEventsAreShownFirstAmongFailedDeliveries() throws Exception {
     OrderId order = buy();
-    shop.engine.events().deliver(Delivery.to(event -> failWithTimeout()));
+    shop.deliverEvents(Delivery.to(event -> failWithTimeout()));
     String examples = shop.page("events").split("Examples\"", -1)[1];
     String link = ConsoleFixture.linkOf(examples, "");
     assertThat(link).isEqualTo("find?q=" + order);

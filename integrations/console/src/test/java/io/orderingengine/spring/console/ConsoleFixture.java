@@ -4,18 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import io.orderingengine.MaintenanceReport;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.event.Delivery;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.report.Reports;
+import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Table;
 import io.orderingengine.spring.console.internal.operations.AuditRunner;
 import io.orderingengine.spring.console.internal.operations.NightlyAudit;
 import io.orderingengine.spring.console.internal.operations.RecentActivity;
@@ -83,40 +93,22 @@ final class ConsoleFixture {
 
   String role = "OPERATOR";
 
-  /** The error messages that the stub {@code RepaymentAttempts} returns, by refund id. */
-  final Map<Long, String> failures = new HashMap<>();
-
-  private final RepaymentAttempts attempts =
-      new RepaymentAttempts() {
-        @Override
-        public @Nullable String failure(long repaymentId) {
-          return failures.get(repaymentId);
-        }
-
-        @Override
-        public boolean retry(long repaymentId) {
-          return failures.remove(repaymentId) != null;
-        }
-      };
-
   ConsoleFixture() {
     this(InMemoryStore.create());
   }
 
   ConsoleFixture(OrderingStore store) {
-    this(store, builder -> builder.repayments(true), new MoneyFormat(null));
+    this(store, new MoneyFormat(null));
   }
 
-  ConsoleFixture(
-      OrderingStore store, UnaryOperator<OrderingEngineBuilder> settings, MoneyFormat money) {
-    this(store, settings, money, UnaryOperator.identity());
+  ConsoleFixture(OrderingStore store, MoneyFormat money) {
+    this(store, money, UnaryOperator.identity(), ActionRules.DEFAULT);
   }
 
   /** Creates a console whose engine's {@link Reports} are wrapped by the given function. */
   static ConsoleFixture withReports(UnaryOperator<Reports> reports) {
     return new ConsoleFixture(
         InMemoryStore.create(),
-        builder -> builder.repayments(true),
         new MoneyFormat(null),
         engine ->
             (OrderingEngine)
@@ -126,25 +118,16 @@ final class ConsoleFixture {
                     (proxy, method, arguments) ->
                         method.getName().equals("reports")
                             ? reports.apply(engine.reports())
-                            : method.invoke(engine, arguments)));
+                            : method.invoke(engine, arguments)),
+        ActionRules.DEFAULT);
   }
 
   ConsoleFixture(
       OrderingStore store,
-      UnaryOperator<OrderingEngineBuilder> settings,
-      MoneyFormat money,
-      UnaryOperator<OrderingEngine> wrapper) {
-    this(store, settings, money, wrapper, ActionRules.DEFAULT);
-  }
-
-  ConsoleFixture(
-      OrderingStore store,
-      UnaryOperator<OrderingEngineBuilder> settings,
       MoneyFormat money,
       UnaryOperator<OrderingEngine> wrapper,
       ActionRules rules) {
-    OrderingEngineBuilder builder =
-        settings.apply(OrderingEngine.builder().store(store).clock(clock));
+    OrderingEngineBuilder builder = OrderingEngine.builder().store(store).clock(clock);
     engine = builder.events(true).bestSellers(true).listener(recent).build();
     nightly = new NightlyAudit(new AuditRunner(engine, clock), clock, ZoneOffset.UTC, 4);
     var console =
@@ -154,7 +137,6 @@ final class ConsoleFixture {
             new AccessPolicy("ADMIN", "OPERATOR"),
             nightly,
             money,
-            attempts,
             clock,
             ZONE,
             rules);
@@ -167,8 +149,7 @@ final class ConsoleFixture {
    * console simulates another process.
    */
   static ConsoleFixture inDollars(OrderingStore store) {
-    return new ConsoleFixture(
-        store, builder -> builder.repayments(true), new MoneyFormat(Currency.getInstance("USD")));
+    return new ConsoleFixture(store, new MoneyFormat(Currency.getInstance("USD")));
   }
 
   static ConsoleFixture withCreditLimit(OrderingStore store, long limit) {
@@ -176,12 +157,7 @@ final class ConsoleFixture {
   }
 
   static ConsoleFixture withRules(OrderingStore store, ActionRules rules) {
-    return new ConsoleFixture(
-        store,
-        builder -> builder.repayments(true),
-        new MoneyFormat(null),
-        UnaryOperator.identity(),
-        rules);
+    return new ConsoleFixture(store, new MoneyFormat(null), UnaryOperator.identity(), rules);
   }
 
   /** Returns the relative path of each page and export. */
@@ -286,6 +262,43 @@ final class ConsoleFixture {
         .orElseThrow();
   }
 
+  /** Sends the refunds that are ready through a handler. */
+  MaintenanceReport sendRefunds(RefundHandler handler) {
+    MaintenanceSettings.of(engine.maintenance()).refundHandler(handler);
+    return engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
+  }
+
+  int deliverEvents(Delivery delivery) {
+    return deliverEvents(engine, delivery);
+  }
+
+  /** Delivers the pending events, and returns the number of successful deliveries. */
+  static int deliverEvents(OrderingEngine engine, Delivery delivery) {
+    MaintenanceSettings.of(engine.maintenance()).eventDelivery(delivery);
+    return engine.maintenance().runOnce(MaintenanceTask.EVENTS).deliveredEvents();
+  }
+
+  /**
+   * Stores a refused payment with a pending refund of its whole amount. Stored shops have these
+   * rows, but no call of the engine writes them.
+   */
+  static void storeRefusedPayment(
+      OrderingStore store, OrderId order, String paymentId, long amount, Instant at) {
+    long id = store.reserveIds(2);
+    String reason = RepaymentReason.UNUSABLE_PAYMENT.name();
+    store.commit(
+        Changes.builder()
+            .insert(
+                Table.OUTSIDE_PAYMENTS,
+                new OutsidePaymentRow(
+                    id, order.value(), paymentId, amount, /* isRefused= */ true, at, at))
+            .insert(
+                Table.REPAYMENTS,
+                RepaymentRow.pending(
+                    id + 1, order.value(), reason, paymentId, amount, at, "refund-" + id))
+            .build());
+  }
+
   /** Reloads the overview until today's totals have been calculated, and returns its HTML. */
   String overview() {
     return Waits.await("the totals are calculated")
@@ -346,11 +359,6 @@ final class ConsoleFixture {
         .map(MatchResult::group)
         .forEach(input -> fields.put(attribute("name", input), attribute("value", input)));
     return fields;
-  }
-
-  /** Posts a form with one field, and asserts a redirect. */
-  void submit(String page, String field, String value) throws Exception {
-    assertThat(send(post(BASE.resolve(page)).param(field, value)).getStatus()).isEqualTo(303);
   }
 
   /** Opens a confirmation page, submits its form, and returns the text of the next page. */

@@ -10,7 +10,8 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.Repayment;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
@@ -46,13 +47,8 @@ class ConsoleRoutesTest {
   private final RecentActivity recent = new RecentActivity(nanos::get);
   private final OutageSimulatingStore store = new OutageSimulatingStore();
   private final OrderingEngine engine =
-      OrderingEngine.builder()
-          .store(store)
-          .events(true)
-          .bestSellers(true)
-          .repayments(true)
-          .listener(recent)
-          .build();
+      OrderingEngine.builder().store(store).events(true).bestSellers(true).listener(recent).build();
+
   private final MockMvc web =
       MockMvcBuilders.routerFunctions(
               new ConsoleRoutes(
@@ -65,7 +61,6 @@ class ConsoleRoutesTest {
                           ZoneOffset.UTC,
                           null),
                       new MoneyFormat(null),
-                      null,
                       Clock.systemUTC(),
                       ZoneOffset.UTC,
                       ActionRules.DEFAULT)
@@ -133,7 +128,10 @@ class ConsoleRoutesTest {
             .orders()
             .place(Checkout.by(user.id()).item(mug.id(), 2).externalId("web/17"))
             .orElseThrow();
-    engine.orders().confirmPayment(order.id(), "card-1").orElseThrow();
+    engine
+        .payments()
+        .record(order.id(), PaymentEvent.received("card-1", order.toPay()))
+        .orElseThrow();
     for (String wanted : new String[] {"" + order.id(), "web/17", "card-1"}) {
       assertThat(page("/find?q=" + wanted))
           .contains("<h2>Order " + order.id() + "</h2>", "web/17", "card-1", "Mug");
@@ -165,19 +163,25 @@ class ConsoleRoutesTest {
                   throw new IllegalStateException("<closed>");
                 })
             .attempts(1);
-    engine.events().deliver(failing);
+    ConsoleFixture.deliverEvents(engine, failing);
     assertThat(page("/events")).contains("&lt;closed&gt;", "Dead letter");
     assertThat(page("/find?q=" + order.id())).contains(">Event delivery failed</a>");
     long event = engine.events().delayed(DELAYED).items().get(0).eventId();
     long subject = engine.events().delayed(DELAYED).items().get(0).subjectId();
     MockHttpServletRequestBuilder retry =
-        post("/ordering-engine/events").param("subject", "" + subject).param("event", "" + event);
+        post("/ordering-engine/act")
+            .param("do", "retry-event")
+            .param("subject", "" + subject)
+            .param("event", "" + event);
     assertThat(send(retry.header("Sec-Fetch-Site", "cross-site")).getStatus()).isEqualTo(403);
     assertThat(engine.events().delayed(DELAYED).items()).allMatch(delayed -> delayed.isSetAside());
     MockHttpServletRequestBuilder own =
-        post("/ordering-engine/events").param("subject", "" + subject).param("event", "" + event);
+        post("/ordering-engine/act")
+            .param("do", "retry-event")
+            .param("subject", "" + subject)
+            .param("event", "" + event);
     assertThat(send(own.header("Sec-Fetch-Site", "same-origin")).getRedirectedUrl())
-        .isEqualTo("/ordering-engine/events");
+        .startsWith("/ordering-engine/events?saved=SAVED");
     assertThat(engine.events().delayed(DELAYED).items()).anyMatch(delayed -> !delayed.isSetAside());
   }
 
@@ -190,9 +194,11 @@ class ConsoleRoutesTest {
             .addFee(Money.of(3_002))
             .fromBalance(Money.of(7));
     Order order = engine.orders().place(cart).orElseThrow();
-    assertThat(engine.orders().confirmPayment(order.id(), "<b>", Money.of(1)).isAccepted())
-        .isFalse();
-    engine.orders().confirmPayment(order.id(), "card", order.toPay()).orElseThrow();
+    ConsoleFixture.storeRefusedPayment(store, order.id(), "<b>", 1, order.createdAt());
+    engine
+        .payments()
+        .record(order.id(), PaymentEvent.received("card", order.toPay()))
+        .orElseThrow();
     assertThat(page("/find?q=<b>"))
         .contains("<h2>Order " + order.id() + "</h2>", "&lt;b&gt;", "Excess or late payment")
         .contains(
@@ -202,9 +208,14 @@ class ConsoleRoutesTest {
         .contains("|Refund pending|card, Cancellation, |Queued|-5,001|")
         .doesNotContain("Refunded by provider", "Refunded manually");
     assertThat(page("/repayments")).contains("&lt;b&gt;", "Cancellation", "5,001");
-    for (Repayment due : engine.repayments().of(order.id())) {
-      var returned = post("/ordering-engine/repayments").param("repayment", "" + due.id());
-      assertThat(send(returned).getRedirectedUrl()).isEqualTo("/ordering-engine/repayments");
+    for (PendingRefund due : engine.payments().pendingRefunds(order.id())) {
+      var returned =
+          post("/ordering-engine/act")
+              .param("do", "returned")
+              .param("id", "" + order.id())
+              .param("repayment", "" + due.id());
+      assertThat(send(returned).getRedirectedUrl())
+          .startsWith("/ordering-engine/repayments?saved=SAVED");
     }
     assertThat(page("/repayments")).contains("None.");
     assertThat(ConsoleFixture.textOf(page("/find?q=card")))
@@ -254,7 +265,9 @@ class ConsoleRoutesTest {
   void malformedHeadersAndParametersCauseNoError() throws Exception {
     assertThat(status(get("/ordering-engine").header("Accept-Language", "ko_KR;q=7")))
         .isEqualTo(200);
-    assertThat(status(post("/ordering-engine/events").param("subject", "x"))).isEqualTo(303);
+    assertThat(
+            status(post("/ordering-engine/act").param("do", "retry-event").param("subject", "x")))
+        .isEqualTo(303);
     assertThat(status(post("/ordering-engine/repayments"))).isEqualTo(303);
     assertThat(page("/find?of=customer&orders=x&q=" + user.id())).contains("<h2>Orders</h2>");
   }

@@ -269,13 +269,11 @@ final class CorrectPaymentTest {
   void refundOfATransferIsOrdinaryWork() throws Exception {
     receive("manual-7", 28_00);
     orders.refund(wrong.id(), Money.of(19_80)).orElseThrow();
-    shop.engine
-        .payments()
-        .sendRefunds(
+    var unused =
+        shop.sendRefunds(
             request -> {
               throw new UnknownPaymentException(request.paymentId());
-            },
-            9);
+            });
 
     assertThat(textOf(shop.overview()))
         .contains("|Refunds to transfer|1|", "|Stuck refunds|0|")

@@ -6,9 +6,12 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -74,5 +77,34 @@ class CustomerSearchPageTest {
     assertThat(shop.page("find?q=" + console.id()))
         .contains("data-label=\"Limit per customer\"")
         .contains("3 together with " + both.get(0));
+  }
+
+  @Test
+  void exactAddressIsFoundAmongNewerOnesThatContainIt() {
+    shop.engine.users().register(NewUser.named("Ann").email("ann@example.org")).orElseThrow();
+    for (int i = 0; i < 60; i++) {
+      shop.advanceTime(Duration.ofSeconds(1));
+      shop.engine
+          .users()
+          .register(NewUser.named("Joann").email(i + "joann@example.org"))
+          .orElseThrow();
+    }
+
+    assertThat(ConsoleFixture.textOf(shop.loadedPage("find?q=Ann@example.org")))
+        .contains("|ann@example.org|")
+        .doesNotContain("joann");
+  }
+
+  @Test
+  void orderAndExportHaveTheEscapedEmailAddress() throws Exception {
+    NewUser user = NewUser.named("Ada").email("=ada+lp?cc=x@example.org");
+    UserId customer = shop.engine.users().register(user).orElseThrow().id();
+    Order order = shop.payByCard(Checkout.by(customer).item(shop.mug(5), 1), "card");
+
+    assertThat(shop.orderPage(order.id()))
+        .contains("href=\"mailto:%3Dada%2Blp%3Fcc%3Dx@example.org\"");
+    assertThat(shop.page("orders.csv"))
+        .contains(",\"Email\"\r\n")
+        .endsWith(",\"'=ada+lp?cc=x@example.org\"\r\n");
   }
 }

@@ -72,9 +72,9 @@ final class ExternalIdActionsTest {
   }
 
   @Test
-  void olderStoreIsNamedAsTheCause() throws Exception {
-    ConsoleFixture older = ConsoleFixture.inDollars(new ForwardingStore(store) {});
-    assertThat(textOf(older.submitForm(review(mug, "MUG"))))
+  void storeThatCannotReplaceKeysIsNamedAsTheCause() throws Exception {
+    ConsoleFixture limited = ConsoleFixture.inDollars(new ForwardingStore(store) {});
+    assertThat(textOf(limited.submitForm(review(mug, "MUG"))))
         .contains("Nothing was changed", "cannot change external ids");
   }
 }

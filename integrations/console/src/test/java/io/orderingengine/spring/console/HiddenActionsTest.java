@@ -9,12 +9,15 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.page.ActionRules;
+import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.mock.web.MockHttpServletResponse;
 
 /** Tests the setting {@code console-hidden-actions}. */
 final class HiddenActionsTest {
@@ -47,8 +50,8 @@ final class HiddenActionsTest {
         .withMessageContainingAll("'exchanges'", "cancel-orders", "write-off");
   }
 
-  private static int script(ConsoleFixture shop, String page, String fields) throws Exception {
-    return shop.send(post("/ordering-engine/" + page + "?" + fields)).getStatus();
+  private static int script(ConsoleFixture shop, String fields) throws Exception {
+    return shop.send(post("/ordering-engine/act?" + fields)).getStatus();
   }
 
   private static Order invoice(ConsoleFixture shop) {
@@ -74,8 +77,7 @@ final class HiddenActionsTest {
     ConsoleFixture shop = hiding(InMemoryStore.create(), hidden);
     Order order = invoice(shop);
 
-    script(
-        shop, "act", "%s&id=%s&orders=%2$s.%s.50".formatted(fields, order.id(), order.version()));
+    script(shop, "%s&id=%s&orders=%2$s.%s.50".formatted(fields, order.id(), order.version()));
 
     assertThat(shop.find(order)).isEqualTo(order);
   }
@@ -87,7 +89,7 @@ final class HiddenActionsTest {
             InMemoryStore.create(), new ActionRules(Money.ZERO, Money.of(5), Set.of(), List.of()));
     Order order = invoice(shop);
 
-    script(shop, "act", "do=refund-orders&orders=%s.%s.50".formatted(order.id(), order.version()));
+    script(shop, "do=refund-orders&orders=%s.%s.50".formatted(order.id(), order.version()));
 
     assertThat(shop.find(order)).isEqualTo(order);
   }
@@ -97,7 +99,7 @@ final class HiddenActionsTest {
     ConsoleFixture shop = hiding(InMemoryStore.create(), "take-back");
     Order order = shop.engine.orders().ship(invoice(shop).id()).orElseThrow();
 
-    assertThat(script(shop, "act", "do=take-back-all&id=" + order.id())).isEqualTo(400);
+    assertThat(script(shop, "do=take-back-all&id=" + order.id())).isEqualTo(400);
     assertThat(shop.find(order)).isEqualTo(order);
   }
 
@@ -105,18 +107,23 @@ final class HiddenActionsTest {
   void putOnSaleDoesNotTakeOffSale() throws Exception {
     ConsoleFixture shop = hiding(InMemoryStore.create(), "sale");
 
-    assertThat(script(shop, "act", "do=on-sale&on=false&id=" + shop.mug(50))).isEqualTo(400);
+    assertThat(script(shop, "do=on-sale&on=false&id=" + shop.mug(50))).isEqualTo(400);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "returned, repayments, repayment=1",
-    "retry-events, events, all=true",
-    "retry-event, events, subject=1&event=1",
-    "retry-event, act, do=retry-events"
+    "returned, do=returned&id=1&repayment=1",
+    "retry-events, do=retry-events",
+    "retry-event, do=retry-event&subject=1&event=1",
+    "retry-event, do=retry-events"
   })
-  void olderAndBulkFormsOfAHiddenActionAreRefused(String hidden, String page, String fields)
-      throws Exception {
-    assertThat(script(hiding(InMemoryStore.create(), hidden), page, fields)).isEqualTo(400);
+  void hiddenActionOnRefundsOrEventsIsRefused(String hidden, String fields) throws Exception {
+    MockHttpServletResponse response =
+        hiding(InMemoryStore.create(), hidden).send(post("/ordering-engine/act?" + fields));
+
+    String code = fields.replaceFirst("do=([^&]*).*", "$1");
+    assertThat(response.getStatus()).isEqualTo(400);
+    assertThat(ConsoleFixture.textOf(response.getContentAsString()))
+        .contains(Message.ACTION_HIDDEN.in(Locale.ENGLISH, code));
   }
 }

@@ -148,7 +148,7 @@ final class MoneyFormsTest {
   }
 
   @Test
-  void releasedScriptWaivesEverythingWithoutANote() throws Exception {
+  void scriptWaivesEverythingWithoutANote() throws Exception {
     Order order = engine.orders().place(cart).orElseThrow();
     assertThat(script("do", "waive", "id", "" + order.id(), "seen", "" + order.version()))
         .isEqualTo(303);
@@ -157,8 +157,7 @@ final class MoneyFormsTest {
 
   @ParameterizedTest
   @CsvSource({"waive, 2", "ship, 2", "refund, 3", "refund-items, 4"})
-  void formWithANewerFieldPostsACodeThatOlderVersionsRefuse(String action, int version)
-      throws Exception {
+  void formPostsItsVersionedCode(String action, int version) throws Exception {
     Order order = engine.orders().place(cart).orElseThrow();
     engine.orders().acceptUnpaid(order.id()).orElseThrow();
     Order shown = action.startsWith("refund") ? console.payByCard(cart, "pi_2") : order;

@@ -84,7 +84,7 @@ final class OrderExportTest {
   }
 
   @Test
-  void taxAndAddressFollowTheReleasedColumns() throws Exception {
+  void taxAndAddressFollowTheOtherColumns() throws Exception {
     Checkout cart =
         Checkout.by(shop.customer("Ada", 10_000))
             .item(mug, 2)

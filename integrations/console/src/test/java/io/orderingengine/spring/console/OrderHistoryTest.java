@@ -3,15 +3,16 @@ package io.orderingengine.spring.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.Delivery;
+import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.Repayment;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spring.console.internal.page.EntityType;
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OrderHistoryTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private final ConsoleFixture shop = new ConsoleFixture();
+  private final InMemoryStore store = InMemoryStore.create();
+  private final ConsoleFixture shop = new ConsoleFixture(store);
   private final UserId ada = shop.customer("Ada", 1_000);
   private final ProductOptionId mug = shop.mug(300);
 
@@ -37,15 +39,16 @@ class OrderHistoryTest {
     return order;
   }
 
-  private boolean pay(OrderId order, String reference, long amount) {
-    boolean isAccepted =
-        shop.engine.orders().confirmPayment(order, reference, Money.of(amount)).isAccepted();
+  private void pay(OrderId order, String reference, long amount) {
+    shop.engine
+        .payments()
+        .record(order, PaymentEvent.received(reference, Money.of(amount)))
+        .orElseThrow();
     shop.advanceTime(MINUTE);
-    return isAccepted;
   }
 
   private void deliverEvents() {
-    shop.engine.events().deliver(Delivery.to(event -> {}));
+    shop.deliverEvents(Delivery.to(event -> {}));
   }
 
   @ParameterizedTest
@@ -78,16 +81,19 @@ class OrderHistoryTest {
     IssuedCouponId coupon = shop.engine.coupons().issue(spring, ada).orElseThrow().id();
     Checkout cart = Checkout.by(ada).item(mug, 2).coupon(coupon).fromBalance(Money.of(77));
     OrderId order = place(cart).id();
-    assertThat(pay(order, "card-0", 5)).isFalse();
-    assertThat(pay(order, "card-1", 423)).isTrue();
-    assertThat(pay(order, "card-2", 423)).isFalse();
+    ConsoleFixture.storeRefusedPayment(store, order, "card-0", 5, shop.clock.instant());
+    shop.advanceTime(MINUTE);
+    pay(order, "card-1", 423);
+    pay(order, "card-2", 423);
     shop.engine.orders().ship(order).orElseThrow();
     shop.advanceTime(MINUTE);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
     shop.engine.orders().refundItems(order, one).orElseThrow();
     shop.advanceTime(MINUTE);
-    Repayment first = shop.engine.repayments().of(order).get(0);
-    shop.engine.repayments().done(first.id()).orElseThrow();
+    shop.engine
+        .payments()
+        .record(order, PaymentEvent.refunded("card-0", "re_0", Money.of(5)))
+        .orElseThrow();
     deliverEvents();
     assertThat(shop.text("find?q=" + order))
         .contains(
@@ -104,7 +110,7 @@ class OrderHistoryTest {
             "|Received 423 (card-2).|",
             "|Shipped 2 units.|",
             "|Returned: 1 × Mug. 250 goes back through the payment provider.|",
-            "|The provider refunded 5 (card-0).|",
+            "|The provider refunded 5 (re_0).|",
             "Connected systems have received every change.|");
   }
 
@@ -113,9 +119,9 @@ class OrderHistoryTest {
     OrderId order = place(Checkout.by(ada).item(mug, 1).fromBalance(Money.of(100))).id();
     assertThat(shop.text("find?q=" + order)).contains("|Amount due|200|Expires|2026-03-01T12:30");
     shop.advanceTime(MINUTE.multipliedBy(30));
-    assertThat(shop.engine.orders().expireUnpaid(9)).isOne();
+    assertThat(shop.engine.maintenance().runOnce(MaintenanceTask.EXPIRY).expiredOrders()).isOne();
     shop.advanceTime(MINUTE);
-    assertThat(pay(order, "late", 200)).isFalse();
+    pay(order, "late", 200);
     assertThat(shop.text("find?q=" + order))
         .contains("|Expired|", "may not have received every change yet")
         .containsSubsequence(

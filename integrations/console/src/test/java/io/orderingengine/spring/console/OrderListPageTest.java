@@ -57,8 +57,7 @@ final class OrderListPageTest {
     assertThat(listed("orders?state=AWAITING_SHIPMENT")).containsExactly(paid);
     assertThat(listed("orders?state=AWAITING_PAYMENT")).containsExactly(unpaid);
     assertThat(listed("orders?least=3801")).containsExactly(unpaid);
-    assertThat(listed("orders?status=ship")).as("an older link").containsExactly(paid);
-    assertThat(listed("orders?status=PLACED")).as("an older link").containsExactly(unpaid);
+
     assertThat(listed("orders?product=987654321")).isEmpty();
   }
 
@@ -100,7 +99,7 @@ final class OrderListPageTest {
     assertThat(listed("orders?state=PAYMENT_REVERSED" + anyTime)).containsExactly(reversed.id());
     assertThat(listed("orders?state=REFUNDED" + anyTime)).containsExactly(refunded.id());
     assertThat(listed("orders?state=REFUNDED&hours=400000"))
-        .as("an older link")
+        .as("the longest period")
         .containsExactly(refunded.id());
     assertThat(listed("orders?state=PAYMENT_REVERSED&hours=720")).isEmpty();
   }

@@ -55,7 +55,7 @@ final class OverviewPageTest {
   }
 
   private void deliverAll() {
-    assertThat(console.engine.events().deliver(Delivery.to(event -> {}))).isPositive();
+    assertThat(console.deliverEvents(Delivery.to(event -> {}))).isPositive();
   }
 
   private void audit() {
@@ -143,7 +143,7 @@ final class OverviewPageTest {
                   throw new IllegalStateException("<closed>");
                 })
             .attempts(1);
-    assertThat(console.engine.events().deliver(failing)).isZero();
+    assertThat(console.deliverEvents(failing)).isZero();
     assertThat(console.text(""))
         .containsPattern("\\|Failed follow-up tasks\\|[1-9]")
         .contains("Ask your developer to fix the cause")
@@ -169,8 +169,7 @@ final class OverviewPageTest {
 
   @Test
   void pendingRefundIsShownAsStuckAfterOneHour() throws Exception {
-    Order order = console.engine.orders().place(cart("M", 1)).orElseThrow();
-    console.engine.orders().confirmPayment(order.id(), "card", order.toPay()).orElseThrow();
+    Order order = console.payByCard(cart("M", 1), "card");
     console.engine.orders().cancel(order.id()).orElseThrow();
     deliverAll();
     assertThat(console.page("")).contains(" warnings.");

@@ -4,6 +4,7 @@ import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
 import static io.orderingengine.spring.console.ConsoleFixture.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.MaintenanceReport;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
@@ -13,14 +14,12 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundHandler;
-import io.orderingengine.spring.console.internal.text.MoneyFormat;
+import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class PaymentActionsTest {
   private ConsoleFixture shop = ConsoleFixture.inDollars(InMemoryStore.create());
@@ -138,16 +137,24 @@ final class PaymentActionsTest {
   @Test
   void failedRefundIsShownAndRetried() throws Exception {
     Order order = cancelledAfterCardPayment();
-    shop.failures.put(pending(order).get(0).id(), "<card expired>");
+    MaintenanceReport failed =
+        shop.sendRefunds(
+            request -> {
+              throw new RefundRefusedException("<card expired>");
+            });
+    assertThat(failed.failures()).hasSize(1);
     assertThat(shop.text("")).contains("A refund of $38.00", "failed: <card expired>");
 
+    assertThat(shop.sendRefunds(request -> "re_1").sentRefunds()).isZero();
+
     shop.submitForm(shop.page(linkOf(shop.page("repayments"), "Retry refund")));
-    assertThat(shop.failures).isEmpty();
+    assertThat(shop.sendRefunds(request -> "re_1").sentRefunds()).isOne();
+    assertThat(pending(order)).isEmpty();
   }
 
   @Test
   void pendingRefundsAreListedWithDefaultSettings() throws Exception {
-    shop = new ConsoleFixture(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
+    shop = new ConsoleFixture();
     Order order = cancelledAfterCardPayment();
     shop.submitForm(shop.page("repayments"));
     assertThat(pending(order)).isEmpty();
@@ -159,30 +166,12 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void operatorIsAskedToRefundManuallyWhenRefundTrackingIsOff() throws Exception {
-    shop = new ConsoleFixture(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
-    shop.engine.orders().confirmPayment(placed().id(), "ch_0").orElseThrow();
-    Order order = placed();
-    assertThat(
-            textOf(
-                shop.submitForm(form(order, "Record payment"), "reference", "ch_1", "amount", "5")))
-        .contains("Nothing was changed. Refund tracking is not on");
-    shop.submitForm(form(order, "Record payment"), "reference", "ch_1");
-
-    assertThat(textOf(shop.reviewAndSubmit(form(order, "Refund an amount"), "amount", "800")))
-        .contains("Refund 800 through the payment provider yourself");
-    assertThat(shop.performAction("act?do=cancel-orders&option=" + order.items().get(0).optionId()))
-        .containsSubsequence("provider yourself", "|" + order.id() + "|3,000|");
-    assertThat(shop.text("repayments")).contains("does not track");
-  }
-
-  @Test
-  void refundTrackingIsEnabledWhenFirstPaymentIsRecorded() throws Exception {
-    shop = new ConsoleFixture(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
+  void cancellingARecordedPaymentLeavesAPendingRefund() throws Exception {
     Order order = placed();
     shop.submitForm(form(order, "Record payment"), "reference", "ch_1");
-    assertThat(shop.engine.payments().tracksRefunds()).isTrue();
-    assertThat(textOf(shop.submitForm(form(order, "Cancel order")))).doesNotContain("yourself");
+
+    assertThat(textOf(shop.submitForm(form(order, "Cancel order"))))
+        .contains("The order was cancelled.");
     assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(3_800));
   }
 
@@ -276,14 +265,9 @@ final class PaymentActionsTest {
         .containsOnly(OrderStatus.PAID);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void referenceOfAnotherOrderIsExplained(boolean tracksRefunds) throws Exception {
-    var till =
-        new ConsoleFixture(
-            InMemoryStore.create(),
-            builder -> builder.repayments(tracksRefunds),
-            new MoneyFormat(null));
+  @Test
+  void referenceOfAnotherOrderIsExplained() throws Exception {
+    var till = new ConsoleFixture();
     Checkout cart = Checkout.by(till.customer("Ada", 0)).item(till.mug(50), 1);
     OrderId first = till.engine.orders().place(cart).orElseThrow().id();
     OrderId second = till.engine.orders().place(cart).orElseThrow().id();

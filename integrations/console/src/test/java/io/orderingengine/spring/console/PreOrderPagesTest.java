@@ -15,12 +15,7 @@ import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.spi.ForwardingStore;
-import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.spi.Table;
-import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spring.console.internal.page.ActionRules;
-import io.orderingengine.support.TransparentProxy;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
@@ -112,38 +107,6 @@ final class PreOrderPagesTest {
         .contains("Orders to ship: 61|", cell(ready.get(59)), cell(shippedEarly))
         .doesNotContain(cell(shipsLater));
     assertThat(textOf(shop.overview())).contains("|To ship|61|", "|Waiting for stock|1,000+|");
-  }
-
-  @Test
-  void missingGrantIsShownInsteadOfShippingWaitingOrders() throws Exception {
-    Order order = paid(lp);
-    var withoutGrant =
-        new ForwardingStore(store) {
-          @Override
-          public StoreQueries queries() {
-            return TransparentProxy.of(
-                StoreQueries.class,
-                super.queries(),
-                (proxy, method, arguments) ->
-                    method.getName().equals("presenceOf") && arguments[0] == Table.INCOMING_STOCK
-                        ? TablePresence.ABSENT
-                        : method.invoke(store.queries(), arguments));
-          }
-        };
-    ConsoleFixture other = ConsoleFixture.inDollars(withoutGrant);
-
-    for (String page :
-        List.of(
-            TO_SHIP,
-            "packing-slips",
-            "",
-            "act?do=ship&id=" + order.id(),
-            "act?do=ship-orders&page=" + order.id())) {
-      assertThat(other.loadedPage(page))
-          .as(page)
-          .contains("GRANT SELECT")
-          .doesNotContain("name=\"confirmed\"");
-    }
   }
 
   @Test

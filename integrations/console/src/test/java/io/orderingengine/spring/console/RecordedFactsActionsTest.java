@@ -3,28 +3,19 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
 import static io.orderingengine.spring.console.ConsoleFixture.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
-import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.report.Reports;
-import io.orderingengine.spi.ForwardingStore;
-import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.spi.Table;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.value.Money;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
-import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -270,61 +261,5 @@ final class RecordedFactsActionsTest {
 
     assertThat(perform(order, "Waive amount due", NOTE)).contains("out of date");
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.ZERO);
-  }
-
-  @Test
-  void overviewWorksIfReportsDoNotListInvoices() throws Exception {
-    ConsoleFixture wrapped =
-        ConsoleFixture.withReports(
-            reports ->
-                proxy(
-                    Reports.class,
-                    (self, method, arguments) ->
-                        method.getName().equals("unpaidInvoices")
-                            ? InvocationHandler.invokeDefault(self, method, arguments)
-                            : method.invoke(reports, arguments)));
-
-    assertThat(wrapped.overview()).contains("Reversed payments").doesNotContain("Unpaid invoices");
-    assertThat(wrapped.send(get("/ordering-engine/unpaid-invoices")).getContentAsString())
-        .contains("class=\"problem\"");
-  }
-
-  @Test
-  void invoiceIsShownIfStoreHasNoWriteOffs() throws Exception {
-    var old =
-        new ConsoleFixture(
-            new ForwardingStore(InMemoryStore.create()) {
-              @Override
-              public StoreQueries queries() {
-                return withoutWriteOffs(super.queries());
-              }
-            });
-    Orders calls = old.engine.orders();
-    Order order =
-        calls.place(Checkout.by(old.customer("Bob", 0)).item(old.mug(5), 1)).orElseThrow();
-    calls.acceptUnpaid(order.id()).orElseThrow();
-    calls.ship(order.id()).orElseThrow();
-
-    assertThat(textOf(old.overview())).contains("|Unpaid invoices|1|");
-    for (String page :
-        new String[] {"unpaid-invoices", "orders", "orders.csv", "find?q=%23" + order.id()}) {
-      assertThat(old.page(page)).as(page).contains("Bob");
-    }
-  }
-
-  private static StoreQueries withoutWriteOffs(StoreQueries queries) {
-    return proxy(
-        StoreQueries.class,
-        (self, method, arguments) -> {
-          if (method.getName().equals("writeOffs")
-              || (arguments != null && Arrays.asList(arguments).contains(Table.WRITE_OFFS))) {
-            throw new IllegalArgumentException("unknown table");
-          }
-          return method.invoke(queries, arguments);
-        });
-  }
-
-  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 }

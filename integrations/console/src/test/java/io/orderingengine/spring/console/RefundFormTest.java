@@ -3,7 +3,6 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.ConsoleFixture.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
@@ -13,11 +12,7 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spring.console.internal.page.ActionRules;
-import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -105,8 +100,6 @@ final class RefundFormTest {
     String returned = "shipped-" + order.items().get(1).id();
     String fee = "keep-" + order.items().get(1).id();
     assertThat(submit(fee, "4.50")).contains("needs the number of units");
-    assertThat(submit("do", "refund-items-v3", returned, "1", fee, "4.50"))
-        .contains("requires do=refund-items-v4");
 
     assertThat(refund(returned, "1", fee, "4,50")).contains("Granted a refund of $16.90.");
     assertThat(shop.engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(999);
@@ -124,11 +117,12 @@ final class RefundFormTest {
     assertThat(refunded()).isEqualTo(500);
   }
 
-  @Test
-  void releasedCodesKeepTheirEffect() throws Exception {
-    shop.performAction("act?do=refund&id=" + order.id(), "do", "refund-v2", "amount", "5");
-    submit("do", "refund-items-v3", "fee", "1", "pressed", "");
-    assertThat(refunded()).isEqualTo(600);
+  @ParameterizedTest
+  @ValueSource(strings = {"refund", "refund-v2", "refund-v3"})
+  void everyCodeRefundsAnAmount(String code) throws Exception {
+    shop.performAction("act?do=refund&id=" + order.id(), "do", code, "amount", "5", "pressed", "");
+
+    assertThat(refunded()).isEqualTo(500);
   }
 
   @Test
@@ -199,11 +193,17 @@ final class RefundFormTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"refund-items", "refund-items-v2"})
-  void releasedCodesRefundOnlyUnits(String code) throws Exception {
-    assertThat(submit("do", code, mugs, "1", "fee", "1"))
-        .contains("Nothing was changed", "value=\"refund-items-v4\"");
-    assertThat(submit("do", code, mugs, "1")).contains("Granted a refund of $21.40.");
+  @ValueSource(strings = {"refund-items", "refund-items-v2", "refund-items-v3", "refund-items-v4"})
+  void everyCodeRefundsUnitsAndDelivery(String code) throws Exception {
+    assertThat(submit("do", code, mugs, "1", "fee", "1", "pressed", ""))
+        .contains("Granted a refund of $22.40.");
+  }
+
+  @Test
+  void codeOfALaterReleaseIsRefused() throws Exception {
+    assertThat(submit("do", "refund-items-v5", mugs, "1", "pressed", ""))
+        .contains("Nothing found.");
+    assertThat(refunded()).isZero();
   }
 
   @ParameterizedTest
@@ -231,60 +231,5 @@ final class RefundFormTest {
     assertThat(shop.find(target)).isEqualTo(target);
     assertThat(limited.reviewAndSubmit(form, "unshipped-" + item, "1"))
         .contains("Granted a refund of 2,140.");
-  }
-
-  /**
-   * Forwards every method, also newer ones, but refuses a plain refund of more than 300, and a
-   * refund of several units.
-   */
-  private static <T> T limiting(Class<T> type, Object target) {
-    InvocationHandler handler =
-        (proxy, method, arguments) -> {
-          if ((method.getName().equals("refund") && ((Money) arguments[1]).amount() > 300)
-              || (method.getName().equals("refundItems")
-                  && ((ReturnedItem) ((List<?>) arguments[1]).get(0)).quantity() > 1)) {
-            throw new UnsupportedOperationException("ask a manager");
-          }
-          try {
-            Object result = method.invoke(target, arguments);
-            return result instanceof Orders ? limiting(Orders.class, result) : result;
-          } catch (InvocationTargetException failure) {
-            throw failure.getCause();
-          }
-        };
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
-  }
-
-  @Test
-  void proxyThatRefusesAnAmountAlsoRefusesReductionsAndDelivery() throws Exception {
-    var limited =
-        new ConsoleFixture(
-            store,
-            builder -> builder.repayments(true),
-            new MoneyFormat(null),
-            engine -> limiting(OrderingEngine.class, engine));
-
-    assertThat(limited.reviewAndSubmit(open(limited, order), offMugs, "200", "fee", "101"))
-        .contains("ask a manager");
-    limited.reviewAndSubmit(open(limited, order), offMugs, "200", "fee", "100");
-
-    assertThat(refunded()).isEqualTo(300);
-  }
-
-  @Test
-  void proxyThatRefusesUnitsAlsoRefusesThemBesideAnAmount() throws Exception {
-    var limited =
-        new ConsoleFixture(
-            store,
-            builder -> builder.repayments(true),
-            new MoneyFormat(null),
-            engine -> limiting(OrderingEngine.class, engine));
-
-    assertThat(limited.reviewAndSubmit(open(limited, order), mugs, "2", "fee", "1"))
-        .contains("ask a manager");
-    assertThat(refunded()).isZero();
-    limited.reviewAndSubmit(open(limited, order), mugs, "1", "fee", "1");
-
-    assertThat(refunded()).isEqualTo(2_141);
   }
 }

@@ -120,7 +120,7 @@ final class ShortagePagesTest {
   }
 
   @Test
-  void reviewPointsToUnpaidOrdersAndAnOlderAddressToTheShortage() throws Exception {
+  void reviewPointsToUnpaidOrdersAndTheDefaultScopeToTheShortage() throws Exception {
     shop.engine.orders().place(Checkout.by(ada).item(lp, 1)).orElseThrow();
     paid(1);
     count(1);

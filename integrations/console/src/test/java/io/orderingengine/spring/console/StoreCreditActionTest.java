@@ -158,14 +158,36 @@ final class StoreCreditActionTest {
     assertThat(pending()).isEmpty();
   }
 
-  @Test
-  void releasedCodeTakesAllOrNothing() throws Exception {
+  private int script(ConsoleFixture console, String code, String fields) throws Exception {
+    String address = "/ordering-engine/act?do=" + code + "&id=" + order.id() + fields;
+    return console.send(post(address)).getStatus();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"refund-store-credit", "refund-store-credit-v2"})
+  void scriptTakesItsAmountOrElseAllOrNothing(String code) throws Exception {
     spend(140);
-    String address = "/ordering-engine/act?amount=5&id=" + order.id() + "&do=refund-store-credit";
-    assertThat(shop.send(post(address)).getStatus()).isEqualTo(409);
-    assertThat(hiding("refund-store-credit").send(post(address + "-v2")).getStatus())
-        .isEqualTo(400);
-    shop.send(post(address + "-v2"));
+
+    assertThat(script(shop, code, "")).isEqualTo(409);
+    assertThat(script(hiding("refund-store-credit"), code, "&amount=5")).isEqualTo(400);
+    assertThat(script(shop, code, "&amount=5")).isEqualTo(303);
     assertThat(pending()).containsExactly(500L);
+  }
+
+  /** The two calls store different fingerprints, which a repeated form must match. */
+  @Test
+  void wholeCreditIsRefundedThroughTheCallWithoutAnAmount() throws Exception {
+    assertThat(script(shop, "refund-store-credit-v2", "&amount=21.40&key=k")).isEqualTo(303);
+
+    assertThat(shop.engine.payments().refundStoreCredit(order.id(), "k").wasReplayed()).isTrue();
+  }
+
+  @Test
+  void partOfTheCreditIsRefundedThroughTheCallWithAnAmount() throws Exception {
+    assertThat(script(shop, "refund-store-credit-v2", "&amount=5&key=k")).isEqualTo(303);
+
+    assertThat(
+            shop.engine.payments().refundStoreCredit(order.id(), Money.of(500), "k").wasReplayed())
+        .isTrue();
   }
 }

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.page.EntityType;
-import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.user.UserId;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -68,24 +65,14 @@ final class SupportActionsTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void storeCreditWithoutRefundTrackingAsksForNoSecondRefund() throws Exception {
-    var untracked =
-        new ConsoleFixture(
-            InMemoryStore.create(), builder -> builder.repayments(false), new MoneyFormat(null));
-    Orders orders = untracked.engine.orders();
+  void cancellationAsStoreCreditLeavesNoPendingRefund() throws Exception {
+    var cards = new ConsoleFixture();
     OrderId id =
-        orders
-            .place(Checkout.by(untracked.customer("Ada", 0)).item(untracked.mug(50), 1))
-            .orElseThrow()
-            .id();
-    orders.confirmPayment(id, "card").orElseThrow();
+        cards.payByCard(Checkout.by(cards.customer("Ada", 0)).item(cards.mug(50), 1), "card").id();
 
-    assertThat(
-            untracked.reviewAndSubmit(
-                untracked.page("act?do=cancel&id=" + id), "refundTo", "credit"))
-        .contains("50 was credited")
-        .doesNotContain("yourself");
+    assertThat(cards.reviewAndSubmit(cards.page("act?do=cancel&id=" + id), "refundTo", "credit"))
+        .contains("50 was credited");
+    assertThat(cards.engine.payments().pendingRefunds(id)).isEmpty();
   }
 
   @Test

@@ -145,7 +145,7 @@ final class TakeBackPaymentTest {
   }
 
   @Test
-  void releasedFormKeepsItsEffectOnAManualPayment() throws Exception {
+  void manualPaymentCanBeReversedAlthoughOnlyItsCorrectionIsOffered() throws Exception {
     record(wrong, "manual-7", "30");
     assertThat(shop.orderPage(wrong.id())).doesNotContain("take-back-payment");
 

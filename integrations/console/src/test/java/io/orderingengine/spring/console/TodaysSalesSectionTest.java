@@ -1,7 +1,6 @@
 package io.orderingengine.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Checkout;
@@ -96,20 +95,5 @@ final class TodaysSalesSectionTest {
     awaitText("|Today|Database error: the disk is full|");
     beforeQuery = () -> {};
     awaitText("|Today|Sales|0|");
-  }
-
-  @Test
-  void noticeIsShownWhenEngineDoesNotSupportReports() throws Exception {
-    var wrapped =
-        ConsoleFixture.withReports(
-            reports -> {
-              throw new UnsupportedOperationException("no reports");
-            });
-    assertThat(wrapped.overview())
-        .contains("does not support reports", "Best sellers")
-        .doesNotContain(" warnings.", "Today");
-    assertThat(wrapped.text("reports")).contains("no reports");
-    assertThat(wrapped.text("shortages")).contains("no reports");
-    assertThat(wrapped.send(get("/ordering-engine/reports.csv")).getStatus()).isEqualTo(501);
   }
 }

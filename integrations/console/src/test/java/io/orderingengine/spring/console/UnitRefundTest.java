@@ -253,7 +253,7 @@ final class UnitRefundTest {
   }
 
   @Test
-  void olderActionsSayThatTheyTakeWholeOrdersAndWhatTheyLeaveOut() throws Exception {
+  void otherBulkActionsSayThatTheyTakeWholeOrdersAndWhatTheyLeaveOut() throws Exception {
     Order partlyShipped = withShippedShirt();
     paid(onlyLp);
 
